@@ -1,22 +1,22 @@
 /**
- * The test suites. `npm test` runs three, and needs only npm: unit (one function or formula), golden (transcripts, byte
+ * The test suites. A file named `NAME.SUITE.test.ts` belongs to that suite, and any other to unit.
+ *
+ * `npm test` runs three, and needs only npm: unit (one function or formula), golden (transcripts, byte
  * for byte) and sim (whole clusters in the simulator). slow has the files of unit and sim that take seconds.
  * integration runs real processes and sockets on loopback, swarm runs random clusters for a given time, and endurance
  * runs real processes for a long time. browser needs Chromium, engines needs Firefox and WebKit, e2e a Docker engine,
- * kubernetes a cluster, and windows needs Windows or Wine; `test/run.ts` checks for them first.
+ * kubernetes a cluster, and windows needs Windows or Wine; `test/tools/run-suite.ts` checks for them first.
  *
  * A test that lacks CPU time gives unreliable results. So the pure suites share at most two workers, and suites that
  * start their own processes run afterwards, one file at a time.
  */
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { slowFiles } from './test/slow-files.ts';
 
 const cores = Math.min(2, availableParallelism());
 
 interface Suite {
   readonly name: string;
-  readonly include?: readonly string[];
   /** The number of files that run in parallel. Suites that run together must use the same number. */
   readonly workers: number;
   /** Suites of one group run together, after all groups with a lower number. */
@@ -38,7 +38,6 @@ interface Suite {
 const suites: readonly Suite[] = [
   {
     name: 'unit',
-    include: ['test/unit/**/*.test.ts', 'test/architecture/architecture.test.ts'],
     workers: cores,
     group: 0,
     isolate: false,
@@ -46,7 +45,7 @@ const suites: readonly Suite[] = [
   },
   { name: 'golden', workers: cores, group: 0, isolate: false, native: true, limit: 60 },
   { name: 'sim', workers: cores, group: 0, isolate: false, native: true, limit: 120 },
-  { name: 'slow', include: slowFiles, workers: cores, group: 0, isolate: false, native: true, limit: 600 },
+  { name: 'slow', workers: cores, group: 0, isolate: false, native: true, limit: 600 },
   { name: 'integration', workers: 1, group: 1, limit: 90 },
   { name: 'swarm', workers: cores, group: 2, isolate: false, native: true, limit: 600 },
   { name: 'endurance', workers: 1, group: 3, limit: 180 },
@@ -60,14 +59,14 @@ const suites: readonly Suite[] = [
 export default defineConfig({
   test: {
     projects: suites.map(
-      ({ name, include = [`test/${name}/**/*.test.ts`], workers, group, isolate = true, native = false, limit }) => ({
+      ({ name, workers, group, isolate = true, native = false, limit }) => ({
         test: {
           name,
-          include: [...include],
-          // A project that sets `exclude` ignores `--exclude`, so only the two that need it do.
-          ...((name === 'unit' || name === 'sim') && { exclude: [...slowFiles] }),
+          include: [name === 'unit' ? 'test/**/*.test.ts' : `test/**/*.${name}.test.ts`],
+          // A project that sets `exclude` ignores `--exclude`, so only this one does.
+          ...(name === 'unit' && { exclude: suites.slice(1).map((other) => `**/*.${other.name}.test.ts`) }),
           environment: 'node',
-          setupFiles: name === 'unit' || name === 'slow' ? ['test/seed-properties.ts'] : [],
+          setupFiles: name === 'unit' || name === 'slow' ? ['test/helpers/seed-properties.ts'] : [],
           // If the shell named a Kubernetes context, the commands that tests run would act on that cluster.
           env: { LOCKSTEP_KUBERNETES: '' },
           pool: 'forks',

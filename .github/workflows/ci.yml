@@ -68,7 +68,7 @@ jobs:
       - name: Open every dashboard in a browser
         env:
           CHROMIUM: /usr/bin/google-chrome
-        run: node test/e2e/grafana.ts
+        run: node test/tools/grafana.ts
       - name: Upload the screenshots
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

@@ -37,7 +37,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - run: npm ci
-      - run: npm run test:e2e -- test/e2e/release.test.ts
+      - run: npm run test:e2e -- test/deploy/release.long.e2e.test.ts
       - run: bash .ci/release image
       - name: Upload the image
         env:

@@ -1,6 +1,6 @@
 /**
  * The few waits that must not last until the next tick of a coarse system timer; see `Alarms.exactlyAt`. All others may:
- * `test/sim/coarse-timers.test.ts` shows that no verdict depends on them.
+ * `test/shared/simulation/simulator/coarse-timers.sim.test.ts` shows that no verdict depends on them.
  */
 import type { Envelope } from '../../shared/runtime/driver/ports.ts';
 import { type Duration, milliseconds } from '../../shared/core/time.ts';

@@ -1,7 +1,7 @@
 /** Thirty ways to hand in one program, as students, their computers and the learning platforms produce them. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { releasedPath } from '../interface/records.ts';
+import { releasedPath } from '../helpers/interface/records.ts';
 import { type Content, zip, zipRecords } from './zip.ts';
 
 export type Files = Readonly<Record<string, Content>>;

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { releasedPath } from '../interface/records.ts';
-import { temporaryFolder } from '../run-command.ts';
+import { releasedPath } from '../helpers/interface/records.ts';
+import { temporaryFolder } from '../helpers/run-command.ts';
 import { python } from './solutions.ts';
 
 export const hasPython = spawnSync(python, ['--version']).status === 0;

@@ -6,7 +6,7 @@ import { createProgramLauncher } from '../../services/common/program/launcher.ts
 import { assignments, runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
 import type { AssignmentName, Failure } from '../../shared/teaching/assignments/types.ts';
 import type { Launch } from '../../shared/runtime/program/process.ts';
-import { temporaryFolder } from '../run-command.ts';
+import { temporaryFolder } from '../helpers/run-command.ts';
 import { type Solution, toSolution } from './solutions.ts';
 
 /** Correct variants, which must get full marks. */

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import { privateFolder } from '../../services/lab/client/run-file.ts';
-import { waitForExit } from '../integration/lab/command-line.ts';
+import { waitForExit } from '../helpers/integration/lab/command-line.ts';
 
 const prototype = fileURLToPath(new URL('prototype', import.meta.url));
 const script = fileURLToPath(new URL('../../services/lab/lockstep.cjs', import.meta.url));

@@ -1,7 +1,7 @@
 /**
  * A mutant of a discipline: a version of a clock's line fit with a deliberate bug. No checker can detect such a mutant,
  * because the error bounds come from `shared/algorithms/clocks/estimation/track.ts` and hold for any fit. Instead,
- * `test/unit/shared/algorithms/clocks/disciplines/disciplines.test.ts` compares the error of the mutant's fit with that of the
+ * `test/shared/algorithms/clocks/disciplines/disciplines.test.ts` compares the error of the mutant's fit with that of the
  * correct fit.
  */
 import type { Exchange } from '../estimation/exchange.ts';

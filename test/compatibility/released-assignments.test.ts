@@ -1,0 +1,113 @@
+/**
+ * The assignment folders, assignment URLs and drafts of each release open in this build. Never edit a fixture: a failure
+ * here means that a course loses its assignment, or a student their work. test/compatibility/released-programs.endurance.test.ts
+ * plays them.
+ */
+import { globSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { signal } from '@preact/signals';
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { loadAssignment } from '../../services/lab/check/assignment.ts';
+import { type Opened, type OpenResult, openFolder } from '../../services/web/views/editor/assignment/opened.ts';
+import { decodeAssignment } from '../../services/web/views/editor/assignment/url.ts';
+import { createChoice } from '../../services/web/views/editor/assignment-choice.ts';
+import { createDrafts } from '../../services/web/views/editor/drafts.ts';
+import { openPackaged } from '../../services/web/views/editor/starter-files.ts';
+import { parseUrlState } from '../../services/web/data/state/url-state.ts';
+import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
+import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
+
+const textOf = (name: string): string => readFileSync(releasedPath(name), 'utf8');
+
+const filesIn = (folder: string): Map<string, string> =>
+  new Map(
+    globSync('**/*.*', { cwd: folder }).map((name) => [
+      name.replaceAll('\\', '/'),
+      readFileSync(join(folder, name), 'utf8'),
+    ]),
+  );
+
+const unwrap = (result: OpenResult): Opened => (result.ok ? result.opened : expect.fail(result.error));
+const openReleased = (name: string): Opened => unwrap(openFolder(filesIn(releasedPath(name))));
+
+describe.each(releasedFiles('*/{assignments,handouts}/*'))('the folder %s', (name) => {
+  it('opens on the command line and in the editor, with the stages that it states', () => {
+    const written = parse(textOf(`${name}/assignment.yaml`));
+    const stages = written.stages.map((stage) => ({
+      name: stage.name ?? basename(stage['built-in']),
+      points: stage.points ?? 1,
+      isHidden: stage.hidden !== undefined,
+      ...(stage.seeds && { seeds: stage.seeds }),
+    }));
+    const assignment = loadAssignment(releasedPath(name));
+    expect(assignment).toMatchObject({ name: written.name, workload: written.workload, stages });
+    expect(openReleased(name).assignment).toEqual(assignment);
+  });
+});
+
+// The key of a student's draft is a hash of this copy, so a change of one byte would hide the draft.
+it.each(releasedFiles('*/handouts/*'))("the students' copy %s is written again byte for byte", async (name) => {
+  const folder = join(temporaryFolder(), 'handout');
+  await lockstep('new', releasedPath(name.replace('handouts', 'assignments')), folder, '--copy-for', 'students');
+  expect(filesIn(folder)).toEqual(filesIn(releasedPath(name)));
+});
+
+describe('the URL of an assignment', () => {
+  const urls = releasedFiles('*/shared-urls.jsonl')
+    .flatMap((name) => textOf(name).trimEnd().split('\n'))
+    .map((line) => JSON.parse(line));
+  const open = async (url: string): Promise<Opened> => unwrap(await decodeAssignment(parseUrlState(url).assignment));
+
+  it.each(urls.filter(({ holds }) => holds?.files))('opens with all its files (%#)', async ({ url, holds }) =>
+    expect(Object.fromEntries((await open(url)).studentsCopy)).toEqual(holds.files),
+  );
+
+  it.each(urls.filter(({ url }) => /assignment=[a-z]/.test(url)))('opens by its name: $url', ({ url }) => {
+    const { view, assignment } = parseUrlState(url);
+    expect([view, openPackaged(assignment)?.assignment.name]).toEqual(['code', url.split('=').at(-1)]);
+  });
+
+  it.each(releasedFiles('*/assignment-address.txt'))('in %s opens the drafts of its folder', async (name) => {
+    const { assignment, key } = await open(textOf(name).trim());
+    expect(key).toBe(openReleased(join(name, '../assignments', assignment.name)).key);
+  });
+});
+
+describe('the editor', () => {
+  it.each([
+    ['6ff4177', 'bully', { bully: 'javascript' }],
+    ['9d941c63', 'lowest', { lowest: 'python', 'lock-lab': 'javascript' }],
+    ['690dceca', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
+  ])('finds the last assignment and every draft that %s stored', async (commit, last, languages) => {
+    const stored = new Map<string, string>(Object.entries(JSON.parse(textOf(`${commit}/editor-local-storage.json`))));
+    const texts = [...stored.values()].filter((text) => text.includes('\n'));
+    const drafts = createDrafts(() => ({
+      getItem: (key) => stored.get(key),
+      setItem: (key, text) => stored.set(key, text),
+    }));
+    const choice = createChoice(drafts, signal(undefined), openPackaged);
+    await choice.show(undefined);
+    expect([choice.shown.value.opened.assignment.name, drafts.read('language')]).toEqual([last, languages[last]]);
+
+    const found = [];
+    for (const [name, language] of Object.entries(languages)) {
+      await choice.show(choice.entries.value.find((entry) => entry.name === name)?.value ?? name);
+      const { key, studentsCopy } = choice.shown.value.opened;
+      const draft = drafts.read(`${key}.${language}`);
+      found.push(draft);
+      // A corrected version of a folder has another key, and is offered the same draft.
+      if (studentsCopy !== undefined) expect(drafts.readNamesake(name, language, 'corrected')).toBe(draft);
+    }
+    expect(found).toEqual(texts);
+  });
+
+  it.each(releasedFiles('*/editor-download.zip'))('opens the assignment in %s as that of its folder', (name) => {
+    const files = unzipSync(readFileSync(releasedPath(name)));
+    const { assignment, key } = unwrap(
+      openFolder({ get: (file) => files[`assignment/${file}`] && strFromU8(files[`assignment/${file}`]) }),
+    );
+    expect(key).toBe(openReleased(join(name, '../assignments', assignment.name)).key);
+  });
+});

@@ -1,0 +1,254 @@
+/**
+ * The solutions, skeletons, assignments and submissions of each release get the same results from this build. Never edit
+ * a fixture to make a test pass.
+ */
+import { spawnSync } from 'node:child_process';
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { libraryOf } from '../../services/starter/kit.ts';
+import { run } from '../helpers/interface/cli.ts';
+import { releasedPath, root } from '../helpers/interface/records.ts';
+import { copyReleased, copySolution, readReleased, releasedSolutions } from '../programs/released.ts';
+import { python } from '../programs/solutions.ts';
+import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
+
+const readJson = (name) => JSON.parse(readReleased(name));
+/** The wording of a failure may improve. Its seed and its invariant decide the score. */
+const outcomesOf = (stages) =>
+  stages.map(({ name, status, failure }) => [name, status, failure?.seed, failure?.invariant]);
+
+/** `line` is what follows `lockstep check`. */
+const check = async (line: string, folder: string) =>
+  JSON.parse((await run(`check ${line.replace(' -- ', ' --json -- ')}`, {}, folder)).out);
+
+const failsOnAlgorithm = {
+  status: 'failed',
+  failure: { invariant: expect.stringMatching(/^(?:clock|election|mutex|logical)\./) },
+};
+
+describe.for(releasedSolutions)('$version in $language', (solution) => {
+  const { commit, language, assignment, command } = solution;
+  const line = `${assignment} -- ${command}`;
+  const expectToPass = async (folder: string, options = ''): Promise<void> => {
+    const { ok, stages } = await check(`${options}${line}`, folder);
+    expect(outcomesOf(stages)).toEqual(
+      expect.arrayContaining(outcomesOf(readJson(`${commit}/check/passed-${language}.json`).stages)),
+    );
+    expect(ok).toBe(true);
+  };
+
+  it('the solution passes with its own library', () => expectToPass(copySolution(solution)));
+
+  it('the solution passes with the current library', () => {
+    const folder = copySolution(solution);
+    for (const { source, name } of libraryOf(language))
+      cpSync(join(root, 'services/starter', source), join(folder, name));
+    // Every stage runs. More seeds would test the algorithm again, and not the library.
+    return expectToPass(folder, '--seeds 1 ');
+  });
+
+  it('the solution passes with the command in its TASK.md', async () => {
+    const [, typed] = /^npx lockstep check (.*)$/m.exec(readReleased(`${commit}/programs/${language}/TASK.md`));
+    expect(await check(`--seeds 1 ${typed}`, copySolution(solution))).toMatchObject({ ok: true });
+  });
+
+  it('the skeleton runs, and fails on an invariant of the algorithm', async () => {
+    const folder = copySolution(solution);
+    cpSync(releasedPath(`${commit}/skeletons/${language}`), folder, { recursive: true });
+    expect((await check(line, folder)).stages[0]).toMatchObject(failsOnAlgorithm);
+  });
+});
+
+describe('an assignment folder', () => {
+  it.each([
+    ['9d941c63/assignments/copy-of-bully', '6ff4177', 'python', 'python3 bully.py', 6],
+    ['9d941c63/assignments/copy-of-majority-election', '9d941c63', 'javascript', 'node majority-election.mjs', 10],
+    ['9d941c63/assignments/clock-lab', '6ff4177', 'javascript', 'node cristian.mjs', 4],
+    ['690dceca/assignments/copy-of-vector-clock', '690dceca', 'javascript', 'node vector-clock.mjs', 5],
+    ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
+    ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
+  ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
+    const folder = copyReleased(commit, `programs/${language}`);
+    cpSync(releasedPath(name), join(folder, 'assignment'), { recursive: true });
+    expect(await check(`./assignment -- ${command}`, folder)).toMatchObject({ score: points, maxScore: points });
+  });
+
+  const skeletons = globSync('*/assignments/*/*.{py,mjs,mts}', { cwd: releasedPath('') }).toSorted();
+  const languages = { '.py': 'python', '.mjs': 'javascript', '.mts': 'typescript' };
+
+  it.each(skeletons)('starts a student with its skeleton, which fails on an invariant: %s', async (name) => {
+    const [folder, assignment] = [temporaryFolder(), releasedPath(dirname(name))];
+    await lockstep('new', assignment, folder, '--language', languages[extname(name)]);
+    expect(readFileSync(join(folder, basename(name)), 'utf8')).toBe(readReleased(name));
+    cpSync(assignment, join(folder, 'assignment'), { recursive: true });
+    const command = `${name.endsWith('.py') ? 'python3' : 'node'} ${basename(name)}`;
+    expect((await check(`./assignment -- ${command}`, folder)).stages[0]).toMatchObject(failsOnAlgorithm);
+  });
+});
+
+it.each([
+  ['9d941c63', 'lock-lab', 6, 10],
+  ['690dceca', 'time-lab', 2.5, 4.5],
+])(
+  "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
+  async (commit, lab, shown, all) => {
+    const folder = copyReleased(commit, 'download');
+    for (const [name, bytes] of Object.entries(
+      unzipSync(readFileSync(releasedPath(`${commit}/editor-download.zip`))),
+    )) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), bytes);
+    }
+    expect(await check(`./assignment -- node ${lab}.mjs`, folder)).toMatchObject({ score: shown, maxScore: shown });
+    expect(await check(`../assignments/${lab} -- node ${lab}.mjs`, folder)).toMatchObject({
+      score: all,
+      maxScore: all,
+    });
+  },
+);
+
+it('an exercise with a program has the result that 0.3.0 gave', async () => {
+  const { exercise, runtime, input, ok, result, assignment } = readJson('9d941c63/exercise/own-program.json');
+  const line = `exercise ${exercise} --clients ${input.clients} --json -- node cristian.mjs`;
+  const { out } = await run(line, {}, copyReleased('6ff4177', 'programs/javascript'));
+  expect(JSON.parse(out)).toMatchObject({ exercise, runtime, input, ok, result, assignment });
+});
+
+const following = (leader: number) => ({
+  event: [2, 'election.elected', leader],
+  action: `{"type":"leader","id":${leader}}`,
+});
+
+/** The paths start at the release's folder `check`. Each failure has `event`, and each of its nodes takes `action`. */
+const faultyPrograms = [
+  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
+  { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
+  {
+    commit: '690dceca',
+    assignment: '../assignments/time-lab',
+    file: 'lamport_clock.py',
+    event: [expect.any(Number), 'message.received', '{"time":1}'],
+    action: '{"type":"report","timestamp":1}',
+  },
+];
+
+describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assignment, file, event, action }) => {
+  const found = (pattern: string): readonly string[] =>
+    globSync(pattern, { cwd: releasedPath(`${commit}/check`) }).toSorted();
+  const readRecorded = (name: string): string => readReleased(`${commit}/check/${name}`);
+
+  it('fails the same stages, in JSON, JUnit XML, the results for Gradescope and the files of each failure', async () => {
+    const folder = copyReleased(commit, 'check');
+    rmSync(join(folder, 'failures'), { recursive: true });
+    const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+    const { code, out } = await run(
+      `check ${assignment} --seeds 1 --junit new.xml --gradescope new.json --json -- python3 ${file}`,
+      {},
+      folder,
+    );
+    const recorded = JSON.parse(readRecorded('failed.json'));
+    expect([code, outcomesOf(JSON.parse(out).stages)]).toEqual([1, outcomesOf(recorded.stages)]);
+    const tagsOf = (xml) => xml.match(/<test[^>]*>|<failure type="[^"]*"/g);
+    expect(tagsOf(read('new.xml'))).toEqual(tagsOf(readRecorded('junit.xml')));
+    const scoresOf = (text) => JSON.parse(text).tests.map(({ output: _, ...test }) => test);
+    expect(scoresOf(read('new.json'))).toEqual(scoresOf(readRecorded('results.json')));
+    expect(globSync('failures/*/*', { cwd: folder })).toEqual(expect.arrayContaining(found('failures/*/*')));
+    // The look of a diagram may change, but it still names each node, and the two ends of each arrow.
+    const labelsOf = (svg) => svg.match(/(?<=>)n\d+(?: → n\d+)?/g);
+    for (const name of found('failures/*/diagram.svg'))
+      expect(labelsOf(read(name)), name).toEqual(expect.arrayContaining([...labelsOf(readRecorded(name))]));
+  });
+
+  it.each(found('failures/*'))('is played again from the scenario in %s', async (failure) => {
+    const folder = copyReleased(commit, 'check');
+    const history = join(folder, 'again.jsonl');
+    await lockstep(
+      'run',
+      join(folder, failure, 'scenario.yaml'),
+      '--program',
+      `python3 '${join(folder, file)}'`,
+      '--history',
+      history,
+    );
+    const storyOf = (text) =>
+      text
+        .match(/.+/g)
+        .map((line) => JSON.parse(line))
+        .flatMap(({ kind, node, leader, peer, message }) =>
+          /^election\.elected|^heartbeat\.suspected/.test(kind) || message?.kind === 'program.clock'
+            ? [[node, kind, leader ?? peer ?? message?.body]]
+            : [],
+        );
+    const recorded = storyOf(readRecorded(`${failure}/history.jsonl`));
+    expect(recorded).toContainEqual(event);
+    expect(storyOf(readFileSync(history, 'utf8'))).toEqual(recorded);
+  });
+
+  it.each(found('failures/*/input-*.jsonl'))('answers %s with the current library', (name) => {
+    const folder = copyReleased(commit, 'check');
+    cpSync(join(root, 'services/starter/python/lockstep.py'), join(folder, 'lockstep.py'));
+    const input = readRecorded(name);
+    const { status, stdout } = spawnSync(python, [file], { cwd: folder, input, encoding: 'utf8' });
+    expect([status, stdout.match(/"step":\d+/g)]).toEqual([0, input.match(/"step":\d+/g)]);
+    expect(stdout).toContain(action);
+  });
+});
+
+const headingsOf = (report: string) => report.match(/^== .*/gm);
+
+/** The last column of scores.csv is a note for people. */
+function scoresIn(csv: string): readonly (readonly string[])[] {
+  const rows = csv.match(/.+/g).map((row) => row.split(','));
+  return rows.map((row) => row.slice(0, rows[0].indexOf('note')));
+}
+
+// The paths start at the release's folder `grade`.
+it.for([
+  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
+  { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
+  {
+    commit: '690dceca',
+    assignment: '../assignments/time-lab',
+    file: 'time_lab.py',
+    source: '../submissions/moodle.zip',
+  },
+])('a class of $commit gets the same scores', async ({ commit, assignment, file, source }) => {
+  const results = copyReleased(commit, 'grade');
+  const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;
+  const { submissions } = JSON.parse((await run(line, {}, results)).out);
+  const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
+  expect(submissions.map(scoreOf)).toEqual(readJson(`${commit}/grade/grade.json`).submissions.map(scoreOf));
+
+  const read = (name) => readFileSync(join(results, name), 'utf8');
+  expect(scoresIn(read('new.csv'))).toEqual(scoresIn(read('scores.csv')));
+  for (const { submission } of submissions)
+    expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
+});
+
+describe.each(readReleased('690dceca/gradebook/commands.txt').match(/.+/g))('a gradebook of 0.4.0: %s', (line) => {
+  const words = line
+    .replace(/ > .*/, '')
+    .match(/"[^"]*"|\S+/g)
+    .map((word) => word.replaceAll('"', ''));
+  const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words[words.indexOf(flag) + 1]);
+  const [filled, feedback] = ['-filled.csv', '-feedback.zip'].map((end) => gradebook.replace('.csv', end));
+
+  it.each([gradebook, filled])('gives the same marks and reports from %s', async (source) => {
+    const folder = copyReleased('690dceca');
+    writeFileSync(join(folder, gradebook), readReleased(`690dceca/${source}`));
+    for (const name of [scores, filled, feedback]) rmSync(join(folder, name));
+    const { code, err } = await run(words, {}, folder);
+    expect(code, err).toBe(0);
+    const resultsIn = (place: string) => ({
+      scores: scoresIn(readFileSync(join(place, scores), 'utf8')),
+      filled: readFileSync(join(place, filled), 'utf8'),
+      reports: Object.entries(unzipSync(readFileSync(join(place, feedback)))).map(([name, bytes]) => [
+        name,
+        headingsOf(strFromU8(bytes)),
+      ]),
+    });
+    expect(resultsIn(folder)).toEqual(resultsIn(releasedPath('690dceca')));
+  });
+});

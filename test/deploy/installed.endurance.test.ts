@@ -1,0 +1,186 @@
+/**
+ * The package as a user installs it: `npm install` in an empty folder, with dependencies from the registry. The git URL
+ * installs the committed HEAD, and so do the fresh clones.
+ */
+import { execFile } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { basename, delimiter, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { afterAll, expect, it } from 'vitest';
+import { nodePackage, nodeVersion } from '../../services/lab/download-node.cjs';
+
+const checkout = fileURLToPath(new URL('../..', import.meta.url));
+const scratch = mkdtempSync(join(tmpdir(), 'lockstep-installed-'));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+/**
+ * The environment of a user's shell: without what vitest and `npm run` add, such as the tools of the checkout on the
+ * PATH.
+ */
+const isAdded = /^(?:NODE_OPTIONS|NODE_ENV|MODE|VITEST.*|INIT_CWD|npm_(?!config_(?:registry|cafile)$).*)$/;
+const shell = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isAdded.test(name)));
+const folders = (shell.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
+
+/** This Node may lie among the tools of the checkout, so the tests get a copy in a folder of its own. */
+const ownNode = join(scratch, 'own-node');
+cpSync(process.execPath, join(ownNode, basename(process.execPath)));
+
+function shellIn(cwd, tools = [ownNode], variables = {}) {
+  const env = { ...shell, ...variables, PATH: [...tools, ...folders].join(delimiter) };
+  return (program, ...args) => promisify(execFile)(program, args, { cwd, env, maxBuffer: 32 << 20 });
+}
+
+/** Installs these versions of Node and npm, and returns the folder of their programs. */
+async function installTools(node, npm) {
+  const folder = join(scratch, `node-${node}-npm-${npm}`);
+  mkdirSync(folder);
+  const packages = [`node-${process.platform}-${process.arch}@${node}`, `npm@${npm}`];
+  await shellIn(folder)('npm', 'install', '--prefix', '.', '--no-audit', '--no-fund', ...packages);
+  return join(folder, 'node_modules', '.bin');
+}
+
+async function tarball() {
+  const find = () => readdirSync(scratch).find((name) => name.endsWith('.tgz'));
+  if (find() === undefined) await shellIn(checkout)('npm', 'pack', '--pack-destination', scratch);
+  return join(scratch, find() ?? '');
+}
+
+async function installNow(source, node, npm) {
+  const folder = join(scratch, `${source}-${node}`);
+  const [tools, from] = await Promise.all([
+    toolsOf(node, npm),
+    source === 'git' ? `git+${pathToFileURL(checkout)}` : tarball(),
+  ]);
+  const run = shellIn(folder, [tools]);
+  mkdirSync(folder);
+  expect((await run('node', '--version')).stdout).toMatch(new RegExp(`^v${node}\\.`));
+  expect((await run('npm', '--version')).stdout).toMatch(new RegExp(`^${npm}\\.`));
+  await run('npm', 'install', '--no-audit', '--no-fund', ...(source === 'git' ? ['--allow-git=all'] : []), from);
+  return { folder, run };
+}
+
+/** The tests share one installation for each source and version of Node. */
+const toolFolders = {};
+const toolsOf = (node, npm) => (toolFolders[`${node}-${npm}`] ??= installTools(node, npm));
+const installations = {};
+const install = (source, node, npm) => (installations[`${source}-${node}`] ??= installNow(source, node, npm));
+
+/** npm 12 needs Node 22, and runs no install script. On Node 20 and 22, Lockstep must get Node 24. */
+const cases = ['tarball', 'git'].flatMap((source) => [
+  [source, 20, 11],
+  [source, 22, 12],
+  [source, 24, 12],
+]);
+
+it.each(cases)(
+  'from the %s source, on Node %i with npm %i, runs the demo and prints a Compose file with a complete build context',
+  { timeout: 600_000 },
+  async (source, node, npm) => {
+    const { folder, run } = await install(source, node, npm);
+    expect(existsSync(join(folder, 'node_modules/lockstep/dist/page/index.html'))).toBe(true);
+    const demo = await run('npx', '--no', 'lockstep', 'demo', '--json');
+    expect(JSON.parse(demo.stdout)).toMatchObject({
+      ok: true,
+      world: 'processes',
+      killed: 'master',
+      leader: 'sols',
+      bugs: [],
+    });
+    const { stdout, stderr } = await run('npx', '--no', 'lockstep', 'compose');
+    expect(stderr).not.toContain('Downloading');
+    expect(existsSync(join(folder, 'node_modules/lockstep/node_modules/.cache/lockstep', nodePackage))).toBe(node < 24);
+    const context = JSON.parse(/\{context: ("[^"]+")/.exec(stdout)?.[1] ?? '');
+    for (const file of ['Dockerfile', 'package-lock.json', 'services/node/main.ts', 'grafana/dashboards/clocks.json'])
+      expect(existsSync(join(context, file)), file).toBe(true);
+  },
+);
+
+it.each(cases)(
+  'from the %s source, on Node %i with npm %i, writes a skeleton and checks it',
+  async (source, node, npm) => {
+    const { run } = await install(source, node, npm);
+    const { stdout } = await run('npx', '--no', 'lockstep', 'new', 'bully', 'mine', '--language', 'javascript');
+    expect(stdout).toContain('npx lockstep check bully -- node mine/bully.mjs');
+    const failure = await run('npx', '--no', '--', 'lockstep', 'check', 'bully', '--', 'node', 'mine/bully.mjs').catch(
+      (error) => error,
+    );
+    expect(failure).toMatchObject({ code: 1, stdout: expect.stringContaining('election.agreement') });
+  },
+);
+
+it('runs the cluster in containers, built by the classic builder, and its commands find it', {
+  timeout: 900_000,
+}, async (test) => {
+  const { folder, run } = await install('tarball', 24, 12);
+  const version = `installed-${process.pid}`;
+  const settings = {
+    COMPOSE_PROJECT_NAME: `lockstep-${version}`,
+    LOCKSTEP_VERSION: version,
+    CONSOLE_PORT: 0,
+    PROMETHEUS_PORT: 0,
+    GRAFANA_PORT: 0,
+  };
+  const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
+  writeFileSync(join(folder, '.env'), lines.join(''));
+  writeFileSync(join(folder, 'compose.yml'), (await run('npx', '--no', 'lockstep', 'compose')).stdout);
+  test.onTestFinished(async () => {
+    await run('docker', 'compose', 'down', '--volumes', '--timeout', '2');
+    await run('docker', 'image', 'rm', `lockstep/node:${version}`);
+  });
+  await run('env', 'DOCKER_BUILDKIT=0', 'docker', 'compose', 'up', '--detach');
+  const lockstep = async (...args) => JSON.parse((await run('npx', '--no', 'lockstep', ...args, '--json')).stdout);
+  await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ world: 'docker', leader: 'master' });
+  await lockstep('kill', 'master');
+  await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ leader: 'sols' });
+});
+
+it.each(cases)(
+  'from the %s source, on Node %i with npm %i, prints the help, and completes a command',
+  async (source, node, npm) => {
+    const { run } = await install(source, node, npm);
+    const lockstep = async (...args) => (await run('node', 'node_modules/.bin/lockstep', ...args)).stdout;
+    expect(await lockstep('help')).toContain('Getting started:');
+    expect(await lockstep('completion', 'bash', '--line=lockstep up --mode s')).toBe('none\ns\nsafe\n');
+  },
+);
+
+/** npm 11.19 passes `allow-scripts` to scripts as a variable, and refuses that variable. Node 20 comes with npm 10. */
+it.each([
+  [20, '10'],
+  [20, '11.19'],
+  [22, '12'],
+  [24, '12'],
+])(
+  'a fresh clone works on Node %i with npm %s, for a user whose settings have allow-scripts',
+  { timeout: 600_000 },
+  async (node, npm) => {
+    const [clone, settings, usual] = [
+      join(scratch, `clone-${node}-${npm}`),
+      join(scratch, 'npmrc'),
+      join(homedir(), '.npmrc'),
+    ];
+    writeFileSync(settings, `${existsSync(usual) ? readFileSync(usual, 'utf8') : ''}\nallow-scripts=esbuild\n`);
+    await shellIn(scratch)('git', 'clone', '--depth', '1', `${pathToFileURL(checkout)}`, clone);
+    const run = shellIn(clone, [await toolsOf(node, npm)], { npm_config_userconfig: settings });
+    const tested = await run('npm', 'test', '--', 'test/project/lockfile.test.ts');
+    expect(tested.stderr).toContain('they are not installed yet');
+    await run('npm', 'ci');
+    expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(node < 24);
+    expect((await run('npx', '-c', 'node --version')).stdout).toMatch(/^v24\./);
+    const started = await run('npm', 'start', '--', '--help');
+    expect(started.stdout).toContain('--console-port');
+    expect(started.stderr).not.toContain('Installing');
+  },
+);
+
+it('pins the checksum that the registry has for the Node of Windows, and of both kinds of Linux and Mac', async () => {
+  const source = readFileSync(join(checkout, 'services/lab/download-node.cjs'), 'utf8');
+  const pins = [...source.matchAll(/'(node-[\w-]+)':\s+'(sha512-\S+)'/g)];
+  expect(pins).toHaveLength(5);
+  for (const [, name, checksum] of pins) {
+    const { stdout } = await shellIn(scratch)('npm', 'view', `${name}@${nodeVersion}`, 'dist.integrity');
+    expect(stdout.trim(), name).toBe(checksum);
+  }
+});

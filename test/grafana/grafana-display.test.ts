@@ -1,0 +1,193 @@
+/**
+ * Properties of the dashboard JSON that decide what Grafana draws. The rules come from reading the source of Grafana's
+ * packages (`@grafana/data` and `@grafana/ui` 13.2.3, `@grafana/prometheus` 13.1.4, `@grafana/scenes` 9.2.2) and of its
+ * panels (revisions of unknown version):
+ *
+ * - A status history refuses more points than half its width in pixels, so the dashboards use state timelines.
+ * - A timeline needs the colour mode `fixed`, because the default mode is continuous and has no legend.
+ * - `palette-classic-by-name` hashes the name, so two series can collide, and two series of one node differ.
+ * - The colour overrides match the start of a series' name, so that name must start with the node's.
+ * - Without an `allValue`, "All" means only the values that Grafana fetched last.
+ */
+import { readFileSync } from 'node:fs';
+import { parseEnv } from 'node:util';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { maxInSyncSeconds } from '../../grafana/build/expressions.ts';
+import { parseCluster } from '../../services/common/cluster.ts';
+import { assignHues, ledgerHue } from '../../services/web/styles/hues.ts';
+import { electionKinds, electionNames } from '../../shared/algorithms/elections/index.ts';
+import { kindsOf, lockNames } from '../../shared/algorithms/locks/index.ts';
+import { type Metric, metrics } from '../../shared/runtime/metrics/metrics.ts';
+import { maxInSyncUs } from '../../shared/runtime/sentences/sync-status.ts';
+import { allValues, dashboards, fixedColourOf, panels } from '../helpers/grafana/dashboards.ts';
+import { rangeSeconds, substituteVariables } from '../helpers/grafana/expressions.ts';
+
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const ofType = (type) => panels.filter((panel) => panel.type === type).map((panel) => [panel.title, panel]);
+const titled = (title) => panels.find((panel) => panel.title === title);
+
+const kindsOfElection = (name) => [...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')])];
+
+describe('panel options', () => {
+  test('no panel is a status history, which refuses more points than half its width in pixels', () => {
+    expect(new Set(panels.map(({ type }) => type))).toEqual(new Set(['stat', 'timeseries', 'state-timeline']));
+  });
+
+  test.each(ofType('state-timeline'))(
+    'timeline "%s" names its states, and a legend has a different colour for each',
+    (_, { fieldConfig, options }) => {
+      expect(fieldConfig.defaults.color.mode).toBe('fixed');
+      if (!options.legend.showLegend) return expect(options.showValue).toBe('auto');
+      const colours = Object.values(fieldConfig.defaults.mappings[0].options).map(({ color }) => color);
+      expect(new Set(colours).size).toBe(colours.length);
+    },
+  );
+
+  test.each(ofType('timeseries'))(
+    'graph "%s" shows single samples, and does not hash names to colours',
+    (_, { fieldConfig }) => {
+      expect(fieldConfig.defaults).toMatchObject({
+        color: { mode: 'palette-classic' },
+        custom: { showPoints: 'auto', spanNulls: false },
+      });
+    },
+  );
+});
+
+describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the first screen of %s', (_, dashboard) => {
+  const [heading, ...rest] = dashboard.panels;
+  const open = rest.filter(({ type }) => type !== 'row');
+
+  test('begins with a question and a command to try, and collapses what does not fit into 768 pixels', () => {
+    expect(heading).toMatchObject({
+      type: 'row',
+      collapsed: false,
+      title: expect.stringMatching(/\?$/),
+    });
+    expect(open.filter(({ type }) => type === 'text')).toMatchObject([
+      { options: { content: expect.stringMatching(/`docker compose .+`$/) } },
+    ]);
+    // 16 grid units are 600 pixels. Grafana's own bars take about 110.
+    expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(16);
+    for (const row of rest.slice(open.length)) expect(row).toMatchObject({ type: 'row', collapsed: true });
+  });
+
+  test('has three controls, and no annotations that could cover a graph', () => {
+    expect(dashboard.templating.list.filter(({ hide }) => hide !== 2).map(({ name }) => name)).toEqual(['node']);
+    expect(dashboard.links).toMatchObject([{ type: 'dashboards', asDropdown: true }, { type: 'link' }]);
+    expect(dashboard.annotations.list).toEqual([]);
+    expect(dashboard.time.from).toBe(`now-${rangeSeconds / 60}m`);
+  });
+});
+
+describe('the home dashboard', () => {
+  const [, offsets, roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
+
+  test('calls clocks in sync within the same limit as the console', () =>
+    expect(maxInSyncSeconds * 1e6).toBe(maxInSyncUs));
+
+  test('draws the offsets on a linear axis that never magnifies clocks in sync', () => {
+    const { custom } = offsets.fieldConfig.defaults;
+    expect(custom).toMatchObject({ axisCenteredZero: true, axisSoftMin: -0.01, axisSoftMax: 0.01 });
+    expect(custom.scaleDistribution).toBeUndefined();
+  });
+
+  test('has the roles under the offsets, on the same time axis', () => {
+    const { x, w, y, h } = offsets.gridPos;
+    expect(roles).toMatchObject({ type: 'state-timeline', gridPos: { x, w, y: y + h } });
+    expect(roles.fieldConfig.defaults.custom.axisWidth).toBe(offsets.fieldConfig.defaults.custom.axisWidth);
+  });
+});
+
+describe('colours', () => {
+  const [darkTheme] = read('services/web/styles/tokens.css').split('@media');
+  const hues = Object.fromEntries(
+    [...darkTheme.matchAll(/--hue-(\d+): (#\w+)/g)].map(([, hue, value]) => [hue, value]),
+  );
+  const clusters = {
+    'docker-compose.yml': /:-(.+)\}/.exec(
+      parse(read('docker-compose.yml'), { merge: true }).services.kmc.environment.CLUSTER,
+    )[1],
+    'ten.env': parseEnv(read('ten.env')).CLUSTER,
+  };
+  const nodeSeries = panels
+    .filter(({ type, options }) => type === 'timeseries' || options.textMode === 'value_and_name')
+    .flatMap((panel) => panel.targets.map(({ legendFormat }) => ({ panel, legendFormat })))
+    .filter(({ legendFormat }) => /\{\{(node|peer)\}\}/.test(legendFormat));
+
+  test.each(Object.entries(clusters))('every series of a node in %s has its web UI colour', (_, text) => {
+    const { cluster } = parseCluster(text);
+    const nodes = [...assignHues(cluster), { name: 'ledger', hue: ledgerHue }];
+    expect(new Set(nodes.map(({ hue }) => hues[hue])).size).toBe(cluster.length);
+    expect(nodeSeries).not.toEqual([]);
+    for (const { panel, legendFormat } of nodeSeries)
+      for (const { name, hue } of nodes) {
+        const series = legendFormat.replace(/\{\{(node|peer)\}\}/, name).replaceAll(/\{\{\w+\}\}/g, 'sols');
+        expect(fixedColourOf(panel, series), `${panel.title}: ${series}`).toBe(hues[hue]);
+      }
+  });
+
+  test('a node does not take the colour of a node whose name is a prefix of its own', () => {
+    expect(['mit', 'mit-2'].map((name) => fixedColourOf(titled('Term of each node'), name))).toEqual([
+      hues[2],
+      undefined,
+    ]);
+  });
+
+  test.each([
+    [5, 2, [1, 2, 3, 4, 5, 6, 7]],
+    [10, 2, [1, 2, 3, 4, 5, 8, 9, 10, 11, 12, 6, 7]],
+    [2, 3, [1, 2, 6, 7, 3]],
+    [13, 0, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 1]],
+  ])('%i members and %i devices get the hues %j', (members, devices, expected) => {
+    const cluster = Array.from({ length: members + devices }, (_, id) => ({
+      id,
+      role: id < members ? 'member' : 'device',
+    }));
+    expect(assignHues(cluster.toReversed()).map(({ hue }) => hue)).toEqual(expected);
+  });
+
+  test.each(electionNames)('each message kind of %s has its own colour', (name) => {
+    const panel = titled('Election messages sent in the last 10 s and not known to be lost');
+    const colours = kindsOfElection(name).flatMap((kind) => fixedColourOf(panel, kind) ?? []);
+    expect(new Set(colours).size).toBe(kindsOfElection(name).length);
+  });
+
+  test.each<[string, Metric['labels'][string] | undefined]>([
+    ['Synchronisation rounds in 10 s', metrics.lockstep_sync_rounds_total.labels.result],
+    ['Lock incidents in the last 10 s', metrics.lockstep_mutex_incidents_total.labels.what],
+    ['Messages per second', metrics.lockstep_messages_total.labels.outcome],
+  ])('each series of "%s" has a fixed colour of its own', (title, values = []) => {
+    const names = [...values].filter((name) => name !== 'asked-again');
+    expect(new Set(names.flatMap((name) => fixedColourOf(titled(title), name) ?? [])).size).toBe(names.length);
+  });
+
+  test('of the past, only a bug is red', () => {
+    for (const { type, title, fieldConfig } of panels.filter(({ type }) => type !== 'stat')) {
+      const red = JSON.stringify(fieldConfig).match(/(?:"text":"[^"]+",)?"\w+":"(?:\w+-)*red"/g) ?? [];
+      expect(red, `${type} ${title}`).toEqual(title.startsWith('Invariants') ? ['"text":"bug","color":"red"'] : []);
+    }
+  });
+});
+
+describe('"All"', () => {
+  const selects = (pattern, values) =>
+    values.filter((value) => new RegExp(`^(?:${substituteVariables(pattern)})$`).test(value));
+  const kinds = { election: electionNames.flatMap(kindsOfElection), mutex: lockNames.flatMap(kindsOf) };
+
+  test('never depends on the values that Grafana has fetched', () => {
+    const variables = dashboards.flatMap(({ templating }) => templating.list).filter(({ includeAll }) => includeAll);
+    expect(variables.filter(({ name, allValue }) => !allValue || allValue !== allValues[name])).toEqual([]);
+  });
+
+  test.each([
+    ['election', electionNames],
+    ['mutex', lockNames],
+  ])('selects every %s algorithm and only their message kinds', (variable, names) => {
+    expect(selects(`$${variable}`, names)).toEqual(names);
+    expect(selects(`$${variable}[.].+`, [...kinds.election, ...kinds.mutex, 'berkeley.poll', 'ledger.write'])).toEqual(
+      kinds[variable],
+    );
+  });
+});

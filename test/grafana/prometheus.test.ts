@@ -1,0 +1,331 @@
+/**
+ * Tests the Prometheus rules. promtool parses every configuration, rule and query, and simulates each alert. Those
+ * tests are skipped if promtool is not installed.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import {
+  countInLastMinute,
+  downTargets,
+  exactIncrease,
+  orNone,
+  verdictsOn,
+} from '../../grafana/build/expressions.ts';
+import { files } from '../../grafana/build/files.ts';
+import { panels, panelsOf } from '../helpers/grafana/dashboards.ts';
+import { alerts, findErrors, recording, substituteVariables } from '../helpers/grafana/expressions.ts';
+
+const folder = fileURLToPath(new URL('../../grafana/prometheus', import.meta.url));
+const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
+const skipNote = hasPromtool
+  ? ''
+  : ' (skipped: promtool is not installed: it is in the package promtool or prometheus)';
+
+function promtool(...args: readonly string[]): string {
+  const { status, stdout, stderr } = spawnSync('promtool', args, { cwd: folder, encoding: 'utf8', timeout: 60_000 });
+  return status === 0 ? 'ok' : `${stdout}${stderr}`;
+}
+
+interface Case {
+  readonly alert_rule_test?: readonly {
+    readonly eval_time: string;
+    readonly alertname: string;
+    readonly exp_alerts: readonly unknown[];
+  }[];
+  readonly promql_expr_test?: readonly { readonly expr: string }[];
+}
+const { tests }: { tests: Case[] } = parse(readFileSync(join(folder, 'alerts.test.yml'), 'utf8'));
+const alertTests = tests.flatMap(({ alert_rule_test = [] }) => alert_rule_test);
+
+describe('rules', () => {
+  test.each([
+    ...alerts.map(({ alert, expr }) => [alert, expr] as const),
+    ...recording.map(({ record, expr }) => [record, expr] as const),
+  ])('%s is a valid expression', (_, expr) => expect(findErrors(expr)).toEqual([]));
+
+  test.each(alerts.map(({ alert }) => alert))('%s has a test in which it is silent, fires and resolves', (alert) => {
+    const fires = alertTests
+      .filter(({ alertname }) => alertname === alert)
+      .toSorted((a, b) => Number.parseInt(a.eval_time, 10) - Number.parseInt(b.eval_time, 10))
+      .map(({ exp_alerts }) => exp_alerts.length > 0);
+    expect(fires.join()).toMatch(/false.*true.*false/);
+  });
+
+  test.each(recording.map(({ record }) => record))('%s is tested', (record) => {
+    const queries = tests.flatMap(({ promql_expr_test = [] }) => promql_expr_test.map(({ expr }) => expr));
+    expect(queries.filter((expr) => expr.startsWith(record))).not.toEqual([]);
+  });
+});
+
+describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
+  let scratch = '';
+  beforeAll(() => {
+    scratch = mkdtempSync(join(tmpdir(), 'lockstep-promtool-'));
+  });
+  afterAll(() => rmSync(scratch, { recursive: true }));
+
+  /** Checks each query as a recording rule, because an old promtool cannot check a query alone. */
+  function check(queries: readonly string[]): string {
+    const rules = queries.map((expr, at) => ({ record: `query:${at}`, expr: substituteVariables(expr) }));
+    const path = join(scratch, 'queries.yml');
+    writeFileSync(path, JSON.stringify({ groups: [{ name: 'queries', rules }] }));
+    return promtool('check', 'rules', path);
+  }
+
+  test.each(['prometheus.yml', 'from-file.yml'])('accepts %s, as the image has it', (file) => {
+    cpSync(folder, scratch, { recursive: true });
+    execFileSync(process.execPath, ['services/lab/build-prometheus-config.ts', scratch]);
+    expect(promtool('check', 'config', join(scratch, file))).toBe('ok');
+  });
+  test.each(['recording.yml', 'alerts.yml'])('accepts %s', (file) =>
+    expect(promtool('check', 'rules', file)).toBe('ok'),
+  );
+  test('confirms that every alert fires and resolves as its test says', () =>
+    expect(promtool('test', 'rules', 'alerts.test.yml')).toBe('ok'));
+
+  test.each(files)('parses every query of %s', (_, text) => {
+    const dashboard = JSON.parse(text);
+    const queries = panelsOf(dashboard).flatMap(({ targets }) => targets.map(({ expr }) => expr));
+    expect(queries.length).toBeGreaterThanOrEqual(panelsOf(dashboard).length);
+    expect(check(queries)).toBe('ok');
+  });
+
+  /**
+   * Checks the results of a query over series that are scraped once a second from 0 s. Returns 'ok', or the output of
+   * promtool.
+   */
+  function checkResults(
+    expr: string,
+    scrapes: Readonly<Record<string, string>>,
+    at: Readonly<Record<string, Readonly<Record<string, number>>>>,
+  ): string {
+    const queries = Object.entries(at).map(([time, samples]) => ({
+      expr,
+      eval_time: time,
+      exp_samples: Object.entries(samples).map(([labels, value]) => ({ labels, value })),
+    }));
+    const input_series = Object.entries(scrapes).map(([series, values]) => ({ series, values }));
+    const path = join(scratch, 'answers.yml');
+    writeFileSync(
+      path,
+      JSON.stringify({
+        evaluation_interval: '1s',
+        tests: [{ interval: '1s', input_series, promql_expr_test: queries }],
+      }),
+    );
+    return promtool('test', 'rules', path);
+  }
+
+  describe('exactIncrease', () => {
+    const sent = 'lockstep_messages_total{node="kmc",kind="bully.election"}';
+    const began = 'process_start_time_seconds{node="kmc"}';
+    const live = substituteVariables(exactIncrease('lockstep_messages_total', 'kind'));
+    const bully = (count: number) => ({ '{kind="bully.election"}': count });
+    const old = '-1000x100';
+
+    test('counts ten seconds exactly, wherever the scrapes fall, unlike `increase`', () => {
+      const scrapes = { [sent]: '100x20 109x60', [began]: old };
+      const exactly = {
+        '15300ms': bully(0),
+        '21700ms': bully(9),
+        '25s': bully(9),
+        '30999ms': bully(9),
+        '32200ms': bully(0),
+      };
+      expect(checkResults(live, scrapes, exactly)).toBe('ok');
+      const estimated = 'sum by (kind) (increase(lockstep_messages_total[10s]))';
+      expect(checkResults(estimated, scrapes, { '25300ms': bully(9) })).toContain('"bully.election"} 1E+01');
+    });
+
+    test('sums several nodes', () => {
+      const others = {
+        'lockstep_messages_total{node="mit",kind="bully.election"}': '70x22 75x60',
+        'process_start_time_seconds{node="mit"}': old,
+      };
+      const scrapes = { [sent]: '0x20 9x60', [began]: old, ...others };
+      expect(
+        checkResults(live, scrapes, {
+          '22400ms': bully(9),
+          '26300ms': bully(14),
+          '30300ms': bully(14),
+          '32600ms': bully(5),
+        }),
+      ).toBe('ok');
+    });
+
+    test('gives the maximum of any ten seconds in a long step', () => {
+      const scrapes = { [sent]: '0x20 9x10 12x60', [began]: old };
+      const zoomed = substituteVariables(exactIncrease('lockstep_messages_total', 'kind'), 20);
+      expect(
+        checkResults(zoomed, scrapes, { '20s': bully(0), '40s': bully(9), '60s': bully(3), '80s': bully(0) }),
+      ).toBe('ok');
+    });
+
+    test('counts everything since a restart', () => {
+      const scrapes = { [sent]: '5x20 stale _x4 3x30', [began]: `${'-1000x20'} stale _x4 25x30` };
+      expect(
+        checkResults(live, scrapes, {
+          '22500ms': bully(0),
+          '26500ms': bully(3),
+          '34500ms': bully(3),
+          '37500ms': bully(0),
+        }),
+      ).toBe('ok');
+      // The restart is so quick that no scrape fails.
+      const soon = { [sent]: '5x20 7x30', [began]: '-1000x20 20x30' };
+      expect(checkResults(live, soon, { '21500ms': bully(7), '29500ms': bully(7), '32500ms': bully(0) })).toBe('ok');
+    });
+
+    test('counts only the new messages after a pause', () => {
+      const short = { [sent]: '500x20 stale _x3 503x30', [began]: '-1000x20 stale _x3 -1000x30' };
+      expect(
+        checkResults(live, short, {
+          '22500ms': bully(0),
+          '25500ms': bully(3),
+          '30500ms': bully(3),
+          '32500ms': bully(0),
+        }),
+      ).toBe('ok');
+      const long = { [sent]: '500x20 stale _x28 503x2 505x30', [began]: '-1000x20 stale _x28 -1000x33' };
+      expect(
+        checkResults(live, long, { '40500ms': {}, '50500ms': bully(0), '55500ms': bully(2), '65500ms': bully(0) }),
+      ).toBe('ok');
+    });
+
+    test('counts up to the last scrape of a killed node', () => {
+      const scrapes = { [sent]: '500x20 503 stale _x50', [began]: '-1000x21 stale _x50' };
+      expect(checkResults(live, scrapes, { '25500ms': bully(3), '45500ms': {} })).toBe('ok');
+    });
+
+    test('counts a new algorithm at once, and nothing from before Prometheus started', () => {
+      expect(
+        checkResults(
+          live,
+          { [sent]: '_x20 0x1 2x30', [began]: old },
+          { '15s': {}, '22500ms': bully(2), '35500ms': bully(0) },
+        ),
+      ).toBe('ok');
+      const late = { [sent]: '_x20 700x30', [began]: '_x20 -1000x30' };
+      expect(checkResults(live, late, { '21500ms': bully(0), '31500ms': bully(0) })).toBe('ok');
+    });
+  });
+
+  /** The first query of the panel with this title. */
+  const queryOf = (wanted: string): string =>
+    substituteVariables(panels.find(({ title }) => title === wanted)?.targets[0]?.expr ?? '');
+
+  test('counts a whole minute exactly, also across a restart and a pause', () => {
+    const scrapes = {
+      'lockstep_mutex_entries_total{node="kmc"}': '5x70 9x9 stale _x4 0 2x100',
+      'lockstep_mutex_entries_total{node="mit"}': '7x70 stale _x20 8x100',
+    };
+    const expected = {
+      '65s': { '{}': 0 },
+      '75s': { '{}': 4 },
+      '100s': { '{}': 7 },
+      '140s': { '{}': 3 },
+      '160s': { '{}': 0 },
+    };
+    expect(checkResults(countInLastMinute('lockstep_mutex_entries_total'), scrapes, expected)).toBe('ok');
+  });
+
+  test('shows no verdict on an invariant that has not been checked, and says when it holds again', () => {
+    const values = {
+      holds: '0x10 1x10 0x30',
+      'at-risk': '0x52',
+      'expected-violation': '0x32 1x19',
+      bug: '0x21 1x10 0x19',
+      inconclusive: '0x52',
+    };
+    const scrapes = Object.fromEntries(
+      Object.entries(values).map(([verdict, each]) => [`lockstep_rule_verdict{rule="a",verdict="${verdict}"}`, each]),
+    );
+    scrapes['lockstep_rule_violated{rule="a"}'] = '0x32 1x7 0x11';
+    const state = (value) => ({ '{rule="a"}': value });
+    const expected = { '5s': {}, '15s': state(0), '25s': state(3), '35s': state(2), '45s': state(5) };
+    expect(checkResults(verdictsOn('a'), scrapes, expected)).toBe('ok');
+  });
+
+  test('calls a node down after two failed scrapes if it has run, and after 30 s if it never starts', () => {
+    const scrapes = {
+      'up{job="lockstep",node="mit"}': '1x9 0x200',
+      'up{job="lockstep",node="kmc"}': '0x9 1x24 0 1x200',
+      'up{job="lockstep",node="sols"}': '0x210',
+    };
+    const [mit, sols] = [{ '{node="mit"}': 0 }, { '{node="sols"}': 0 }];
+    const expected = { '5s': {}, '11s': mit, '35s': { ...mit, ...sols }, '200s': { ...mit, ...sols } };
+    expect(checkResults(`max by (node) ${downTargets('node!=""')}`, scrapes, expected)).toBe('ok');
+  });
+
+  test('names the last event with its age, and takes neither a slow start nor failed scrapes for an event', () => {
+    const scrapes = {
+      'process_start_time_seconds{job="lockstep",node="kmc"}': '0x900',
+      'process_start_time_seconds{job="lockstep",node="mit"}': '_x5 4x54 stale _x19 79x820',
+      // sols misses scrapes from 40 s, and is paused from 160 s.
+      'process_start_time_seconds{job="lockstep",node="sols"}': '1x39 stale _x4 1x114 stale _x4 1x735',
+      'up{job="lockstep",node="sols"}': '1x39 0x4 1x114 0x4 1x735',
+      'lockstep_stalls_total{node="sols"}': '0x39 stale _x4 0x114 stale _x4 1x735',
+      'lockstep_console_clock_state{peer="sols"}': '1x159 NaN NaN NaN NaN NaN 1x735',
+      'up{job="lockstep",node="kmc"}': '1x39 0 1x860',
+      'up{job="lockstep",node="mit"}': '0x4 1x4 0x4 1x44 0x19 1x820',
+      'lockstep_clock_faults_total{node="kmc",kind="step"}': '0x99 1x800',
+      'lockstep_console_faults_active{kind="partition"}': '0x119 1x19 0x760',
+    };
+    const event = (name: string, age: number) => ({ [`{event="${name}"}`]: age });
+    expect(
+      checkResults(queryOf('Last event'), scrapes, {
+        '44s': event('cluster started', 44),
+        '50s': event('cluster started', 50),
+        '70s': event('mit last ran', 9),
+        '90s': event('mit came back', 10),
+        '110s': event('clocks set apart', 10),
+        '130s': event('partition began', 10),
+        '150s': event('partition ended', 10),
+        '164s': event('sols last ran', 3),
+        '175s': event('sols resumed', 10),
+        '800s': event('none for', -1),
+      }),
+    ).toBe('ok');
+  });
+
+  test('shows a clock that is ahead of the leader as positive', () => {
+    const scrapes = {
+      'lockstep_clock_true_offset_seconds{node="kmc"}': 'NaN -0.5x4 0x20',
+      'lockstep_clock_true_offset_seconds{node="mit"}': '0.75x25',
+    };
+    const graph = queryOf('Offset from the leader (above zero: ahead of the leader)');
+    expect(checkResults(graph, scrapes, { '3s': { '{node="kmc"}': 0.5, '{node="mit"}': -0.75 } })).toBe('ok');
+    expect(checkResults(queryOf('Furthest ahead in the graph'), scrapes, { '20s': { '{node="kmc"}': 0.5 } })).toBe(
+      'ok',
+    );
+  });
+
+  test('names the leader, or shows a placeholder if there is none', () => {
+    const scrapes = {
+      'lockstep_election_is_leader{node="mit"}': '1x10 0x10',
+      'lockstep_election_is_leader{node="kmc"}': '0x20',
+    };
+    const leader = (name: string, value: number, metric = '') => ({ [`${metric}{node="${name}"}`]: value });
+    const expected = { '5s': leader('mit', 1, 'lockstep_election_is_leader'), '15s': leader('none', 0) };
+    expect(checkResults(orNone('lockstep_election_is_leader == 1'), scrapes, expected)).toBe('ok');
+  });
+
+  test('reports an election storm at 21 elections a minute but not at 20, wherever the scrapes fall', () => {
+    const { expr = '' } = alerts.find(({ alert }) => alert === 'LockstepElectionStorm') ?? {};
+    const started = 'lockstep_election_started_total{node="kmc",algorithm="bully"}';
+    const storm = `(${expr}) > bool 0`;
+    for (const time of ['60300ms', '60700ms', '62100ms']) {
+      expect(checkResults(storm, { [started]: '0x30 20x60' }, { [time]: {} }), `20 at ${time}`).toBe('ok');
+      expect(checkResults(storm, { [started]: '0x30 21x60' }, { [time]: { '{node="kmc"}': 1 } }), `21 at ${time}`).toBe(
+        'ok',
+      );
+    }
+  });
+
+  test('rejects an invalid query', () => expect(check(['sum by (node (up)'])).toContain('parse error'));
+});

@@ -1,0 +1,81 @@
+/**
+ * URLs of the released dashboards still open what they named. A URL has the uid of a dashboard, and may have the id of
+ * a panel (`viewPanel=8`) and values of variables (`var-node=kmc`). Each JSON file lists those of one release.
+ */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { dashboards, panelsOf } from '../helpers/grafana/dashboards.ts';
+
+interface Released {
+  readonly variables: readonly { readonly name: string; readonly multi: boolean }[];
+  /** The title of each panel and section, by id. */
+  readonly panels: Readonly<Record<string, string>>;
+}
+
+const released = ['9d941c63', '690dceca'].flatMap((commit) =>
+  Object.entries<Released>(JSON.parse(readFileSync(new URL(`released-${commit}.json`, import.meta.url), 'utf8'))).map(
+    ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
+  ),
+);
+
+const verdicts = 'Invariants';
+
+/** The present title of each released panel that has stayed under another title. */
+const renamed: Readonly<Record<string, string>> = {
+  'Clock spread': 'Clock spread now (limit: 10 ms)',
+  'Invariant violations': 'Bugs',
+  'Clock error': 'Clock error (above zero: ahead of true time)',
+  'Offset from the leader': 'Offset from the leader (above zero: ahead of the leader)',
+  'Clock spread over time': 'Clock spread over time (logarithmic)',
+  'Estimated offset from the leader': 'Offset as each node estimates it',
+  'Synchronisation rounds': 'Synchronisation rounds in 10 s',
+  'Clock invariants': verdicts,
+  'Error bounds': 'Drift and error bounds',
+  'Error / bound': 'Share of the error bound that is used',
+  'Election messages by type': 'Election messages sent in the last 10 s and not known to be lost',
+  'Election messages delivered in the last 10 s': 'Election messages sent in the last 10 s and not known to be lost',
+  'Suspected failures': 'Suspected failures in the last 10 s',
+  'Election invariants': verdicts,
+  Down: 'Not running',
+  'Who led, and who was down': 'Who led, and who was not running',
+  Entries: 'Entries in 1 min',
+  Overlaps: 'Overlaps in 1 min',
+  'Stale writes rejected': 'Writes refused in 1 min',
+  'Stale writes accepted': 'Stale writes in 1 min',
+  'Entries per second': 'Entries of each member in the last 10 s',
+  'Lock incidents': 'Lock incidents in the last 10 s',
+  'Overlaps over time': 'Overlaps and stale writes in the last 10 s',
+  'Mutual exclusion invariants': verdicts,
+  'Message loss': 'Messages lost in 5 s',
+  'One-way delay by link': 'One-way delay from each node',
+};
+
+/** The first section's title had a command after its question. */
+const withoutCommand = (title) => title.replace(/\? .*docker compose .*/, '?');
+
+describe.each(released)('$uid of $commit', ({ uid, variables, panels }) => {
+  const dashboard = dashboards.find((each) => each.uid === uid);
+  const present: readonly { readonly id: number; readonly title: string }[] = [
+    ...dashboard.panels.filter(({ type }) => type === 'row'),
+    ...panelsOf(dashboard),
+  ];
+  const titles = new Map(
+    Object.entries(panels).map(([id, title]) => [Number(id), renamed[title] ?? withoutCommand(title)]),
+  );
+
+  test('keeps the id of each panel that stays, and gives no released id to another panel', () => {
+    const kept = present.filter(({ id, title }) => titles.has(id) || [...titles.values()].includes(title));
+    expect(kept.length).toBeGreaterThan(0);
+    for (const { id, title } of kept) expect(titles.get(id), `panel ${id}`).toBe(title);
+  });
+
+  test('has every released variable, and its panels obey each selector', () => {
+    const queries = panelsOf(dashboard).flatMap(({ targets }) => targets.map(({ expr }) => expr));
+    for (const { name, multi } of variables) {
+      const variable = dashboard.templating.list.find((each) => each.name === name);
+      expect(variable, name).toMatchObject({ type: 'query' });
+      expect([variable.multi ?? false, variable.skipUrlSync ?? false], name).toEqual([multi, false]);
+      if (multi) expect(queries.join()).toContain(`=~"$${name}`);
+    }
+  });
+});

@@ -1,0 +1,65 @@
+/** Starts a real cluster for a browser test: the cluster of `npm start`, on free ports. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import type { ConsoleEvent, StateView } from '../../../services/console/protocol/live-frames.ts';
+
+export interface Lab {
+  /** The URL of the web UI, with the operator token. */
+  readonly url: string;
+  readonly token: string;
+  state(): Promise<StateView>;
+  /** The events that `GET /api/history` returns. */
+  history(asked: { readonly since: number; readonly limit: number }): Promise<readonly ConsoleEvent[]>;
+  command(verb: string, ...args: readonly string[]): Promise<void>;
+  stop(): Promise<void>;
+}
+
+interface Started {
+  readonly ok: true;
+  readonly url: string;
+  readonly consoleUrl: string;
+  readonly token: string;
+}
+
+/** `options` are passed to `lockstep up`. */
+export async function startLab(...options: readonly string[]): Promise<Lab> {
+  const defaults = ['--json', '--port-base', '0', '--console-port', '0', '--seed', '7'];
+  const child = spawn(process.execPath, ['services/lab/lockstep.cjs', 'up', ...defaults, ...options], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    // Vitest sets MODE to its own value.
+    env: { ...process.env, MODE: 'classic' },
+  });
+  const errors: string[] = [];
+  child.stderr.setEncoding('utf8').on('data', (text: string) => errors.push(text));
+  const exited = once(child, 'exit');
+  const first = once(createInterface(child.stdout), 'line');
+  const outcome = await Promise.race([first, exited.then(() => undefined)]);
+  if (outcome === undefined) throw new Error(`the cluster did not start: ${errors.join('')}`);
+  const started = JSON.parse(String(outcome[0])) as Started | { readonly ok: false; readonly error: string };
+  if (!started.ok) throw new Error(`the cluster did not start: ${started.error}`);
+  const { url, consoleUrl, token } = started;
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  let commands = 0;
+
+  return {
+    url,
+    token,
+    state: async () => (await (await fetch(`${consoleUrl}/api/state`, { headers })).json()) as StateView,
+    async history({ since, limit }) {
+      const response = await fetch(`${consoleUrl}/api/history?since=${since}&limit=${limit}`, { headers });
+      return ((await response.json()) as { readonly events: readonly ConsoleEvent[] }).events;
+    },
+    async command(verb, ...args) {
+      commands += 1;
+      const body = JSON.stringify({ id: `browser-${commands}`, verb, args });
+      const response = await fetch(`${consoleUrl}/api/commands`, { method: 'POST', headers, body });
+      const { ok, error } = (await response.json()) as { ok: boolean; error?: string };
+      if (!ok) throw new Error(`${verb} ${args.join(' ')}: ${error}`);
+    },
+    async stop() {
+      child.kill('SIGTERM');
+      await exited;
+    },
+  };
+}

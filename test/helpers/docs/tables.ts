@@ -1,0 +1,351 @@
+/**
+ * Generates the tables of docs/reference/ from the registries. A page marks each table with `<!-- generated: NAME -->`
+ * and `<!-- end -->`.
+ *
+ * The registries do not have a text for everything. A cell that is `written` is therefore copied from the page, and is
+ * edited there.
+ */
+import { readFileSync } from 'node:fs';
+import { Help } from 'commander';
+import { parse } from 'yaml';
+import { variables as nodeVariables } from '../../../services/common/config/variables.ts';
+import { readConfig as readConsoleConfig } from '../../../services/console/config.ts';
+import { faultNotes, isFault, subcommandTerm } from '../../../services/lab/help.ts';
+import { invariantDescriptions } from '../../../services/web/text/invariants.ts';
+import { assignmentFileSchema } from '../../../shared/teaching/assignments/folder/fields.ts';
+import { assignments } from '../../../shared/teaching/assignments/index.ts';
+import { assignmentInvariants } from '../../../shared/teaching/assignments/invariants.ts';
+import { invariants } from '../../../shared/checkers/invariants.ts';
+import { disciplines } from '../../../shared/algorithms/clocks/disciplines/index.ts';
+import { clockAlgorithms } from '../../../shared/algorithms/clocks/index.ts';
+import { elections } from '../../../shared/algorithms/elections/index.ts';
+import { locks } from '../../../shared/algorithms/locks/index.ts';
+import { metrics } from '../../../shared/runtime/metrics/metrics.ts';
+import { assumptions } from '../../../shared/core/assumptions.ts';
+import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarioFileSchema } from '../../../shared/simulation/scenario/file/fields.ts';
+import { jsonSchemaOf } from '../../../shared/simulation/scenario/file/json-schema.ts';
+import { events } from '../../../shared/runtime/wire/events.ts';
+import { messages } from '../../../shared/runtime/wire/messages.ts';
+import { loadProgram } from '../interface/source.ts';
+import { composeVariables } from '../interface/variables.ts';
+
+const written = Symbol('a cell that is written in the page');
+/** The text of a `written` cell in a new row. */
+export const unwritten = '(to be written)';
+
+const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+const code = (text) => `\`${text}\``;
+const codes = (names) => names.map(code).join(', ');
+const capitalise = (text) => text[0].toUpperCase() + text.slice(1);
+/** Escapes `<` and `*` outside code spans, where Markdown would read them as a tag or as emphasis. */
+const prose = (text) => text.replace(/`[^`]*`|[<*]/g, (found) => (found.length === 1 ? `\\${found}` : found));
+
+/** `before` is the present text of the table. Its rows are matched by their first cell. */
+function table(headings, rows, before = '') {
+  const oldRows = before.split('\n').map((line) => line.split(/(?<!\\)\|/).slice(1));
+  const oldCell = (key, column) => oldRows.find(([first]) => first?.trim() === key)?.[column]?.trim() || unwritten;
+  const line = (cells) =>
+    `| ${cells.map((cell, i) => (cell === written ? oldCell(cells[0], i) : cell.replaceAll('|', '\\|'))).join(' | ')} |`;
+  return [line(headings), `|${'---|'.repeat(headings.length)}`, ...rows.map(line)].join('\n');
+}
+
+const help = new Help();
+const program = await loadProgram();
+
+const faults = program.commands.filter(isFault);
+const ownOptionsOf = ({ options }) =>
+  options.filter(({ long }) => !['--json', '--project', '--kubernetes'].includes(long));
+
+function commandSection(command, prefix = '') {
+  const name = `${prefix}${command.name()}`;
+  const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
+  if (subcommands.length > 0) return subcommands.join('\n\n');
+  const options = command.options.filter(({ hidden }) => !hidden);
+  const isShort = options.filter(({ long }) => long !== '--kubernetes').length <= 5;
+  // Options must come before `--`.
+  const [usage, ...program] = command
+    .usage()
+    .replace('[options]', '')
+    .trim()
+    .split(/ *(?=\[-- |(?<!\[)-- )/);
+  const words = [usage, ...(isShort ? options.map(({ flags }) => `[${flags}]`) : ['[options]']), ...program];
+  // The page explains `--project`, `--kubernetes` and the usual `--json` once, so a short synopsis needs no row for
+  // them.
+  const isCommon = ({ long, description }) =>
+    ['--project', '--kubernetes'].includes(long) || description === 'print one JSON object';
+  const rows = [
+    ...command.registeredArguments
+      .filter((each) => each.description)
+      .map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
+    ...options
+      .filter((each) => !(isShort && isCommon(each)))
+      .map((each) => [code(each.flags), prose(help.optionDescription(each))]),
+  ];
+  const synopsis = ['lockstep', name, ...words].filter(Boolean).join(' ');
+  const parts = [`### ${name}`, `${prose(capitalise(command.description()))}.`, `\`\`\`text\n${synopsis}\n\`\`\``];
+  return [...parts, ...(rows.length > 0 ? [table(['Argument', 'Meaning'], rows)] : [])].join('\n\n');
+}
+
+/**
+ * The console's variables, found by giving an invalid value to each one that it reads. Its error messages name the
+ * allowed values.
+ */
+function findConsoleVariables() {
+  const names = new Set();
+  const { errors } = readConsoleConfig(new Proxy({}, { get: (_, name) => names.add(name) && 'no such value' }));
+  const allowedOf = (name) => errors.find((error) => error.startsWith(`${name}=`))?.split('is invalid: expected ')[1];
+  return Object.fromEntries([...names].map((name) => [name, { allowed: allowedOf(name) }]));
+}
+const consoleVariables = findConsoleVariables();
+
+/** The default in a variable's schema, as a user would type it. */
+const defaultOf = (variable) => variable?.type?.def.defaultValue?.toString().replace('by-itself', 'auto');
+
+const variableTable = (entries, before) =>
+  table(
+    ['Variable', 'Meaning', 'Default', 'Allowed'],
+    entries.map(([name, variable]) => [
+      code(name),
+      written,
+      defaultOf(variable) ? code(defaultOf(variable)) : written,
+      prose(variable.allowed),
+    ]),
+    before,
+  );
+
+/**
+ * The variables that Compose takes from the shell. `isPlain`: a program reads the variable, and Compose leaves its
+ * default as it is.
+ */
+const compose = read('docker-compose.yml');
+const composeSettings = composeVariables(compose).map((name) => {
+  const fallback = new RegExp(`\\$\\{${name}:-((?:[^{}]|\\{[^}]*\\})*)\\}`).exec(compose)?.[1];
+  const variable = nodeVariables[name] ?? consoleVariables[name];
+  return { name, fallback, isPlain: variable !== undefined && [undefined, defaultOf(variable)].includes(fallback) };
+});
+
+/**
+ * The keys of a message or an event, except those that the page explains once. A union has the keys of all its forms.
+ */
+function keysOf(schema, common) {
+  const keys = (schema.options ?? [schema]).flatMap(({ shape }) => Object.keys(shape));
+  return codes([...new Set(keys)].filter((key) => !common.includes(key)));
+}
+const eventHeader = ['kind', 'seq', 'node', 'incarnation', 'trueUs', 'clockUs', 'lamport', 'vector', 'hybrid'];
+
+function messageTable(family, before) {
+  const familyOf = (kind) => Object.values(catalogue).find(({ purposes }) => kind in purposes)?.family ?? 'other';
+  const kinds = Object.entries(messages).filter(([kind]) => familyOf(kind) === family);
+  const rows = kinds.map(([kind, schema]) => [code(kind), written, written, keysOf(schema, ['kind', 'setup', 'link'])]);
+  return table(['Message', 'From, to', 'Meaning', 'Fields'], rows, before);
+}
+
+function invariantTable(topics, before) {
+  const names = invariants.filter((name) => topics.includes(name.split('.')[0]));
+  const rows = names.map((name) => [
+    code(name),
+    invariantDescriptions[name].statement,
+    invariantDescriptions[name].source,
+    written,
+  ]);
+  return table(['Invariant', 'Property', 'Source', 'Assumptions'], rows, before);
+}
+
+/** A stage that several assignments share takes one row. */
+function stageTable(workload) {
+  const family = Object.values(assignments).filter((assignment) => assignment.workload === workload);
+  const stages = family.flatMap(({ name, stages: own }) => own.map((stage) => ({ ...stage, assignment: name })));
+  const rows = [...Map.groupBy(stages, ({ description }) => description).values()].map((same) => {
+    const [{ name, description, seeds }] = same;
+    return [
+      code(name),
+      description,
+      `${seeds}`,
+      same.length === family.length ? 'all' : codes(same.map(({ assignment }) => assignment)),
+    ];
+  });
+  return table(['Stage', 'What happens', 'Seeds', 'Assignments'], rows);
+}
+
+function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
+  const labelTexts = Object.entries(labels).map(
+    ([label, values]) => code(label) + (Array.isArray(values) ? ` (${values.join(', ')})` : ''),
+  );
+  const type = buckets === undefined ? kind : `${kind}, ${buckets[0]} to ${buckets.at(-1)} s`;
+  return [code(name), prose(meaning), type, labelTexts.join(', '), on.length === 4 ? 'all' : on.join(', ')];
+}
+
+const formsOf = (schema) => [schema, ...[...(schema.anyOf ?? []), schema.items ?? []].flat().flatMap(formsOf)];
+/** The table would repeat a long list of choices that the page has elsewhere. */
+const maxChoices = 12;
+
+/** One row for each field of a JSON Schema. The fields of a mapping or of a list's items follow that of their parent. */
+function fieldRows(schema, parent = '') {
+  const fields = formsOf(schema).flatMap(({ properties = {}, required = [] }) =>
+    Object.entries(properties).map(([key, field]) => [key, { field, isRequired: required.includes(key) }]),
+  );
+  return [...new Map(fields)].flatMap(([key, { field, isRequired }]) => {
+    const [, meaning, stated] = /^(.*?)(?: ?Default: (.*)\.)?$/s.exec(field.description ?? '');
+    const choices = [...new Set(formsOf(field).flatMap((form) => form.enum ?? []))].filter(
+      (each) => typeof each === 'string',
+    );
+    const range = field.maximum < Number.MAX_SAFE_INTEGER ? `${field.minimum} to ${field.maximum}` : '';
+    const given = typeof field.default === 'object' ? undefined : field.default;
+    const fallback = isRequired ? 'required' : (stated ?? (given === undefined ? '' : code(given)));
+    const row = [
+      code(parent + key),
+      prose(meaning),
+      fallback,
+      choices.length > maxChoices ? '' : codes(choices) || range,
+    ];
+    const children = fieldRows(field, `${parent}${key}.`);
+    return [...(children.length > 0 && row.slice(1).join('') === '' ? [] : [row]), ...children];
+  });
+}
+const fieldTable = (schema) => table(['Field', 'Meaning', 'Default', 'Values'], fieldRows(jsonSchemaOf(schema)));
+
+const prometheusRules = (file) => parse(read(`grafana/prometheus/${file}`)).groups.flatMap(({ rules }) => rules);
+const algorithmFamilies = { CLOCK: clockAlgorithms, DISCIPLINE: disciplines, ELECTION: elections, MUTEX: locks };
+
+/** Each generator gets the present text between its markers. */
+export const generators = {
+  commands: () =>
+    [
+      ...Map.groupBy(
+        program.commands.filter((command) => !isFault(command)),
+        (command) => command.helpGroup(),
+      ),
+    ]
+      .map(([heading, commands]) =>
+        [`## ${heading.slice(0, -1)}`, ...commands.map((command) => commandSection(command))].join('\n\n'),
+      )
+      .join('\n\n'),
+
+  faults: () =>
+    table(
+      ['Command', 'Effect', 'Options'],
+      faults.map((command) => [
+        code(subcommandTerm(command)),
+        prose(command.description()),
+        codes(ownOptionsOf(command).map(({ long }) => long)),
+      ]),
+    ),
+  'fault-options': () =>
+    table(
+      ['Option', 'Meaning'],
+      [...Map.groupBy(faults.flatMap(ownOptionsOf), ({ flags }) => flags)].map(([flags, [first]]) => [
+        code(flags),
+        flags.startsWith('--for') ? 'how long the fault lasts' : prose(first.description),
+      ]),
+    ),
+  'fault-notes': () => `\`\`\`text\n${faultNotes}\n\`\`\``,
+
+  'node-variables': (before) => variableTable(Object.entries(nodeVariables), before),
+  'console-variables': (before) =>
+    variableTable(
+      Object.entries(consoleVariables).filter(([name]) => !(name in nodeVariables)),
+      before,
+    ),
+  'shared-variables': () => `${codes(Object.keys(consoleVariables).filter((name) => name in nodeVariables))}.`,
+  'compose-variables': (before) =>
+    table(
+      ['Variable', 'Meaning', 'Default in Compose'],
+      composeSettings
+        .filter(({ isPlain }) => !isPlain)
+        .map(({ name, fallback }) => [code(name), written, /^[^$,]+$/.test(fallback ?? '') ? code(fallback) : written]),
+      before,
+    ),
+  'passed-variables': () => `${codes(composeSettings.filter(({ isPlain }) => isPlain).map(({ name }) => name))}.`,
+  algorithms: () =>
+    table(
+      ['Setting', 'Algorithm', 'Source'],
+      Object.entries(algorithmFamilies).flatMap(([variable, family]) =>
+        Object.values(family).map(({ name, title, source }) => [
+          code(name === 'marzullo' ? 'SERVERS=all' : `${variable}=${name}`),
+          title,
+          source,
+        ]),
+      ),
+    ),
+
+  'clock-invariants': (before) => invariantTable(['clock', 'berkeley'], before),
+  'election-invariants': (before) => invariantTable(['election', 'ring', 'detector', 'switch'], before),
+  'lock-invariants': (before) => invariantTable(['mutex', 'ledger'], before),
+  'lock-assumptions': () =>
+    table(
+      ['Lock', 'Assumptions of `mutex.exclusion`'],
+      Object.values(locks).map(({ name, safety }) => [code(name), codes(safety) || 'none']),
+    ),
+  assumptions: () =>
+    table(
+      ['Assumption', 'Meaning'],
+      Object.entries(assumptions).map(([name, meaning]) => [code(name), meaning]),
+    ),
+
+  assignments: () =>
+    table(
+      ['Assignment', 'What the program must do'],
+      Object.values(assignments).map(({ name, description }) => [code(name), description]),
+    ),
+  'clock-stages': () => stageTable('clock'),
+  'election-stages': () => stageTable('election'),
+  'logical-stages': () => stageTable('logical'),
+  'lock-stages': () => stageTable('mutex'),
+  'assignment-invariants': (before) =>
+    table(
+      ['Invariant', 'Property', 'Checked in'],
+      Object.entries(assignmentInvariants).map(([name, property]) => [code(name), property, written]),
+      before,
+    ),
+
+  'clock-messages': (before) => messageTable('clock', before),
+  'election-messages': (before) => messageTable('election', before),
+  'lock-messages': (before) => messageTable('lock', before),
+  'other-messages': (before) => messageTable('other', before),
+  events: (before) =>
+    table(
+      ['Kind', 'Meaning', 'Keys'],
+      Object.entries(events).map(([kind, schema]) => [code(kind), written, keysOf(schema, eventHeader)]),
+      before,
+    ),
+
+  metrics: () => table(['Metric', 'Meaning', 'Type', 'Labels', 'Exported by'], Object.entries(metrics).map(metricRow)),
+  'recording-rules': (before) =>
+    table(
+      ['Series', 'Meaning'],
+      prometheusRules('recording.yml').map(({ record }) => [code(record), written]),
+      before,
+    ),
+  alerts: (before) =>
+    table(
+      ['Alert', 'Condition', 'For', 'Severity'],
+      prometheusRules('alerts.yml').map((rule) => [
+        code(rule.alert),
+        written,
+        rule.for ?? 'at once',
+        rule.labels.severity,
+      ]),
+      before,
+    ),
+
+  'assignment-fields': () => fieldTable(assignmentFileSchema),
+  'scenario-fields': () => fieldTable(scenarioFileSchema),
+  scenarios: () =>
+    table(
+      ['Scenario', 'Shows'],
+      scenarios.map(({ name, title }) => [code(name), prose(title)]),
+    ),
+};
+
+const generatedBlock = /^<!-- generated: ([\w-]+) -->\n(.*?)^<!-- end -->$/gms;
+
+export const tableNamesIn = (page) => [...page.matchAll(generatedBlock)].map(([, name]) => name);
+
+/** Returns the page with current tables. */
+export const updateTables = (page) =>
+  page.replace(
+    generatedBlock,
+    (_, name, before) => `<!-- generated: ${name} -->\n\n${generators[name](before)}\n\n<!-- end -->`,
+  );

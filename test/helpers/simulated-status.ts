@@ -1,0 +1,24 @@
+/** What `lockstep status` prints for the default cluster, which is simulated here with the console's own monitor. */
+
+import { formatPrintedStatus } from '../../services/lab/commands/cluster/status.ts';
+import { prepareExperiment } from '../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../services/web/data/state/store.ts';
+
+/** Returns a function that gives the state at a time in seconds. The times must not decrease. */
+export function simulateStates(timeline: readonly string[]) {
+  const experiment = prepareExperiment({ scenario: homeScenario.name, edits: timeline }, [homeScenario]);
+  if (!experiment.ok) throw new Error(experiment.errors.join());
+  const cluster = new SimulatedCluster(experiment);
+  const store = createStore();
+  store.apply(cluster.hello(1, 0), 0);
+  return (seconds: number) => {
+    while (cluster.uptoUs < seconds * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
+    return store.snapshots.last.state;
+  };
+}
+
+/** The lines after the first, which names the running cluster. */
+export const simulatedStatus = (seconds: number, timeline: readonly string[]): readonly string[] =>
+  formatPrintedStatus(simulateStates(timeline)(seconds), 'the default cluster').slice(1);

@@ -1,0 +1,210 @@
+/** Checks the source against the architecture rules, and checks that each rule finds code that breaks it. */
+import { posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { catalogue } from '../../shared/runtime/node/catalogue.ts';
+import { bans } from '../helpers/architecture/bans.ts';
+import {
+  bannedUses,
+  folderCycles,
+  forbiddenImports,
+  importCycles,
+} from '../helpers/architecture/checks.ts';
+import { architecture } from '../helpers/architecture/layers.ts';
+import { filesUnder, load, type Sources } from '../helpers/architecture/sources.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+/** Fixtures are copies of what released versions wrote, so no rule applies to them. */
+const everything = filesUnder(root).filter((path) => !path.startsWith('test/fixtures/'));
+const under = (...folders: readonly string[]): Sources =>
+  load(
+    root,
+    everything.filter((path) => /\.tsx?$/.test(path) && folders.some((folder) => path.startsWith(folder))),
+  );
+const programs = under('shared/', 'services/', 'grafana/');
+
+describe('the source', () => {
+  it('imports only what its layer allows', () => expect(forbiddenImports(architecture, programs)).toEqual([]));
+  it('has no import cycle between files', () => expect(importCycles(programs)).toEqual([]));
+  it('has no import cycle between the folders of the web UI', () =>
+    expect(folderCycles(under('services/web/'))).toEqual([]));
+  it('keeps the library pure, and true time out of the algorithms', () =>
+    expect(bannedUses(bans, programs)).toEqual([]));
+  it('names no message kind of a lock or an election in checkers, metrics or services', () => {
+    const kinds = Object.values(catalogue).flatMap(({ family, purposes }) =>
+      family === 'clock' ? [] : Object.keys(purposes),
+    );
+    const sources = [
+      ...under(
+        'shared/checkers/',
+        'shared/runtime/metrics',
+        'shared/runtime/node',
+        'shared/runtime/driver/',
+        'services/common/',
+        'services/console/',
+        'services/node/',
+        'services/web/',
+      ),
+    ];
+    expect(
+      sources.flatMap(([path, text]) =>
+        kinds.flatMap((kind) => (text.includes(`'${kind}'`) ? [`${path}: ${kind}`] : [])),
+      ),
+    ).toEqual([]);
+  });
+});
+
+const sourcesOf = (files: Readonly<Record<string, string>>): Sources => new Map(Object.entries(files));
+const violations = (files: Readonly<Record<string, string>>): readonly string[] => {
+  const sources = sourcesOf(files);
+  return [
+    ...forbiddenImports(architecture, sources),
+    ...importCycles(sources),
+    ...bannedUses(bans, sources),
+  ];
+};
+
+describe('the architecture checks', () => {
+  it.each([
+    ['shared/algorithms/clocks', 'shared/algorithms/elections/bully/bully.ts'],
+    ['shared/algorithms/locks', 'shared/algorithms/logical-clocks/lamport.ts'],
+    ['shared/algorithms/logical-clocks', 'shared/algorithms/clocks/cristian/cristian.ts'],
+    ['shared/algorithms/elections', 'shared/runtime/oracle.ts'],
+    ['shared/algorithms/elections', 'shared/runtime/driver/driver.ts'],
+    ['shared/algorithms/clocks', 'shared/algorithms/clocks/oscillator.ts'],
+    ['shared/core', 'shared/runtime/driver/driver.ts'],
+    ['shared/runtime/driver', 'shared/algorithms/elections/bully/bully.ts'],
+    ['shared/runtime/node', 'shared/runtime/history.ts'],
+    ['shared/runtime', 'shared/checkers/verdict.ts'],
+    ['shared/checkers', 'shared/simulation/replay/replay.ts'],
+    ['shared/simulation', 'shared/teaching/exercises/ntp.ts'],
+    ['shared/simulation', 'node:fs'],
+    ['shared/runtime', 'ws'],
+    ['shared/checkers', 'services/common/config/node-config.ts'],
+    ['services/node', 'shared/algorithms/elections/bully/bully.ts'],
+    ['services/node', 'services/console/collector.ts'],
+    ['services/console', 'services/node/node.ts'],
+    ['services/lab', 'services/node/node.ts'],
+    ['services/web/views', 'node:os'],
+    ['services/web/views', 'services/console/collector.ts'],
+    ['services/web/components', 'services/web/shell/app.tsx'],
+  ])('refuse that %s imports %s', (folder, target) => {
+    const from = target.includes('/') ? `./${posix.relative(folder, target)}` : target;
+    const forms = [`import {\n  a,\n} from '${from}';`, `export * from '${from}';`, `const a = await import('${from}');`];
+    if (folder.startsWith('shared/')) forms.push(`import type { A } from '${from}';`);
+    for (const source of forms)
+      expect(violations({ [`${folder}/a.ts`]: source })).toEqual([`${folder}/a.ts: ${folder}/ may not import ${target}`]);
+  });
+
+  it('refuse a file outside the layers', () =>
+    expect(violations({ 'shared/a.ts': '' })).toEqual(['shared/a.ts: belongs to no module']));
+
+  it.each<[source: string, violation: string]>([
+    ['export const now = Date.now();', 'reads the date'],
+    ['export const now = new Date();', 'reads the date'],
+    ['export const now = new Date;', 'reads the date'],
+    ['export const hour = (at: number) => new Date(at).getHours();', 'reads the time zone or locale'],
+    ['export const now = () => performance.now();', 'reads the performance clock'],
+    ['export const chance = Math.random();', 'uses unseeded random numbers'],
+    ['export const { random } = Math;', 'uses unseeded random numbers'],
+    ["export const chance = Math['random']();", 'uses unseeded random numbers'],
+    ['export const wait = -Math.log(0.3);', 'uses maths that differs between engines: use maths.ts'],
+    ['export const area = (r: number) => r ** 2;', 'uses maths that differs between engines: use maths.ts'],
+    [
+      "export const head = (v: Verdict) => v.detail.split('. ')[0];",
+      'takes the sentence of a verdict apart: read its fields',
+    ],
+    [
+      'export const isCut = (v: Verdict) => /cut/.test(v.finding);',
+      'takes the sentence of a verdict apart: read its fields',
+    ],
+    ['setTimeout(() => {}, 1);', 'sets a real timer'],
+    ['const again = setInterval;', 'sets a real timer'],
+    ['setImmediate(() => {});', 'sets a real timer'],
+    ['queueMicrotask(() => {});', 'queues a microtask'],
+    ['export const seed = process.env.SEED;', 'reads the process'],
+    ['export const { env } = process;', 'reads the process'],
+    ['for (const process of [5]) process.hrtime();', 'reads the process'],
+    ["console.log('hello');", 'writes to the console'],
+    ["await fetch('http://localhost');", 'uses the network'],
+    ['export const id = crypto.randomUUID();', 'uses the crypto API'],
+    ['export const now = globalThis.Date.now();', 'bypasses the import rules'],
+    ["export const os = require('os');", 'bypasses the import rules'],
+    ['export const text = `it is ${`now ${Date.now()}`}`;', 'reads the date'],
+    ["export const quote = /['\"`]/; export const now = Date.now(); // '", 'reads the date'],
+    ["export const half = (1 + 2) / 2; export const now = Date.now(); export const third = '/';", 'reads the date'],
+  ])('refuse in the library: %s', (source, violation) => {
+    expect(violations({ 'shared/simulation/scenario/catalog/a.ts': source })).toEqual([
+      `shared/simulation/scenario/catalog/a.ts: ${violation}`,
+    ]);
+  });
+
+  it('find an algorithm that reads the monotonic clock or true time', () => {
+    const sources = {
+      'shared/algorithms/clocks/a.ts': `export const at = (now: Reading) => now.mono;`,
+      'shared/algorithms/clocks/b.ts': `import type { TrueTime } from '../../core/time.ts';`,
+      'shared/algorithms/elections/a.ts': `import type { TrueTime } from '../../core/time.ts';`,
+      'shared/algorithms/locks/a.ts': `export const at = (e: Event) => e.trueUs;`,
+    };
+    expect(violations(sources)).toEqual([
+      'shared/algorithms/clocks/a.ts: reads the monotonic counter: samples are taken on the raw clock',
+      'shared/algorithms/clocks/b.ts: uses true time',
+      'shared/algorithms/elections/a.ts: uses true time',
+      'shared/algorithms/locks/a.ts: uses true time',
+    ]);
+  });
+
+  it('report an import cycle once', () => {
+    const sources = {
+      'shared/simulation/simulator/a.ts': `import { b } from './b.ts';`,
+      'shared/simulation/simulator/b.ts': `import type { C } from './c.ts';`,
+      'shared/simulation/simulator/c.ts': `export { b } from './b.ts';`,
+    };
+    expect(violations(sources)).toEqual(['import cycle: shared/simulation/simulator/b.ts -> shared/simulation/simulator/c.ts -> shared/simulation/simulator/b.ts']);
+  });
+
+  it('find a cycle between folders whose files form none', () => {
+    const sources = sourcesOf({ 'a/one.ts': `import '../b/two.ts';`, 'b/three.ts': `import '../a/four.ts';` });
+    expect(importCycles(sources)).toEqual([]);
+    expect(folderCycles(sources)).toEqual(['import cycle: a -> b -> a']);
+  });
+
+  it('ignore comments, strings, fields and keys', () => {
+    const source = [
+      '/** Reads no Date.now() and calls no setTimeout(). It imports nothing:',
+      " * import { bully } from '../elections/bully/bully.ts';",
+      ' */',
+      "import { microseconds } from '../../core/time.ts'; // console.log(process.env)",
+      "export const text = 'process.exit() or new Date()';",
+      'export const line = `Synchronized process client time: ${text} console`;',
+      'export interface Fields { readonly process: number; readonly console?: string }',
+      'export const field = (f: Fields) => f.process + Math.max(1, 2);',
+      "export const sheet = { process: 5, from: 'mit' };",
+      'export const epoch = (at: number) => new Date(at + Date.UTC(2021, 5, 1)).toISOString();',
+      'export const start = () => { for (const process of started) process.start(); };',
+    ].join('\n');
+    expect(violations({ 'shared/algorithms/clocks/a.ts': source })).toEqual([]);
+  });
+
+  it('let a service import any type of the library', () => {
+    expect(
+      violations({ 'services/lab/a.ts': `import type { Estimator } from '../../shared/clocks/estimators.ts';` }),
+    ).toEqual([]);
+  });
+});
+
+describe('the repository', () => {
+  it('contains no path of a development machine', () => {
+    const workplace = new RegExp(['(?<![\\w.])', 'work', ''].join('/'));
+    const texts = everything.filter((path) => !/\.(?:png|svg|ico|woff2?)$/.test(path));
+    expect([...load(root, texts)].filter(([, text]) => workplace.test(text)).map(([path]) => path)).toEqual([]);
+  });
+
+  it('pins every dependency to one version', () => {
+    const { dependencies, devDependencies } = JSON.parse(load(root, ['package.json']).get('package.json') ?? '{}');
+    const loose = Object.entries<string>({ ...dependencies, ...devDependencies }).filter(
+      ([, version]) => !/^(?:npm:[@\w/.-]+@)?\d+\.\d+\.\d+$/.test(version),
+    );
+    expect(loose).toEqual([]);
+  });
+});

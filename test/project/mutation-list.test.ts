@@ -1,0 +1,39 @@
+/** The mutation lists in `test/tools/mutation/` quote source fragments, and go stale when the source changes. */
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { areas, drawSample, findStale, parseMutations, readMutations } from '../tools/mutation/list.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+it.each(areas)('each fragment in %s.txt occurs exactly once in its source, and its replacement differs', (area) => {
+  const mutations = readMutations(area);
+  expect(mutations.length).toBeGreaterThan(0);
+  expect(findStale(root, mutations)).toEqual([]);
+  expect(mutations.filter(({ original, replacement }) => original === replacement)).toEqual([]);
+});
+
+it('reports a missing file, a missing fragment and an ambiguous fragment', () => {
+  const list = '@ shared/absent.ts\n- a\n+ b\n\n@ shared/core/time.ts\n- absent()\n+\n- export\n+ b\n';
+  expect(findStale(root, parseMutations(list, 'list'))).toEqual([
+    'shared/absent.ts: no such file',
+    'shared/core/time.ts: 0 matches of: absent()',
+    expect.stringMatching(/^shared\/core\/time\.ts: \d\d+ matches of: export$/),
+  ]);
+});
+
+it.each([
+  ['- a\n+ b', 1],
+  ['@ a.ts\n- a\n- b\n+ c', 2],
+  ['@ a.ts\n+ b', 2],
+  ['@ a.ts\n- a\n+ b\n-c\n+ d', 4],
+])('rejects the malformed list %j at line %i', (text, line) =>
+  expect(() => parseMutations(text, 'list')).toThrow(`list:${line}: expected`),
+);
+
+it('draws a sample without repeats that depends on the seed alone', () => {
+  const items = Array.from({ length: 300 }, (_, i) => i);
+  expect(new Set(drawSample(items, 30, 1)).size).toBe(30);
+  expect(drawSample(items, 30, 1)).toEqual(drawSample(items, 30, 1));
+  expect(drawSample(items, 30, 2)).not.toEqual(drawSample(items, 30, 1));
+  expect(drawSample(items, 301, 1)).toEqual(items);
+});

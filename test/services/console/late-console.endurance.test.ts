@@ -1,0 +1,68 @@
+/** A console that starts after the cluster has run for a while reports no bug because of the events that it missed. */
+import { spawn } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { expect, it, onTestFinished } from 'vitest';
+import type { StateView } from '../../../services/console/protocol/live-frames.ts';
+import { fetchState } from '../../../services/lab/client/console-client.ts';
+import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { consoleEnvironment } from '../../../services/lab/launcher/environment.ts';
+import { launch } from '../../../services/lab/launcher/launcher.ts';
+import { choosePorts } from '../../../services/lab/launcher/ports.ts';
+
+const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
+const nodes = clusterOf(5);
+const work = { MODE: 'classic', LOG_LEVEL: 'warn', MUTEX_THINK_MS: '40', MUTEX_HOLD_MS: '0:5', HEARTBEAT_MS: '1000' };
+
+async function until(
+  consoleUrl: string,
+  matches: (state: StateView) => boolean,
+  onState: (state: StateView) => void = () => undefined,
+): Promise<StateView> {
+  const deadline = performance.now() + 60_000;
+  for (;;) {
+    const state = await fetchState({ consoleUrl }).catch(() => undefined);
+    if (state !== undefined) onState(state);
+    if (state !== undefined && matches(state)) return state;
+    if (performance.now() > deadline) throw new Error(`condition not met within a minute: ${JSON.stringify(state)}`);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+}
+
+const checkedEntries = ({ verdicts }: StateView): number =>
+  Number(/\d+(?= entr(?:y|ies))/.exec(verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail ?? '')?.[0] ?? 0);
+
+it.each(['suzuki-kasami', 'ricart-agrawala'] as const)(
+  'a console that starts late checks a cluster under %s',
+  async (mutex) => {
+    const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, mutex, linkDelay: 'none', env: work });
+    onTestFinished(() => launcher.stop());
+    const before = await until(
+      launcher.consoleUrl,
+      ({ mutex: lock, leader }) => leader === 'master' && (lock?.entries ?? 0) >= 300,
+    );
+    expect(before.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    // The leader is down for a while, so that no node can report the complete past.
+    expect(await launcher.control('kill', 'master')).toEqual({ ok: true });
+    await until(launcher.consoleUrl, ({ leader }) => leader === 'sols');
+    expect(await launcher.control('restart', 'master')).toEqual({ ok: true });
+    const entries = (await until(launcher.consoleUrl, ({ leader }) => leader === 'master')).mutex?.entries ?? 0;
+    await until(launcher.consoleUrl, ({ mutex: lock }) => (lock?.entries ?? 0) >= entries + 100);
+
+    const ports = await choosePorts([], { base: 0, console: 0 });
+    const env = {
+      ...consoleEnvironment(nodes, { mutex, env: work }, launcher.workspace),
+      CONSOLE_PORT: `${ports.console}`,
+      METRICS_PORT: `${ports.base + 100}`,
+    };
+    const child = spawn(process.execPath, [script], { env: { ...env, RUNTIME: 'docker' }, stdio: 'ignore' });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const bugs: string[] = [];
+    const collectBugs = ({ verdicts }: StateView): void => {
+      for (const { rule, verdict, detail } of verdicts) if (verdict === 'bug') bugs.push(`${rule}: ${detail}`);
+    };
+    const lateConsoleUrl = `http://localhost:${ports.console}`;
+    const first = checkedEntries(await until(lateConsoleUrl, (state) => checkedEntries(state) > 0, collectBugs));
+    await until(lateConsoleUrl, (state) => checkedEntries(state) >= first + 100, collectBugs);
+    expect([...new Set(bugs)]).toEqual([]);
+  },
+);

@@ -1,0 +1,115 @@
+/** The console's log lines about the whole cluster. */
+import pino from 'pino';
+import { expect, it } from 'vitest';
+import { progressLogger } from '../../../services/console/progress-log.ts';
+import { nodeView, stateView } from '../../helpers/unit/frames.ts';
+
+const url = 'http://127.0.0.1:8080/#token=secret';
+const up = (name) => nodeView(name, { errorUs: 0 }, { state: 'running' });
+const down = (name, state = 'down') => nodeView(name, { errorUs: null }, { up: false, state });
+const healthy = stateView({ leader: 'mit', spreadUs: 310, nodes: [up('kmc'), up('mit')] });
+const status = 'the leader is mit; the clocks are 0.31 ms apart (spread)';
+const afterElection = (beganUs, leader) => ({
+  ...healthy,
+  elections: {
+    last: {
+      algorithm: 'bully',
+      leader,
+      term: '2.2.7',
+      beganUs,
+      durationUs: 112_000,
+      delivered: 4,
+      messages: { a: { attempted: 3 }, b: { attempted: 2 } },
+    },
+  },
+});
+
+/** Returns a function that passes a state to the logger at an instant, and returns the logged messages. */
+function start(webUrl) {
+  let now = 0;
+  const lines: string[] = [];
+  const logProgress = progressLogger(
+    pino({}, { write: (line) => lines.push(JSON.parse(line).msg) }),
+    webUrl,
+    () => now,
+  );
+  return (ms, state) => {
+    now = ms;
+    logProgress(state);
+    return lines.splice(0);
+  };
+}
+
+it('logs the status as soon as every member is seen, and then every ten seconds', () => {
+  const at = start(url);
+  expect(at(100, { ...healthy, nodes: [up('kmc'), down('mit')] })).toEqual([]);
+  expect(at(200, { ...healthy, leader: null, spreadUs: 980_000 })).toEqual([
+    'there is no leader; the clocks are 980 ms apart (spread)',
+  ]);
+  expect(at(10_100, healthy)).toEqual([]);
+  expect(at(10_200, healthy)).toEqual([status]);
+});
+
+it('logs the status also if a member never starts', () => {
+  const state = { ...healthy, leader: 'kmc', spreadUs: null, nodes: [up('kmc'), down('mit')] };
+  expect(start(url)(10_000, state)).toEqual(['the leader is kmc; mit is down']);
+});
+
+it('logs once that a node is down, and that it is up again', () => {
+  const at = start(url);
+  const without = { ...healthy, nodes: [down('kmc'), up('mit')] };
+  at(0, healthy);
+  expect([at(1, without), at(2, without), at(3, healthy)]).toEqual([['kmc is down'], [], ['kmc is up again']]);
+});
+
+it('does not call a paused or a starting node down', () => {
+  const at = start(url);
+  const withKmc = (state) => ({ ...healthy, nodes: [down('kmc', state), up('mit')] });
+  at(0, healthy);
+  expect(at(10_000, withKmc('paused'))).toEqual(['kmc is paused', `${status}; kmc is paused`]);
+  expect(at(10_001, withKmc('down'))).toEqual(['kmc is down']);
+  expect(at(20_000, withKmc('starting'))).toEqual([`${status}; kmc is starting`]);
+});
+
+it('logs each election once', () => {
+  const at = start(url);
+  at(0, healthy);
+  expect(at(1, afterElection(5, 'mit'))).toEqual([
+    'mit won the bully election (term 2); it took 112 ms and 5 messages',
+    '4 of these messages were delivered',
+  ]);
+  expect(at(2, afterElection(5, 'mit'))).toEqual([]);
+  expect(at(3, afterElection(9, null))).toEqual([
+    'the bully election had no winner; it took 112 ms and 5 messages',
+    '4 of these messages were delivered',
+  ]);
+});
+
+it('repeats the URL every minute, unless a launcher shows it', () => {
+  const at = start(url);
+  expect([at(60_000, healthy), at(110_000, healthy)]).toEqual([[status, `open the web UI at ${url}`], [status]]);
+  expect(start(undefined)(60_000, healthy)).toEqual([status]);
+});
+
+it('logs a verdict each time it becomes bug', () => {
+  const at = start(url);
+  const withVerdict = (verdict) => ({
+    ...healthy,
+    verdicts: [{ rule: 'election.agreement', verdict, detail: 'kmc follows kmc' }],
+  });
+  const line = 'the verdict of election.agreement is bug: kmc follows kmc';
+  at(0, healthy);
+  expect(['bug', 'bug', 'expected-violation', 'bug'].map((verdict, i) => at(i, withVerdict(verdict)))).toEqual([
+    [line],
+    [],
+    [],
+    [line],
+  ]);
+});
+
+it('names every leader of a split brain', () => {
+  const nodes = [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' }), up('mit')];
+  expect(start(url)(0, { ...healthy, nodes })).toEqual([
+    'there are 2 leaders: kmc (term 2), mit (term 1); the clocks are 0.31 ms apart (spread)',
+  ]);
+});

@@ -1,0 +1,46 @@
+/** Resuming a container, and the error if it is not paused. */
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { type Container, controlContainer } from '../../../../services/lab/client/containers.ts';
+
+const kmc: Container = {
+  id: 'c0ffee',
+  project: 'lockstep',
+  folder: '/',
+  service: 'kmc',
+  image: 'lockstep/node:dev',
+  env: {},
+  port: undefined,
+};
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+});
+
+/** Puts a fake `docker` that runs this script on the PATH. */
+function fakeDocker(script: string): void {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'docker'), `#!/bin/sh\n${script}\n`);
+  chmodSync(join(folder, 'docker'), 0o755);
+  vi.stubEnv('PATH', `${folder}${delimiter}${process.env.PATH}`);
+}
+
+it.skipIf(process.platform === 'win32')('resumes a container that Docker or the console has paused', async () => {
+  fakeDocker('test "$1" = unpause');
+  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
+  fakeDocker('test "$1" = exec');
+  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
+});
+
+it.skipIf(process.platform === 'win32')(
+  'reports that a container is not paused, instead of the usage of `kill`',
+  async () => {
+    fakeDocker(
+      'if [ "$1" = unpause ]; then echo "Container $2 is not paused"; else echo "kill -l [exitstatus]"; fi >&2; exit 1',
+    );
+    expect(await controlContainer(kmc, 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
+  },
+);

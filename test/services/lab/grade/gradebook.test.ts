@@ -1,0 +1,239 @@
+/** From the exports of Moodle and Canvas to files that their importers accept. No program is started. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
+import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
+import {
+  importCanvasFeedback,
+  importCanvasGrades,
+  importMoodleFeedback,
+  importMoodleGrades,
+} from '../../../programs/importers.ts';
+import { zip } from '../../../programs/zip.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
+
+/** `shares` has the names of the export's files, and the part of the points that each one's submission gets. */
+async function fill(shares, exported, column?, replace = false) {
+  const path = join(temporaryFolder(), 'export.zip');
+  writeFileSync(path, zip(Object.fromEntries(Object.keys(shares).map((name) => [name, '']))));
+  const { submissions, close } = await openSubmissions(path);
+  close();
+  const { title, fill } = await readGradebook(Buffer.from(exported), 'grades.csv', { column, replace }, submissions);
+  const shareOf = ({ name }) => Object.entries(shares).find(([file]) => file.replace('LATE_', '').startsWith(name))[1];
+  const marks = submissions.map((submission) => ({ submission, share: shareOf(submission), report: submission.name }));
+  return { title, ...fill(marks) };
+}
+
+describe('Moodle', () => {
+  const english = {
+    identifier: 'Identifier',
+    grade: 'Grade',
+    modified: 'Last modified (grade)',
+    participant: 'Participant ',
+    decimalMark: '.',
+  };
+  const german = {
+    identifier: 'ID',
+    grade: 'Bewertung',
+    modified: 'Zuletzt geändert (Bewertung)',
+    participant: 'Teilnehmer/in',
+    decimalMark: ',',
+  };
+  const lastTitles = 'Grade,"Maximum Grade","Grade can be changed","Last modified (grade)","Feedback comments"';
+  const shares = {
+    'Ana Gil_11_assignsubmission_file/ring.py': 1,
+    'Ana Gil_12_assignsubmission_file/ring.py': 0,
+    'Zoë O’Ng_13_assignsubmission_file_ring.py': 2 / 3,
+  };
+  const worksheet = `\uFEFFIdentifier,"Full name","ID number",Status,${lastTitles}
+"Participant 12","Ana Gil",2101,Submitted,55.00,100.00,Yes,"Friday, 1 January 2027, 9:00 AM","Say ""why"",\nplease"
+"Participant 11","Ana Gil",2102,Submitted,,100.00,Yes,-,
+"Participant 13","Zoë O’Ng",2103,Submitted,,100.00,Yes,-,
+"Participant 14","Dan Roe",2104,"No submission",,100.00,Yes,-,
+`;
+
+  test('gets the grades on its own scale, and a report for each participant', async () => {
+    const { csv, zip, problems } = await fill(shares, worksheet, undefined, true);
+    expect([importMoodleGrades(csv, english, 100), problems]).toEqual([{ 11: 100, 12: 0, 13: 66.67 }, []]);
+    expect(csv).toContain('"Friday, 1 January 2027, 9:00 AM","Say ""why"",\nplease"\n');
+    expect(importMoodleFeedback(zip)).toEqual([
+      ['11', 'feedback.txt', 'Ana Gil_11_assignsubmission_file'],
+      ['12', 'feedback.txt', 'Ana Gil_12_assignsubmission_file'],
+      ['13', 'feedback.txt', 'Zoë O’Ng_13_assignsubmission_file'],
+    ]);
+  });
+
+  test('in German, for an anonymous assignment', async () => {
+    const { csv } = await fill(
+      { 'Teilnehmerin_13_assignsubmission_file/ring.py': 0.25 },
+      'ID,Status,Bewertung,Bestwertung,"Zuletzt geändert (Bewertung)"\r\nTeilnehmer/in13,Abgegeben,,"10,00",-\r\n',
+    );
+    expect(importMoodleGrades(csv, german, 10)).toEqual({ 13: 2.5 });
+    expect(csv).toContain('"2,5"');
+  });
+
+  test("gives a group's grade to its members, and not to the participant who has the group's id", async () => {
+    const rows = ['1,Ana Gil,-,Team 2', '2,Bea Ng,-,Team 1', '3,Chen Li,-,Team 2'];
+    const { csv, zip } = await fill(
+      { 'Team 1_1_assignsubmission_file/ring.py': 1, 'Team 2_2_assignsubmission_file/ring.py': 0.5 },
+      `Identifier,Full name,Status,Group,${lastTitles}\n${rows.map((row) => `Participant ${row},,10,Yes,-,\n`).join('')}`,
+    );
+    expect(importMoodleGrades(csv, english, 10)).toEqual({ 1: 5, 2: 10, 3: 5 });
+    expect(importMoodleFeedback(zip).map(([id, , text]) => `${id}: ${text.slice(0, 6)}`)).toEqual([
+      '1: Team 1',
+      '2: Team 2',
+    ]);
+  });
+
+  test('names a submission that has no row', async () => {
+    const { problems } = await fill(
+      { ...shares, 'Eve Poe_15_assignsubmission_file/ring.py': 1 },
+      worksheet.replace('55.00', ''),
+    );
+    expect(problems).toEqual([expect.stringMatching(/^Eve Poe_15_.* has no row/)]);
+  });
+
+  const from = (...authors) =>
+    Object.fromEntries(authors.map((author) => [`${author}_assignsubmission_file/ring.py`, 1]));
+  const withGroups = (...groups) =>
+    `Identifier,Full name,Status,Group,${lastTitles}\n${groups.map((group, i) => `Participant ${i + 1},Student ${i},-,${group},,10,Yes,-,\n`).join('')}`;
+
+  test.each(['55.00', 'absent'])('keeps the mark %s without a report, and replaces it on request', async (old) => {
+    const marked = worksheet.replace('55.00', old);
+    const kept = await fill(shares, marked);
+    expect(kept).toMatchObject({ title: 'Grade', counts: { entered: 2, kept: 1, empty: 1 } });
+    expect(kept.csv).toContain(`,${old},`);
+    expect(kept.problems.join()).toMatch(new RegExp(`^Ana Gil_12.* ${old} in line 2 .* is 0\\..*--replace`));
+    expect(importMoodleFeedback(kept.zip).map(([id]) => id)).toEqual(['11', '13']);
+    const { notices } = await fill(shares, marked, undefined, true);
+    expect(notices).toEqual([expect.stringMatching(`${old} .* replaced with 0`)]);
+  });
+
+  test('a program that could not start changes no cell, even with --replace', async () => {
+    const none = Object.fromEntries(Object.keys(shares).map((name) => [name, undefined]));
+    const { csv, problems } = await fill(none, worksheet, undefined, true);
+    expect([importMoodleGrades(csv, english, 100), problems.length]).toEqual([{ 12: 55 }, 3]);
+  });
+
+  test.each([
+    [['Group 1-11_7'], ['Group 1-11', 'Group 11-1'], { 1: 10 }, /^$/],
+    [['Group 1-11_7', 'Group 11-1_8'], ['Group 1-11', 'Group 11-1'], { 1: 10, 2: 10 }, /^$/],
+    [['Ramp;D 1_7'], ['R&D_1', 'R&D_2'], { 1: 10 }, /^$/],
+    [['111_7', 'B_8'], ['1/11', '11/1', 'B'], { 3: 10 }, /"1\/11" and "11\/1"/],
+    [['A_7', 'A_9', 'B_8'], ['A', 'A', 'B'], { 3: 10 }, /^A_7.*A_9.* also fits line 2/],
+    [['Default group'], ['Default group', 'B'], { 1: 10 }, /^Default group.* gets no report/],
+  ])('the submissions %j of the groups %j give %j', async (authors, groups, marks, says) => {
+    const { csv, problems, notices } = await fill(from(...authors), withGroups(...groups));
+    expect(importMoodleGrades(csv, english, 10)).toEqual(marks);
+    expect([...problems, ...notices].join()).toMatch(says);
+  });
+
+  test('names two columns that have the groups', () =>
+    expect(fill(from('A_7'), withGroups('B', 'A').replace('-,B', 'A,B'))).rejects.toThrow('"Status" and "Group"'));
+
+  test.each([
+    [worksheet.replace('Participant 14', 'Participant 11'), /line 4 and in line 6/],
+    [worksheet.replace('11","Ana Gil', '11","Eve Poe'), /line 4, but the name there is "Eve Poe"/],
+  ])('enters nothing if the row is in doubt %#', async (exported, says) => {
+    const { csv, problems } = await fill(shares, exported);
+    expect([importMoodleGrades(csv, english, 100)[11], problems[0]]).toEqual([undefined, expect.stringMatching(says)]);
+  });
+
+  test('finds a name of two single characters', async () => {
+    const { csv } = await fill(from('李 明_101'), '识别码,全名,状态,成绩,最高成绩\n参与者101,李 明,已提交,,100.00\n');
+    expect(csv).toContain('已提交,100,100.00');
+  });
+
+  test('asks which of two columns is meant', async () => {
+    const exported =
+      'Identifier,Full name,Grade,Maximum grade,Viva,Viva out of\nParticipant 1,Ana,,100,4,5\nParticipant 2,Bea,,100,3,5\n';
+    await expect(fill(from('Ana_1'), exported)).rejects.toThrow(/"Grade" and "Viva".*--column "Grade"/);
+    expect((await fill(from('Ana_1'), exported, 'Grade')).csv).toBe(exported.replace(',,', ',100,'));
+  });
+
+  test.each(['', 'sep=;\n', 'Lab 6, marks;;;\n\n', 'Course 1\nLab 6;2027\n'])(
+    'reads a spreadsheet with totals, after %j',
+    async (top) => {
+      const exported = 'ID;Name;Bewertung;Bestwertung\nTeilnehmer/in13;Zoë O’Ng;;10\nSumme;;0;\n';
+      expect((await fill(shares, top + exported)).csv).toBe(exported.replace(';;', ';6,67;'));
+    },
+  );
+
+  test.each([
+    [worksheet.replace('"Dan Roe"', 'Roe, Dan'), 'line 6 has 10 cells'],
+    [worksheet.replace('100.00', '90'), 'line 2 has "90" as the maximum grade'],
+    [worksheet.replaceAll('100.00', '"fail\npass"'), 'it has no maximum grade'],
+    [worksheet.replaceAll('Participant 1', 'Participant 9'), 'none of its rows can take a score'],
+    ['submission,score\namal,1\n', "neither Moodle's grading worksheet nor Canvas' gradebook"],
+    [Buffer.from(worksheet.slice(1), 'latin1'), 'not CSV in UTF-8'],
+  ])('refuses the wrong file %#', (exported, reason) => expect(fill(shares, exported)).rejects.toThrow(reason));
+});
+
+describe('Canvas', () => {
+  const files = {
+    900: ['31', 'report.pdf'],
+    901: ['31', 'ring.py'],
+    902: ['32', 'lab.zip'],
+    903: ['33', 'ring.py'],
+  } as const;
+  const shares = {
+    'gilana_31_900_report.pdf': 1,
+    'gilana_31_901_ring.py': 1,
+    'ngzoë_LATE_32_902_lab.zip': 0.25,
+    'team_2_33_903_ring.py': 0,
+    'roedan_34_904_ring.py': 1,
+  };
+  const gradebook = `Student,ID,SIS User ID,SIS Login ID,Section,Notes,Lab 5 (70),"Lab 6, ring (71)",Current Score (2027)
+,,,,,,,Manual Posting,
+    Points Possible,,,,,,5.00,10.00,(read only)
+"Gil, Ana",31,007,agil,A,,4.00,,80.00
+"Ng, Zoë",32,008,zng,A,ill,3.00,9.00,60.00
+"Li, Chen",33,009,cli,B,,,,
+"Roe, Dan",34,010,droe,B,,,EX,
+"Poe, Eve",35,011,epoe,B,,,,
+`;
+  const expected = { 71: { 31: '10', 32: '2.5', 33: '0', 34: 'EX' } };
+
+  test('gets the grades of one assignment, and a report that the student can open', async () => {
+    const { csv, zip, problems } = await fill(shares, gradebook, 'lab 6, ring', true);
+    expect([importCanvasGrades(csv), problems]).toEqual([
+      expected,
+      [expect.stringMatching(/^roedan_34 has the grade EX/)],
+    ]);
+    const open = (name, bytes) => strFromU8(name.endsWith('.zip') ? unzipSync(bytes)['feedback.txt'] : bytes);
+    expect(importCanvasFeedback(zip, files).map(([user, name, bytes]) => [user, name, open(name, bytes)])).toEqual([
+      ['31', 'ring.py', 'gilana_31'],
+      ['32', 'lab.zip', 'ngzoë_32'],
+      ['33', 'ring.py', 'team_2_33'],
+    ]);
+  });
+
+  test('names the only assignment, which may be another lab, and keeps its marks', async () => {
+    const exported = 'Student,ID,Section,Lab 5 (70)\nPoints Possible,,,5.00\nAna,31,A,4.00\n';
+    expect(await fill(shares, exported)).toMatchObject({ title: 'Lab 5 (70)', csv: exported });
+  });
+
+  test('counts the members of a group who get no mark', async () => {
+    const { counts } = await fill({ 'group1_31_900_ring.py': 1 }, gradebook, 'Lab 6, ring');
+    expect(counts).toEqual({ entered: 1, kept: 2, empty: 2 });
+  });
+
+  test('with semicolons, two columns of names and one assignment', async () => {
+    const rows = ['Points Possible;;;;;10,00', 'Gil;Ana;31;;A;', 'Ng;Zoë;32;;A;', 'Li;Chen;33;;A;', 'Roe;Dan;34;;A;EX'];
+    const { csv } = await fill(
+      shares,
+      `\uFEFFLastName;FirstName;ID;SIS Login ID;Section;Lab 6 (71)\n${rows.join('\n')}`,
+    );
+    expect(importCanvasGrades(csv)).toEqual(expected);
+  });
+
+  test.each([
+    [gradebook, undefined, 'as in --column "Lab 5 (70)". It has Lab 5 (70), Lab 6, ring (71).'],
+    [gradebook, 'Lab 7', 'choose the assignment with --column'],
+    [gradebook.replace('5.00', '0.00'), 'Lab 5', 'the assignment has no points'],
+  ])('refuses the wrong column %#', (exported, column, reason) =>
+    expect(fill(shares, exported, column)).rejects.toThrow(reason),
+  );
+});

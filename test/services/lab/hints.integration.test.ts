@@ -1,0 +1,87 @@
+/** Each hint about a logical clock is followed, and the program must then pass. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { createProgramLauncher } from '../../../services/common/program/launcher.ts';
+import { runTrial } from '../../../shared/teaching/assignments/index.ts';
+import { writeFiles } from '../../programs/messy-class.ts';
+import { hasPython } from '../../programs/released.ts';
+import { python } from '../../programs/solutions.ts';
+import { answerMs } from '../../programs/submissions.ts';
+import { trialOf } from '../../programs/trials.ts';
+import { temporaryFolder } from '../../helpers/run-command.ts';
+
+const read = (path: string): string => readFileSync(path, 'utf8');
+
+const lamport = `from lockstep import Node, run
+class Mine(Node):
+    def __init__(self): self.time = 0
+    def on_local(self): self.time += 1; self.report(self.time)
+    def on_send(self, peer): self.on_local(); self.send(peer, "event", time=self.time)
+    def on_message(self, peer, message): self.time = result = max(self.time, message["time"]) + 1; self.report(result)
+run(Mine)`;
+const list = read('test/programs/solutions/vector_clock.py');
+const converted = '{int(k): v for k, v in message["vector"].items()}';
+const dict = (merge: string): string =>
+  list
+    .replace('[0] * len(self.nodes)', '{n: 0 for n in self.nodes}')
+    .replace('self.id - 1', 'self.id')
+    .replace(/self.vector = \[max.*/, merge);
+const map = `import { Node, run } from './lockstep.mjs';
+run(class extends Node {
+  vector = new Map(this.nodes.map((id) => [id, 0]));
+  onLocal() { this.vector.set(this.id, this.vector.get(this.id) + 1); this.report(this.vector); }
+  onSend(peer) { this.onLocal(); this.send(peer, 'event', { stamp: Object.fromEntries(this.vector) }); }
+  onMessage(peer, { stamp }) {
+    for (const [key, t] of Object.entries(stamp)) this.vector.set(Number(key), Math.max(this.vector.get(Number(key)) ?? 0, t));
+    this.onLocal();
+  }
+});`;
+
+/** Returns all that the student reads about a failure. */
+function check(source: string): string | undefined {
+  const cwd = temporaryFolder();
+  const command = source.startsWith('import {') ? [process.execPath, 'mine.mjs'] : [python, '-S', 'mine.py'];
+  writeFiles(cwd, {
+    [command.at(-1)]: source,
+    'lockstep.py': read('services/starter/python/lockstep.py'),
+    'lockstep.mjs': read('services/starter/javascript/lockstep.mjs'),
+  });
+  const { launch, close } = createProgramLauncher(command, { cwd });
+  try {
+    const trial = trialOf(source.includes('vector') ? 'vector-clock' : 'lamport-clock', 'two-nodes');
+    const { failure } = runTrial({ ...trial, repeat: false }, launch, { answerMs });
+    return failure && `${failure.message} ${failure.hint} ${failure.output}`;
+  } finally {
+    close();
+  }
+}
+
+test.runIf(hasPython).each([
+  [
+    /both the keys 1 and '1'.*int\(k\)/,
+    dict(`for k, t in ${converted}.items(): self.vector[k] = max(self.vector.get(k, 0), t)`),
+    converted,
+    'message["vector"]',
+  ],
+  [
+    /arrive as strings.*int\(k\)/,
+    dict(`for n in self.nodes: self.vector[n] = max(self.vector[n], ${converted}.get(n, 0))`),
+    converted,
+    'message["vector"]',
+  ],
+  [/entry of node \d fell.*of each entry/, list, /\[max.*/g, 'max(self.vector, message["vector"])'],
+  [/Keep the timestamp of a receipt/, lamport, 'self.time = result', 'result'],
+  [/Lockstep\. Choose another name.*self\.time\.$/, lamport, 'self.time', 'self.clock'],
+  [/self\.send\(peer, "event", time=4\)/, lamport, '"event", time=self.time', '{"time": self.time}'],
+  [/Object\.fromEntries/, map, 'Object.fromEntries', ''],
+  [/both the keys 1 and '1'.*Number\(key\)/, map, 'Number(key)', 'key'],
+  [
+    /plain object.*Object\.fromEntries/,
+    map.replace('report(this.vector', 'report(Object.fromEntries(this.vector)'),
+    'report(Object.fromEntries',
+    'report(Array.from',
+  ],
+])('the hint %s leads to a program that passes', (hint, source, advised, mistake) => {
+  expect(check(source.replaceAll(advised, mistake))).toMatch(hint);
+  expect(check(source)).toBeUndefined();
+});

@@ -1,0 +1,35 @@
+/** `lockstep status` of the default cluster, before, in and after faults. */
+import { expect, it } from 'vitest';
+import { formatPrintedStatus } from '../../../../services/lab/commands/cluster/status.ts';
+import { simulateStates } from '../../../helpers/simulated-status.ts';
+
+it('fits in 24 lines of 80 columns, and names every node and every violated invariant', () => {
+  const stateAt = simulateStates([
+    '6s partition kmc,mit,tapmi/sols,master',
+    '14s step kmc 500ms',
+    '15s pause mit --for 4s',
+    '16s kill sols',
+    '22s heal',
+    '22s restart sols',
+  ]);
+  const texts = Array.from({ length: 30 }, (_, i) => {
+    const state = stateAt(i + 1);
+    const lines = formatPrintedStatus(state, 'processes, lockstep');
+    const text = lines.join('\n');
+    expect(lines.length, text).toBeLessThanOrEqual(24);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+    for (const { name } of state.nodes) expect(text).toMatch(new RegExp(`^[ *] ${name} `, 'm'));
+    for (const { rule } of state.verdicts.filter(({ isViolated }) => isViolated)) expect(text).toContain(rule);
+    expect(lines.at(-1)).toContain('every verdict.');
+    const details = formatPrintedStatus(state, '', true).join('\n');
+    for (const { detail } of state.verdicts) expect(details).toContain(detail);
+    return text;
+  });
+  expect(texts[4]).toMatch(/All \d+ invariants hold/);
+  expect(texts[11]).toMatch(
+    /6 s ago: partition kmc,mit,tapmi\/sols,master\n.*s ago: tapmi won .*Does not hold now .*election.one-leader.*\d+ other invariants hold/s,
+  );
+  expect(texts[17]).toMatch(/kmc is still [\d.]+ ms from the clock of master, and needs [\d.]+ s more/);
+  expect(texts[29]).toMatch(/Violated earlier .*election.one-leader/s);
+  expect(texts[29]).not.toMatch(/Does not hold now .*election.one-leader.*Violated earlier/s);
+});

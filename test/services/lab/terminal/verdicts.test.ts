@@ -1,0 +1,35 @@
+/** How the terminal shortens verdicts. */
+import { expect, it } from 'vitest';
+import { plain } from '../../../../services/lab/terminal/table.ts';
+import { formatProblems } from '../../../../services/lab/terminal/verdicts.ts';
+
+const cause = { assumption: 'complete-history', description: 'events are missing' };
+const lasting = { verdict: 'expected-violation', finding: 'two lead' };
+const verdicts = [
+  { rule: 'a', verdict: 'inconclusive', finding: 'one led', cause },
+  { rule: 'b', verdict: 'expected-violation', finding: 'two entered', isViolated: true, under: 'central' },
+  { rule: 'c', verdict: 'bug', finding: 'three led', isViolated: true, ongoing: lasting },
+  { rule: 'd', verdict: 'holds', finding: 'all is well' },
+];
+const format = (rows) => formatProblems(verdicts, { rows, columns: 80, paint: plain });
+
+it('names a bug first, even if a milder violation of its invariant lasts', () =>
+  expect(format(24)).toEqual([
+    'Violated earlier (bug):',
+    '  c: three led. Every assumption held.',
+    'Does not hold now (expected-violation):',
+    '  c: two lead',
+    'Violated earlier (expected-violation):',
+    '  b under central: two entered',
+    'Not decided (inconclusive):',
+    '  a: one led. This cannot be decided, because events are missing.',
+  ]));
+
+it('only names the last ones if the lines do not fit', () =>
+  expect(format(5)).toEqual([
+    'Violated earlier (bug):',
+    '  c: three led',
+    'Does not hold now (expected-violation): c',
+    'Violated earlier (expected-violation): b under central',
+    'Not decided (inconclusive): a',
+  ]));

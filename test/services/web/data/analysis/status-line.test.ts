@@ -1,0 +1,144 @@
+/** Tests the one-line status of the cluster, which reports the most severe problem first. */
+import { expect, it } from 'vitest';
+import type { MutexView, StateView } from '../../../../../services/console/protocol/live-frames.ts';
+import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
+import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
+import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
+
+const wants = (...waitingFor: readonly string[]): Partial<ReturnType<typeof nodeView>> => {
+  const mutex: MutexView = { state: 'wanted', entries: 0, waitingFor, token: null };
+  return { mutex };
+};
+const textOf = (state: Partial<StateView>, waitedUs = 0): string =>
+  statusLineOf(stateView(state), () => 0, waitedUs).text;
+const cut: StateView['faults'][number] = {
+  id: 1,
+  verb: 'partition',
+  args: ['kmc/mit'],
+  sinceUs: 0,
+  untilUs: null,
+  undo: { verb: 'heal', args: [] },
+};
+const cycle = [nodeView('kmc', {}, wants('mit')), nodeView('mit', {}, wants('kmc'))];
+
+it('reports a healthy cluster', () => {
+  expect(statusLineOf(stateView(), () => undefined, 60_000_000)).toMatchObject({
+    text: expect.stringMatching(/^All is well: mit is the leader/),
+    tone: 'good',
+  });
+});
+
+it('does not say that clocks agree if they are tens of milliseconds apart', () => {
+  const nodes = [nodeView('kmc', { boundUs: 50_000 }), nodeView('mit', { boundUs: 0 })];
+  expect(textOf({ nodes, spreadUs: 40_000 })).toMatch(/^mit\b.* leader\b.* 40.*ms apart/);
+});
+
+it('reports a deadlock once it has lasted a while', () => {
+  expect(textOf({ nodes: cycle }, 500_000)).toMatch(/^All is well/);
+  expect(textOf({ nodes: cycle }, 2_000_000)).toMatch(/^kmc and mit .* deadlock/);
+});
+
+it('reports a long wait that is not a deadlock', () => {
+  const nodes = [nodeView('kmc', {}, wants('mit')), nodeView('mit')];
+  expect(statusLineOf(stateView({ nodes }), (id) => (id === 1 ? 0 : undefined), 11_000_000).text).toMatch(
+    /^kmc\b.* waited .* lock .* 11\ss/,
+  );
+});
+
+it('reports the most severe of several problems', () => {
+  const topicsOf = (state) => textOf(state, 2_000_000).match(/deadlock|cut off|no leader/gi);
+  expect(topicsOf({ nodes: cycle, faults: [cut] })).toEqual(['cut off']);
+  expect(topicsOf({ nodes: cycle, faults: [cut], leader: null })).toEqual(['no leader']);
+});
+
+it('distinguishes paused nodes from crashed ones', () => {
+  const pause: typeof cut = { ...cut, verb: 'pause', args: ['kmc'] };
+  const nodes = [
+    nodeView('kmc', {}, { up: false, state: 'paused' }),
+    nodeView('mit'),
+    nodeView('sols', {}, { up: false, state: 'down' }),
+  ];
+  expect(textOf({ nodes, faults: [pause] })).toMatch(/^kmc is paused, sols is down\b.* mit\b.* leader/);
+});
+
+it.each(['mit/kmc', 'kmc/mit'])('reports the side of %s without the leader as cut off', (sides) =>
+  expect(textOf({ faults: [{ ...cut, args: [sides] }] })).toMatch(/^mit\b.* leader\b.* cut off\W+kmc\W*$/),
+);
+
+it('reports several holders of the lock before any other problem', () => {
+  const holds = { mutex: { state: 'held', entries: 1, waitingFor: [], token: null } };
+  const nodes = [nodeView('kmc', { boundUs: null }, holds), nodeView('mit', {}, holds)];
+  expect(statusLineOf(stateView({ nodes }), () => undefined, 0)).toEqual({
+    text: expect.stringMatching(/^kmc and mit hold the lock[^.]*\.$/),
+    tone: 'bad',
+  });
+  expect(textOf({ nodes, leader: null })).toMatch(/^kmc and mit hold the lock.* no leader/);
+  expect(textOf({ nodes: [nodeView('kmc'), nodes[1]] })).toMatch(/^All is well/);
+});
+
+const violated = (verdict, ongoing) => ({
+  verdicts: [
+    {
+      rule: 'a.rule',
+      verdict,
+      isViolated: true,
+      finding: 'first',
+      ongoing: ongoing && { verdict: ongoing, finding: 'now' },
+    },
+    { rule: 'b.rule', verdict: 'holds', isViolated: false },
+  ],
+});
+
+/** The facts of a line, in their order: the invariant, its findings, when it was violated, and what is blamed. */
+const factsOf = ({ tone, text }) => [
+  tone,
+  text
+    .match(
+      /All is well|All \d|leader, but|\w\.rule|not hold now|hold now|Earlier|expected|possibly|may be|bug|: \w+\./g,
+    )
+    .join(' | '),
+];
+
+it.each([
+  ['expected-violation', undefined, 'good', 'All is well', 'All 2 | hold now | Earlier | a.rule | expected'],
+  [
+    'inconclusive',
+    undefined,
+    'warn',
+    'All is well | Earlier | a.rule | possibly | bug | : first.',
+    'All 2 | hold now | Earlier | a.rule | possibly | bug',
+  ],
+  [
+    'bug',
+    undefined,
+    'bad',
+    'All is well | Earlier | a.rule | bug | : first.',
+    'All 2 | hold now | Earlier | a.rule | bug',
+  ],
+  [
+    'expected-violation',
+    'expected-violation',
+    'bad',
+    'leader, but | a.rule | not hold now',
+    'a.rule | not hold now | expected',
+  ],
+  [
+    'inconclusive',
+    'inconclusive',
+    'bad',
+    'leader, but | a.rule | not hold now',
+    'a.rule | not hold now | may be | bug',
+  ],
+  ['bug', 'bug', 'bad', 'a.rule | : now.', 'a.rule | bug'],
+  [
+    'bug',
+    'expected-violation',
+    'bad',
+    'leader, but | a.rule | not hold now | Earlier | a.rule | bug | : first.',
+    'a.rule | not hold now | expected | Earlier | a.rule | bug',
+  ],
+])('reports %s, with the ongoing violation %s, like the Overview', (verdict, ongoing, tone, status, overview) => {
+  const state = stateView(violated(verdict, ongoing));
+  expect(factsOf(statusLineOf(state, () => undefined, 0))).toEqual([tone, status]);
+  expect(factsOf(verdictLineOf(state))).toEqual([tone, overview]);
+});

@@ -1,0 +1,235 @@
+/** Every lesson finishes in a browser tab, shows the numbers of its run, and has a sheet. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { discussions } from '../../../../services/web/lessons/discussions.ts';
+import { lessons } from '../../../../services/web/lessons/index.ts';
+import { obstacleOf } from '../../../../services/web/lessons/lesson.ts';
+import { writeSheet } from '../../../../services/web/lessons/sheet.ts';
+import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
+import { happenedBefore } from '../../../../shared/algorithms/logical-clocks/vector.ts';
+import { answersOf, inTab, live, play } from '../../../helpers/sim/lesson-play.ts';
+
+const lessonOf = (wanted) => lessons.find(({ name }) => name === wanted);
+const answers = {
+  asymmetry: ['about half of it'],
+  holdover: ['a wider bound'],
+  jump: ['not at all', '20 to 400 ms'],
+  frozen: ['they keep their pace'],
+  'logical-time': ['yes', '6', 'no', 'neither'],
+  leader: ['sols (id 4)'],
+  pause: ['sols (id 4)'],
+  bully: ['28'],
+  ring: ['p5', '10'],
+  worst: ['13 to 24'],
+  split: ['two'],
+  majority: ['one'],
+  crowd: ['at least the sum of all stays'],
+  token: ['p3', 'no'],
+  permission: ['8', 'sols (id 4)'],
+  lease: ['it is rejected'],
+};
+
+it.each(lessons)('$title: gives the expected answers, which its sheet has only in the key', async (lesson) => {
+  const steps = await play(lesson, inTab(lesson));
+  expect(answersOf(steps)).toEqual(answers[lesson.name]);
+  const [handout, key] = writeSheet(lesson, steps).replaceAll('\u00a0', ' ').split('<section class="key">');
+  expect(handout.match(/class="options"/g)).toHaveLength(answers[lesson.name].length);
+  expect(handout).not.toContain('Answer');
+  expect([...key.matchAll(/Answer: <strong>(.*?)</g)].map(([, answer]) => answer)).toEqual(answers[lesson.name]);
+});
+
+it('leads to the assignment of its own algorithm', () => {
+  expect(['token', 'majority'].map((name) => lessonOf(name).assignment)).toEqual(['token-ring', 'majority-election']);
+});
+
+it('has questions to discuss for each lesson, and for no other', () => {
+  expect(Object.keys(discussions)).toEqual(lessons.map(({ name }) => name));
+});
+
+it('leaves a question out of the sheet if its answer was skipped, and escapes the names of nodes', () => {
+  const steps = [
+    { text: 'Skipped?', options: ['a'] },
+    { text: 'Who wins?', options: ['<b>'] },
+    { text: '<b> won.', answer: '<b>' },
+  ];
+  const sheet = writeSheet(lessonOf('leader'), steps);
+  expect(sheet).toContain('Who wins?');
+  expect(sheet).not.toMatch(/Skipped|<b>/);
+});
+
+it('needs a simulation for only seven lessons, if the default cluster is running', () => {
+  const { state } = live().store.snapshots.last;
+  expect(lessons.filter((lesson) => obstacleOf(lesson, state) !== undefined).map(({ name }) => name)).toEqual([
+    'asymmetry',
+    'holdover',
+    'logical-time',
+    'bully',
+    'ring',
+    'token',
+    'lease',
+  ]);
+});
+
+it.each(['jump', 'frozen', 'leader', 'pause', 'split', 'majority', 'crowd', 'permission', 'worst'])(
+  'opens the old URL #story=%s',
+  (name) => {
+    expect(lessons.map((lesson) => lesson.name)).toContain(parseUrlState(`#view=room&story=${name}`).lesson);
+  },
+);
+
+it('sends no command before the user has pressed Next, because anyone can send a link to a lesson', () => {
+  for (const { name, parts } of lessons)
+    expect([parts[0].commands, parts[0].stepCount > 0], name).toEqual([undefined, true]);
+});
+
+it('plays a lesson on a live cluster', async () => {
+  expect(answersOf(await play(lessonOf('leader'), live()))).toEqual(['sols (id 4)']);
+});
+
+describe('the steps show what the nodes really sent and computed', () => {
+  async function run(name) {
+    const cluster = inTab(lessonOf(name));
+    const steps = await play(lessonOf(name), cluster);
+    const plain = (texts) => texts.map((text) => text.replaceAll('\u00a0', ' '));
+    const labelsOf = ({ picture }) => [
+      ...(picture?.arrows ?? []).map(({ label }) => label),
+      ...(picture?.marks ?? []).map(({ text }) => text),
+    ];
+    return {
+      steps,
+      labels: plain(steps.flatMap(labelsOf)),
+      working: plain(steps.flatMap(({ working }) => working ?? [])),
+      history: cluster.history(),
+      received: (kind) =>
+        cluster.history().filter((event) => event.kind === 'message.received' && event.message.kind === kind),
+    };
+  }
+
+  it.each(['leader', 'bully'])(
+    '%s: each message of Bully has a rule, whose picture shows that message',
+    async (name) => {
+      const { steps } = await run(name);
+      for (const [words, label, isUpwards] of [
+        ['sends ELECTION', 'ELECTION', true],
+        ['answers OK.', 'OK', false],
+        ['sends COORDINATOR', 'COORDINATOR', false],
+      ] as const) {
+        const { arrows } = steps.find(({ rule }) => rule?.includes(words)).picture;
+        const shown = arrows.filter(({ isFaint, outcome }) => !isFaint && outcome === 'received');
+        expect(shown.length).toBeGreaterThan(2);
+        for (const arrow of shown) expect([arrow.label, arrow.to > arrow.from]).toEqual([label, isUpwards]);
+      }
+    },
+  );
+
+  it('leader and bully: the same rules, in the order of the chapter', async () => {
+    const [leader, bully] = [await run('leader'), await run('bully')].map(({ steps }) =>
+      steps.flatMap(({ rule }) => rule ?? []),
+    );
+    expect(leader.slice(0, 4)).toEqual(bully);
+    const chapter = readFileSync('docs/3-elections.md', 'utf8').replaceAll('time-out', 'timeout');
+    for (const number of [2, 3, 4]) expect(chapter).toContain(`${number}. ${bully[number - 1]}`);
+  });
+
+  it('pause: why two terms have one number, and which is newer', async () => {
+    const { steps, working } = await run('pause');
+    expect(steps.at(-1).text).toContain('has not heard of the other term 2');
+    expect(working).toEqual(['term 2 of master is newer than term 2 of sols, because id 5 > id 4']);
+  });
+
+  it('token: the passes for which each node waits', async () => {
+    expect((await run('token')).working).toEqual(['p3: 2 passes', 'p5: 4 passes']);
+  });
+
+  it('ring: the lists', async () => {
+    const { labels, working, received } = await run('ring');
+    const lists = received('ring.election').map(({ message }) => `ELECTION [${message.list.join(', ')}]`);
+    expect([...new Set(labels.filter((label) => label.startsWith('ELECTION')))]).toEqual([...new Set(lists.slice(-5))]);
+    expect(working).toContain('max(5, 1, 2, 3, 4) = 5');
+  });
+
+  it('asymmetry: the readings, the round-trip time and the error', async () => {
+    const { working, received } = await run('asymmetry');
+    expect(received('cristian.reply').map(({ message }) => message.clock)).toEqual([530_000, 5_530_000]);
+    expect(working).toEqual([
+      'RTT = T1 − T0 = 220 − 200 = 20 ms',
+      'T + RTT / 2 = 530 + 20 / 2 = 540 ms',
+      'RTT / 2 = 20 / 2 = 10 ms',
+      'T + RTT / 2 = 5530 + 40 / 2 = 5550 ms',
+      '(10 − 30) / 2 = −10 ms',
+    ]);
+  });
+
+  it('jump: the sum, the mean and the adjustments', async () => {
+    const { labels, working, received } = await run('jump');
+    expect(working[0]).toBe('mean = (8 + (−4) + 14 + (−3) + 0) / 5 = 15 / 5 = +3 ms');
+    const sent = received('berkeley.adjust').slice(0, 4);
+    const adjustments = sent.map(({ message: { by } }) => `ADJUST by ${by < 0 ? '−' : '+'}${Math.abs(by) / 1_000} ms`);
+    expect(labels.filter((label) => label.startsWith('ADJUST')).sort()).toEqual(adjustments.sort());
+    expect(working.at(-2)).toBe('mean = (0 + 0 + 0 + 0) / 4 = 0 / 4 = 0 ms');
+  });
+
+  it('jump: the slew rate gives the measured distance', async () => {
+    const { steps, working } = await run('jump');
+    const [computed, measured] = [working.at(-1), steps.at(-1).text].map((text) => Number(/(\d+)\sms/.exec(text)[1]));
+    expect(computed).toBe(measured);
+  });
+
+  it.each([
+    ['jump', 0, 'is left out'],
+    ['jump', 1, '50 ms in each second'],
+    ['frozen', 0, 'is left out'],
+    ['pause', 0, 'cannot tell a pause from a crash'],
+    ['ring', 0, 'highest id'],
+    ['ring', 1, 'once round the ring'],
+    ['worst', 0, 'COORDINATOR'],
+    ['split', 0, 'nodes that it can reach'],
+    ['majority', 0, 'steps down unless'],
+    ['permission', 1, 'smaller timestamp'],
+    ['lease', 0, 'at least the highest'],
+  ])('%s: the reader of question %i has been told “%s”', async (name, index, fact) => {
+    const { steps } = await run(name);
+    const seen = steps.slice(0, steps.indexOf(steps.filter(({ options }) => options)[index]) + 1);
+    expect(seen.flatMap(({ rule, text }) => [rule, text]).join()).toContain(fact);
+  });
+
+  it('logical-time: the clock readings and the calculations', async () => {
+    const { labels, working, received } = await run('logical-time');
+    expect(received('berkeley.poll')[0].clockUs).toBe(480_000);
+    expect([...new Set(labels.filter((label) => label.endsWith('ms')))]).toEqual(['a: 500 ms', 'c: 480 ms']);
+    expect(working).toEqual([
+      'a → c → d → h',
+      'L(a) = 0 + 1 = 1',
+      'L(b) = 1 + 1 = 2',
+      'L(c) = max(0, 1) + 1 = 2',
+      'L(h) = max(5, 3) + 1 = 6',
+      'V(h) = max((0, 2, 3), (2, 0, 1)) + (0, 0, 1) = (2, 2, 4)',
+      'V(c) = (1, 0, 1) < (2, 2, 4) = V(h)',
+      'V(d) has the larger entry for p1: 2 > 0',
+      'V(f) has the larger entry for p2: 2 > 0',
+    ]);
+  });
+
+  it('logical-time: its small vectors order the events as the vectors of the nodes do', async () => {
+    const { steps, history } = await run('logical-time');
+    const marks = steps.findLast(({ picture }) => picture).picture.marks.toSorted((a, b) => a.atUs - b.atUs);
+    const real = history.filter(({ kind }) => kind.startsWith('message.')).slice(0, 8);
+    expect(marks.map(({ node }) => node)).toEqual(real.map(({ node }) => node));
+    const orderOf = (vectors) => vectors.map((a) => vectors.map((b) => happenedBefore(a, b)));
+    expect(orderOf(marks.map(({ text }) => text.match(/\d+/g).map(Number)))).toEqual(
+      orderOf(real.map(({ vector }) => vector)),
+    );
+  });
+
+  it('permission: the timestamps, of which the smaller enters first', async () => {
+    const { labels, working, received } = await run('permission');
+    const stamps = [
+      ...new Set(received('ricart-agrawala.request').map(({ from, message }) => `(${message.time}, ${from})`)),
+    ];
+    expect(new Set(labels.filter((label) => label.startsWith('REQUEST')))).toEqual(
+      new Set(stamps.map((stamp) => `REQUEST ${stamp}`)),
+    );
+    expect(working).toContain(stamps.slice(1, 3).sort().join(' < '));
+  });
+});

@@ -1,0 +1,69 @@
+/** The page that `lockstep replay --web` serves. */
+import { join } from 'node:path';
+import type { Route } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { spawnLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
+import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+
+const longTimeout = { timeout: 60_000 };
+
+let browser;
+beforeAll(async () => {
+  browser = await startChromium();
+});
+afterAll(() => browser?.close());
+
+async function serve(...options) {
+  const path = join(temporaryFolder(), 'history.jsonl');
+  await lockstep('run', 'split-classic', '--history', path);
+  const server = spawnLockstep(['replay', path, '--web', ...options], {});
+  const finished = waitForExit(server);
+  onTestFinished(async () => {
+    server.kill();
+    await finished;
+  });
+  return Promise.race([
+    new Promise((resolve) =>
+      server.stdout.on('data', (text) => /http\S+/.test(text) && resolve(/http\S+/.exec(text)[0])),
+    ),
+    finished.then(({ err }) => err),
+  ]);
+}
+
+it.each([
+  [0.25, 0.5],
+  [9, 9.9],
+])(
+  '--from %ds --until %ds opens paused at the end of that span, and the diagram stays fitted to it',
+  async (from, until) => {
+    const url = await serve('--from', `${from}s`, '--until', `${until}s`);
+    const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+    onTestFinished(() => page.close());
+    page.setDefaultTimeout(longTimeout.timeout);
+    // The other views usually load after the diagram is fitted, and must not change it. They are held back, so that
+    // this order is certain.
+    const otherViews = new Promise<Route>((resolve) => void page.route(/lazy-views.*\.js$/, resolve));
+    await page.goto(url);
+    // The URL has the instant only while playback is paused.
+    const pausedAt = () => Number(new URLSearchParams(new URL(page.url()).hash).get('at')) / 1e6;
+    await expect.poll(pausedAt, longTimeout).toBe(until);
+    await page.locator('.room.view-room').waitFor();
+    const route = await otherViews;
+    await route.continue();
+    await page.evaluate(
+      `import(${JSON.stringify(route.request().url())}).then(() => new Promise(requestAnimationFrame))`,
+    );
+
+    // A click beside the messages moves the playhead to that instant.
+    const diagram = page.getByRole('region', { name: 'Space-time diagram' }).getByRole('img');
+    const { width } = await diagram.boundingBox();
+    for (const fraction of [0.1, 0.9]) {
+      const before = pausedAt();
+      await diagram.click({ position: { x: fraction * width, y: 2 } });
+      await expect.poll(pausedAt, longTimeout).not.toBe(before);
+      expect(Math.abs((pausedAt() - from) / (until - from) - fraction)).toBeLessThan(0.05);
+    }
+    expect(errors).toEqual([]);
+  },
+);

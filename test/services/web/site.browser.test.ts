@@ -1,0 +1,460 @@
+/**
+ * The static site, which simulates its own cluster. Its runs must equal those in Node, and a shared URL must show the
+ * same run as the original.
+ */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type Experiment, prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
+import type { RunResult } from '../../../services/web/data/simulation/experiment/result.ts';
+import { decodeSharedRun, encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun, type Run, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { digestOf } from '../../../shared/simulation/simulator/digest.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { scriptsLoadedFirst, withStaticImports } from '../../helpers/browser/bundle.ts';
+import { type ObservedPage, openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
+import { folder, type Site, serveSite } from '../../helpers/browser/site.ts';
+
+let site: Site;
+let browser: Browser;
+const opened: ObservedPage[] = [];
+
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+async function open(hash = '', options: Parameters<typeof openPage>[1] = {}): Promise<Page> {
+  const observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark', ...options });
+  opened.push(observed);
+  observed.page.setDefaultTimeout(60_000);
+  await observed.page.goto(site.url + hash);
+  return observed.page;
+}
+
+/**
+ * The Scenarios view with a run that is a quarter as long as the home page's. The page simulates the whole run when it
+ * opens, and again after each change.
+ */
+const shortLab = `#run=${await encodeSharedRun({ scenario: { nodes: 5, spanS: 30 }, edits: [] })}&view=lab`;
+
+const assets = readdirSync(join(folder, 'assets'));
+const workerFile = assets.find((name) => name.startsWith('worker')) ?? '';
+
+type Outcome = Pick<RunResult, 'digest' | 'verdicts' | 'expectations'>;
+
+/**
+ * A script that runs each experiment in the site's worker and returns the results. `startWorker` defines `nextMessage`.
+ */
+const inWorker = (experiments: readonly Experiment[]): string => `(async () => {
+  const found = [];
+  for (const [run, experiment] of ${JSON.stringify(experiments)}.entries()) {
+    worker.postMessage({ is: 'run', run, experiment, showUs: 1e12, untilUs: 1e12, eastMinutes: 0 });
+    const { digest, verdicts, expectations } = await nextMessage((data) => data.is === 'over' && data.run === run && data.outcome);
+    found.push({ digest, verdicts, expectations });
+  }
+  return found;
+})()`;
+const startWorker = `
+  globalThis.worker = new Worker('assets/${workerFile}', { type: 'module' });
+  globalThis.nextMessage = (wanted) => new Promise((resolve, reject) => {
+    worker.onerror = ({ message }) => reject(new Error(message));
+    worker.onmessage = ({ data }) => {
+      if (data.is === 'wrong') reject(new Error(data.errors.join()));
+      const found = wanted(data);
+      if (found) resolve(found);
+    };
+  });
+  worker.postMessage({ is: 'hello' });
+  nextMessage(({ is }) => is === 'ready');
+`;
+
+/** Runs an experiment in Node. An unchanged built-in scenario uses the simulator directly. */
+function runInNode(experiment: Experiment): Outcome {
+  const named = scenarios.find(({ name }) => name === experiment.scenario && experiment.edits.length === 0);
+  const run = named === undefined ? runEdited(experiment) : runScenario(named);
+  return { digest: digestOf(run.history), ...checkRun(run) };
+}
+
+function runEdited(experiment: Experiment): Run {
+  const found = prepareExperiment(experiment, scenarios);
+  if (!found.ok) throw new Error(found.errors.join());
+  const cluster = new SimulatedCluster(found);
+  while (!cluster.isOver) cluster.tick();
+  return cluster.run;
+}
+
+/** Drops the values that JSON cannot represent, so that results from the browser and from Node can be compared. */
+const toJson = ({ digest, verdicts, expectations }: Outcome): unknown =>
+  JSON.parse(JSON.stringify({ digest, verdicts, expectations }));
+
+/** Runs all experiments in the browser and in Node at the same time, and expects equal results. */
+async function expectSameResults(experiments: Readonly<Record<string, Experiment>>): Promise<void> {
+  // An empty page on the site's origin, so that drawing takes no CPU time.
+  const observed = await openPage(browser, {});
+  opened.push(observed);
+  const { page } = observed;
+  await page.route('**/empty', (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
+  );
+  await page.goto(`${site.url}empty`);
+  await page.evaluate(startWorker);
+  const browserResults = page.evaluate<readonly Outcome[]>(inWorker(Object.values(experiments)));
+  // Let the request reach the browser before this process blocks.
+  await new Promise(setImmediate);
+  const nodeResults = Object.entries(experiments).map(([name, experiment]) => [name, toJson(runInNode(experiment))]);
+  const found = (await browserResults).map(toJson);
+  expect(Object.fromEntries(Object.keys(experiments).map((name, i) => [name, found[i]]))).toEqual(
+    Object.fromEntries(nodeResults),
+  );
+  await page.close();
+}
+
+describe('the simulation in the browser', () => {
+  it('runs every scenario exactly as Node does', () =>
+    expectSameResults(Object.fromEntries(scenarios.map(({ name }) => [name, { scenario: name, edits: [] }]))));
+
+  it('runs random faults exactly as Node does', () => {
+    const elections = ['bully', 'ring', 'chang-roberts', 'hirschberg-sinclair'] as const;
+    const locks = ['central-lease', 'lamport', 'maekawa', 'raymond', 'suzuki-kasami', 'token-ring'] as const;
+    const plan = (seed: number): Experiment => ({
+      scenario: {
+        nodes: 3 + (seed % 5),
+        thinkMs: 300,
+        spanS: 12,
+        delay: seed % 2 === 0 ? 'exponential:5ms' : 'pareto:3ms:2',
+      },
+      seed,
+      instead: { election: elections[seed % 4] ?? 'bully', mutex: locks[seed % 6] ?? null },
+      edits: [`1s nemesis ${seed} 8s`],
+    });
+    return expectSameResults(
+      Object.fromEntries(
+        Array.from({ length: Number(process.env.PLANS ?? 12) }, (_, seed) => [`seed ${seed}`, plan(seed)]),
+      ),
+    );
+  });
+});
+
+describe('the site', () => {
+  it('opens with the Overview, in which the clocks come together and a visitor kills the leader', async () => {
+    const page = await open();
+    await page.getByText(/They started 98\d.ms apart/).waitFor();
+    await page.getByRole('heading', { name: /^The clocks agree/ }).waitFor();
+    expect(await seriousViolationsOn(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Kill the leader' }).click();
+    await page.getByRole('heading', { name: 'sols is the leader' }).waitFor();
+    expect(parseUrlState(new URL(page.url()).hash).run).toBeUndefined();
+    // The Scenarios view continues the same run at normal speed.
+    await showView(page, 'Scenarios');
+    await page.getByRole('button', { name: 'Show the current run' }).click();
+    await page
+      .getByRole('region', { name: 'Your changes' })
+      .getByText(/kill master/)
+      .waitFor();
+    expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
+    await page.close();
+  });
+
+  it('lists the scenarios by topic, runs the chosen one, and keeps the keyboard focus', async () => {
+    const page = await open('', { reducedMotion: 'reduce' });
+    await showView(page, 'Scenarios');
+    const listed: string[] = [];
+    await page.getByRole('heading', { name: 'Choose a scenario to watch' }).waitFor();
+    for (const topic of await page.getByRole('navigation', { name: 'Topics' }).getByRole('button').all()) {
+      await topic.click();
+      listed.push(...(await page.locator('.scenario-list li').allTextContents()));
+    }
+    expect(listed.slice(0, scenarios.length)).toEqual(scenarios.map(({ name, title }) => `${title} ${name}`));
+    expect(await seriousViolationsOn(page)).toEqual([]);
+    await page.getByRole('button', { name: /^Partitions/ }).click();
+    await page.getByRole('button', { name: /split-classic$/ }).press('Enter');
+    await page.getByRole('region', { name: 'Result' }).getByText('More than one leader').waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: 'Choose a scenario to watch' }).waitFor();
+    await page.close();
+  });
+
+  it('says in Verdicts what is wrong now, what went wrong earlier, and what happened', async () => {
+    const run = await encodeSharedRun({
+      scenario: { nodes: 5, spanS: 25 },
+      edits: ['3s partition kmc,mit,tapmi/sols,master 8s'],
+    });
+    const page = await open(`#run=${run}&view=verdicts&at=10000000`, { reducedMotion: 'reduce' });
+    await page.getByRole('heading', { name: / (does|do) not hold now, as expected after a fault\.$/ }).waitFor();
+    await page.getByText('The network was partitioned: kmc, mit and tapmi were cut off from sols and master').waitFor();
+    await page.getByRole('region', { name: 'Wrong now' }).getByText('More than one leader').click();
+    await page.getByText(/other invariants hold/).click();
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme });
+      expect(await seriousViolationsOn(page)).toEqual([]);
+    }
+    await page
+      .getByRole('button', { name: /tapmi became the leader/ })
+      .first()
+      .click();
+    await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
+    // The view goes on by itself while the playback controls are hidden.
+    await page.goto(`${site.url}#run=${run}&view=verdicts&at=10000000`);
+    await page.getByRole('button', { name: 'Resume', exact: true }).click();
+    await page.getByRole('toolbar', { name: 'Playback' }).waitFor({ state: 'detached' });
+    await page.getByRole('region', { name: 'Wrong earlier' }).getByText('More than one leader').waitFor();
+    await page.getByText('The partition ended').waitFor();
+    await page.getByRole('heading', { name: /^All \d+ invariants hold now\. Earlier/ }).waitFor();
+    await page.close();
+  });
+
+  it('keeps the playback controls in one row while the playhead is behind', async () => {
+    const page = await open(`${shortLab}&at=12000000`);
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    await page.keyboard.press('z');
+    const [play, toLive] = [
+      await page.locator('.transport .play').boundingBox(),
+      await page.locator('.to-live').boundingBox(),
+    ];
+    expect(toLive?.y).toBeLessThan((play?.y ?? 0) + (play?.height ?? 0));
+    await page.close();
+  });
+
+  it('shows the settings beside the topology on a wide screen', async () => {
+    const page = await open(shortLab);
+    const stage = await page.locator('.stage').boundingBox();
+    const choices = await page.locator('.lab aside').boundingBox();
+    expect(choices?.x).toBeGreaterThan((stage?.x ?? 0) + (stage?.width ?? 0));
+    await page.close();
+  });
+
+  it('opens a URL that is pasted into the home page, and follows Back and Forward', async () => {
+    const page = await open();
+    await page.getByRole('button', { name: 'Kill the leader' }).waitFor();
+    const run = await encodeSharedRun({ scenario: 'split-classic', edits: ['2s kill sols'] });
+    await page.evaluate(`location.hash = 'run=${run}&view=lab&at=3000000'`);
+    const change = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill sols');
+    await change.waitFor();
+    expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
+    await page.goBack();
+    await change.waitFor({ state: 'detached' });
+    await page.goForward();
+    await change.waitFor();
+    await page.close();
+  });
+
+  it('writes a change to the URL before the simulation has finished', async () => {
+    const page = await open('#view=lab');
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    // No worker answers from now on.
+    await page.evaluate(`Worker.prototype.postMessage = () => {}`);
+    await page.keyboard.press('k');
+    await page
+      .getByRole('region', { name: 'Your changes' })
+      .getByText(/kill master/)
+      .waitFor();
+    const edits = async () =>
+      (await decodeSharedRun(parseUrlState(new URL(page.url()).hash).run ?? '')).shared?.edits.join();
+    await expect.poll(edits, { timeout: 30_000 }).toMatch(/^\d+us kill master$/);
+    await page.reload();
+    await page
+      .getByRole('region', { name: 'Your changes' })
+      .getByText(/kill master/)
+      .waitFor();
+    await page.close();
+  });
+
+  it('moves the focus to the next control if the pressed button disappears', async () => {
+    const page = await open(shortLab);
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    const expectFocusOn = (text: string) =>
+      expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe(text);
+    const expectFocusOnSelect = () =>
+      expect.poll(() => page.evaluate(`document.activeElement.tagName`), { timeout: 30_000 }).toBe('SELECT');
+    await page.getByLabel('Compare with').focus();
+    await page.keyboard.press('a');
+    await expectFocusOn('Back to one run');
+    // Leaving removes the frame of the second run, which would abort its request if it were still loading.
+    await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
+    await page.keyboard.press('Enter');
+    await expectFocusOnSelect();
+    await page.close();
+  });
+
+  it('shares a whole run in its URL, and confirms that it is the same run', async () => {
+    const page = await open('#view=lab');
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    const untouched = await page.locator('.share span').textContent();
+    await page.keyboard.press('k');
+    await page.getByText(/kill master/).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    const digest = await page.locator('.share span').textContent();
+    await page.locator('.transport .play').click();
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.getByRole('button', { name: /Copy the URL/ }).click();
+    await page.getByText('URL copied').waitFor();
+    const other = await open(new URL(await page.evaluate<string>('navigator.clipboard.readText()')).hash);
+    await other.getByText(`the same run, ${digest?.trim()}`).waitFor();
+    await other.getByText(/kill master/).waitFor();
+    expect(await other.locator('.instant time').textContent()).toBe(await page.locator('.instant time').textContent());
+    await other.close();
+    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo', exact: true }).click();
+    await page.locator('.share span', { hasText: untouched?.trim() ?? '' }).waitFor();
+    await page.close();
+  });
+
+  it('drops a message that is clicked in the diagram, and undoes that', async () => {
+    const page = await open(`${shortLab}&at=12000000`);
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    // Clock messages are frequent, so the search below soon finds one.
+    await page.getByRole('button', { name: 'clock messages' }).click();
+    const { x, y, width } = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0 };
+    /** The tooltip at a horizontal position of the diagram. */
+    const tooltipAt = async (px: number): Promise<string> => {
+      await page.mouse.move(x, y - 100);
+      await page.mouse.move(px, y + 60);
+      return (await page.locator('.tip').allTextContents()).join();
+    };
+    let place = x + width / 4;
+    while (!(await tooltipAt(place)).endsWith('ms')) place += 3;
+    const arrived = await tooltipAt(place);
+    const [, kind, from, to] = /^(\S+) (\S+) → (\S+),/.exec(arrived) ?? [];
+    await page.mouse.click(place, y + 60);
+    await page.getByRole('button', { name: 'Drop it' }).press('Enter');
+    await page
+      .getByRole('region', { name: 'Your changes' })
+      .getByText(new RegExp(`drop [\\w-]+\\.${kind?.toLowerCase()} ${from}:${to}`))
+      .waitFor();
+    // The focus moves to the next useful button.
+    await expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe('Undo');
+    await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(`${kind} ${from} → ${to}, lost`);
+    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo', exact: true }).click();
+    await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(arrived);
+    await page.close();
+  });
+
+  it('has no serious accessibility problem', async () => {
+    // With reduced motion, colours change without a transition.
+    const page = await open('#view=lab', { reducedMotion: 'reduce' });
+    const checkBothSchemes = async (): Promise<void> => {
+      for (const colorScheme of ['dark', 'light'] as const) {
+        await page.emulateMedia({ colorScheme });
+        expect(await seriousViolationsOn(page)).toEqual([]);
+      }
+    };
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    await checkBothSchemes();
+    await page.close();
+  });
+
+  it('opens a recorded history, and rejects a file that is not one', async () => {
+    const page = await open(`${shortLab}&at=9000000`);
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    const file = page.locator('input[type="file"]');
+    const notes = { name: 'notes.jsonl', mimeType: 'text/plain', buffer: Buffer.from('hello') };
+    await file.setInputFiles(notes);
+    await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
+    // The playhead has not moved.
+    expect(await page.locator('.instant time').textContent()).toBe('00:00:09.000');
+    const { history } = runScenario(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
+    const text = history.map((event) => JSON.stringify(event)).join('\n');
+    await file.setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
+    await page.getByRole('heading', { name: /^run\.jsonl/ }).waitFor();
+    await page.locator('.running', { hasText: 'election: Bully' }).waitFor();
+    await page.getByText('This is a recording').waitFor();
+    expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
+    expect(await page.locator('.instant').textContent()).not.toContain('live');
+    await page
+      .getByText(/lead at the same time/)
+      .first()
+      .waitFor();
+    await file.setInputFiles(notes);
+    await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
+    await page.getByText('This is a recording').waitFor();
+    await page.close();
+  });
+
+  it('compares two runs side by side', async () => {
+    const page = await open(shortLab);
+    await page.getByText('Compare a broken algorithm with a correct one').click();
+    await page.getByRole('button', { name: /^A network partition/ }).click();
+    const row = (name: RegExp) => page.getByRole('row', { name }).getByRole('cell').allTextContents();
+    await page.getByRole('row', { name: /^election.one-leader/ }).waitFor();
+    // Safe mode guarantees a single lease instead of a single leader, and that invariant holds.
+    expect(await Promise.all([row(/^election.one-leader/), row(/^election.one-lease/)])).toEqual([
+      ['violated, as expected', '-'],
+      ['-', 'holds'],
+    ]);
+    await page.close();
+  });
+
+  it('applies a change to both compared runs', async () => {
+    const page = await open('#view=lab');
+    await page.getByLabel('Compare with').selectOption('a ring election');
+    await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
+    await page.keyboard.press('k');
+    await page
+      .frameLocator('iframe')
+      .getByText(/master is down/)
+      .first()
+      .waitFor();
+    await page.close();
+  });
+
+  it('finds two leaders by model checking, and plays the counterexample', async () => {
+    const page = await open(shortLab);
+    await page.getByText('Model checking').click();
+    await page.getByRole('button', { name: 'Search', exact: true }).click();
+    await page.getByText(/is violated after \d+ steps/).waitFor();
+    await page.getByRole('button', { name: 'Play the counterexample' }).click();
+    await page
+      .getByText(/p1 became the leader/)
+      .first()
+      .waitFor();
+    await page.close();
+  });
+
+  it('needs no network once it has loaded', async () => {
+    const page = await open('#view=overview');
+    const fetched = `performance.getEntriesByType('resource').filter(({ name }) => /further-.*js$/.test(name)).length`;
+    await expect.poll(() => page.evaluate<number>(fetched), { timeout: 30_000 }).toBe(1);
+    await page.waitForLoadState('networkidle');
+    await page.context().setOffline(true);
+    for (const view of ['Overview', 'Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Scenarios']) {
+      await showView(page, view);
+      await page.locator(':is(main, .pictures) > p.waiting').waitFor({ state: 'detached' });
+    }
+    await page.getByRole('button', { name: /bully-10-crashed$/ }).click();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    await page.close();
+  });
+
+  it('requests only its own files, and logs no errors', () => {
+    expect(opened.flatMap(({ errors }) => errors)).toEqual([]);
+    expect(site.requests.filter((path) => !path.startsWith('/lockstep/'))).toEqual([]);
+  });
+
+  it('does not mention the API of the console', () =>
+    expect(readFileSync(join(folder, 'index.html'), 'utf8')).not.toContain('api/'));
+
+  it('starts its worker from a script that imports nothing', () => {
+    const [, script = ''] =
+      /<script[^>]* async [^>]*src="\.\/([^"]+)"/.exec(readFileSync(join(folder, 'index.html'), 'utf8')) ?? [];
+    const text = readFileSync(join(folder, script), 'utf8');
+    expect(text).toContain(workerFile);
+    expect(text).not.toMatch(/\bimport\s*["'{(]/);
+  });
+
+  it('loads the first view at once, and the other views and the scenarios on demand', () => {
+    const onDemand = assets.filter((name) => /^(?:further|soon|on-demand)-/.test(name));
+    expect(onDemand).toHaveLength(3);
+    const first = [...scriptsLoadedFirst(folder), ...withStaticImports(folder, [workerFile])];
+    expect(first.filter((name) => onDemand.includes(name))).toEqual([]);
+  });
+});

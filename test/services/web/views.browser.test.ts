@@ -1,0 +1,41 @@
+/** The views of a simulated cluster whose five members are deadlocked. */
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
+import { milliseconds } from '../../../shared/core/time.ts';
+import { type Visit, visitSimulated } from '../../helpers/browser/simulated.ts';
+
+let visit: Visit;
+let page: Page;
+let show: Visit['show'];
+beforeAll(async () => {
+  // Maekawa's lock deadlocks if arbiters never ask for their votes back and all members request it at once.
+  const mutex = {
+    algorithm: 'maekawa',
+    yields: false,
+    workload: { ...mutexDefaults.workload, think: milliseconds(50) },
+  } as const;
+  visit = await visitSimulated({ mutex }, 15);
+  ({ page, show } = visit);
+});
+afterAll(() => visit?.end());
+
+it('reports a deadlock and says whom each node waits for', async () => {
+  await page.locator('.now .sentence.warn', { hasText: /wait for each other, which is a deadlock/ }).waitFor();
+  await show('Lock');
+  await page.getByText(/^Wrong now: .* wait for each other, which is a deadlock/).waitFor();
+  await page.getByRole('heading', { name: /asked for the lock .* ago, and still waits$/ }).waitFor();
+  expect(await page.locator('.queue li', { hasText: 'waits for' }).count()).toBeGreaterThan(2);
+});
+
+it('marks the selected row, and explains its event', async () => {
+  await show('History');
+  await page.getByLabel('Filter').fill('mutex.requested');
+  await page.locator('.rows td button').first().click();
+  await page.locator('.line.paused').waitFor();
+  await page.locator('.rows .chosen', { hasText: 'mutex.requested' }).waitFor();
+  await page
+    .getByRole('complementary', { name: 'Selected event' })
+    .getByText('The node wants to write to the ledger')
+    .waitFor();
+});

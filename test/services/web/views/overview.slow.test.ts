@@ -1,0 +1,365 @@
+/**
+ * What the Overview shows of simulated runs: the clocks coming together, the time-outs, and the last election of every
+ * algorithm.
+ */
+import { describe, expect, it } from 'vitest';
+import { spreadOf } from '../../../../services/console/protocol/highlights.ts';
+import { clockCurvesOf, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
+import {
+  describeOutcome,
+  describeStep,
+  electionDiagramOf,
+  isStartUp,
+  keyOf,
+  selectMessages,
+} from '../../../../services/web/views/overview/election-diagram.ts';
+import { describeChange, layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
+import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
+import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
+import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../../services/web/data/state/store.ts';
+import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
+import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
+
+/** The page's store after it has received the run up to `untilS`. */
+function storeAfter(untilS, edits = [], more = {}) {
+  const experiment = prepareExperiment({ scenario: homeScenario.name, edits, ...more }, [homeScenario]);
+  if (!experiment.ok) throw new Error(experiment.errors.join());
+  const cluster = new SimulatedCluster(experiment);
+  const store = createStore();
+  store.apply(cluster.hello(1, 0), 0);
+  while (cluster.uptoUs < untilS * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
+  const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
+  return { store, cluster, nameOf, state: store.snapshots.last.state };
+}
+
+describe('the clocks', () => {
+  function curvesAt({ store }, atUs) {
+    const errorsUs = store.snapshots
+      .at(atUs)
+      .state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs));
+    return clockCurvesOf(store.highlights.convergences.at(atUs), { atUs, errorsUs }, (from, to) =>
+      recentSamples(store, from, to),
+    );
+  }
+
+  it('begin apart on the home page, and meet at the mean of the five members', () => {
+    const run = storeAfter(8);
+    const early = curvesAt(run, 2e6);
+    expect(early.togetherUs).toBeUndefined();
+    expect(spreadOf(early.samples.at(-1).errorsUs)).toBeGreaterThan(970_000);
+    const late = curvesAt(run, 8e6);
+    expect(late.togetherUs).toBeLessThan(5e6);
+    for (const us of late.samples.at(-1).errorsUs.slice(0, 7)) expect(Math.abs(us + 4_000)).toBeLessThan(5_000);
+  });
+
+  it('are drawn from the last scramble, forwards, and within a pixel of the snapshots', () => {
+    const run = storeAfter(90, ['10s scramble', '70s kill master']);
+    const convergence = run.store.highlights.convergences.at(90e6);
+    expect(convergence).toMatchObject({ cause: 'jump', nodes: [1, 2, 3, 4, 5, 101, 102] });
+    for (const atUs of [10.5e6, 20e6, 40e6, 90e6]) {
+      const positions = curvesAt(run, atUs).samples.map(({ position }) => position);
+      expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+      expect([positions[0], positions.at(-1) <= 1]).toEqual([0, true]);
+    }
+    expect(curvesAt(run, 90e6).gap.lengthUs).toBeGreaterThan(20e6);
+    for (const { atUs, state } of run.store.snapshots.between(convergence.fromUs + 1e6, convergence.togetherUs)) {
+      const recorded = convergence.samples.findLast((sample) => sample.atUs <= atUs);
+      for (const i of [0, 1, 2, 3, 4, 5, 6])
+        expect(Math.abs(recorded.errorsUs[i] - state.nodes[i].clock.errorUs)).toBeLessThan(4_000);
+    }
+  });
+
+  it('stay those of the start when the leader crashes and returns', () => {
+    expect(storeAfter(20, ['10s kill master', '14s restart master']).store.highlights.convergences.at(20e6).cause).toBe(
+      'start',
+    );
+  });
+});
+
+it('blames no fault while the nodes start', () => {
+  expect(verdictLineOf(storeAfter(0.1).state).tone).not.toBe('warn');
+});
+
+it.each([
+  [[], 120],
+  [['30s kill master'], 120],
+  [['120s kill master'], 180],
+  [['590s kill master'], 600],
+])('lets the home page’s run with %j last %i seconds', (edits, spanS) => {
+  const cluster = new SimulatedCluster(prepareExperiment({ scenario: homeScenario.name, edits }, [homeScenario]));
+  expect(cluster.run.scenario.span).toBe(spanS * 1e6);
+});
+
+describe('a time-out', () => {
+  const leftAt = ({ store }, follower, atUs) => {
+    const { nodes } = store.snapshots.at(atUs).state;
+    return timeLeft(store, nodes[follower - 1], nodes[4], atUs);
+  };
+
+  it.each(['kill master', 'pause master 5s', 'partition kmc,mit,tapmi/sols,master'])(
+    'runs down after %s, until the suspicion',
+    (fault) => {
+      const run = storeAfter(8, [`6s ${fault}`]);
+      const { trueUs } = run.store.events
+        .between(6e6, 8e6)
+        .find(({ kind, node, peer }) => kind === 'heartbeat.suspected' && node === 1 && peer === 5);
+      expect(leftAt(run, 1, 5e6)).toBeUndefined();
+      expect(leftAt(run, 1, 6.1e6)).toBeGreaterThan(0.5);
+      expect(leftAt(run, 1, trueUs - 1_000)).toBeLessThan(0.01);
+      expect(leftAt(run, 1, trueUs + 1_000)).toBeUndefined();
+    },
+  );
+
+  it.each(['kill master', 'pause master 5s', 'partition kmc,mit,tapmi/sols,master'])(
+    'runs after %s, before the suspicion is known',
+    (fault) => {
+      const run = storeAfter(6.5, [`6s ${fault}`]);
+      expect(leftAt(run, 1, 6.4e6)).toBeCloseTo(1 - 0.4 / 0.875, 0);
+      expect(leftAt(run, 4, 6.4e6) === undefined).toBe(fault.startsWith('partition'));
+    },
+  );
+});
+
+describe('the last election', () => {
+  const modes = [...switchable.election.map((election) => ({ election })), { election: 'bully', mode: 'safe' }];
+  const cases = modes.flatMap((instead) =>
+    [5, 10].flatMap((nodes) => [1, 2, 3].map((seed) => ({ instead, nodes, seed }))),
+  );
+
+  it.each(cases)(
+    'of $instead with $nodes members, seed $seed, has every message after its causes, in the width of a laptop',
+    ({ instead, nodes, seed }) => {
+      const options = { scenario: { nodes, spanS: 14 }, seed, instead: { ...instead, mutex: null } };
+      const { store, cluster, nameOf, state } = storeAfter(
+        14,
+        [`6s kill ${storeAfter(5, [], options).state.leader}`],
+        options,
+      );
+      const election = store.highlights.elections.at(14e6);
+      expect(election.fromUs).toBeGreaterThan(6e6);
+      expect(election.winners.map(nameOf)).toEqual([state.leader]);
+      const isOwn = ({ kind, message, trueUs }) =>
+        kind === 'message.sent' &&
+        message.kind.startsWith(`${instead.election}.`) &&
+        trueUs >= election.fromUs &&
+        trueUs <= election.toUs;
+      expect(election.messages).toHaveLength(cluster.history.filter(isOwn).length);
+
+      const lanes = Array.from({ length: nodes }, (_, i) => ({ id: i + 1, label: '' }));
+      const diagram = electionDiagramOf(election, lanes, nameOf);
+      const fontSize = nodes === 10 ? 11 : 13;
+      const steps = stepsFor(diagram, 1_210, fontSize);
+      const { arrows, width, headings } = layOutInGroups(diagram, steps, 1_210, fontSize);
+      expect(width).toBe(1_210);
+      expect(arrows).toHaveLength(election.messages.length);
+      expect(headings.map(({ text }) => text)).toEqual(
+        expect.arrayContaining(['crash', ...new Set(diagram.arrows.map(({ label }) => label))]),
+      );
+      for (const cause of arrows.filter(({ outcome }) => outcome === 'received'))
+        for (const next of arrows)
+          if (next.from === cause.to && next.sentUs > cause.endUs) expect(next.fromX).toBeGreaterThan(cause.toX);
+    },
+  );
+
+  it.each([
+    ['slow links', { delay: '1500ms', election: { begins: 'manual' } }],
+    ['long timeouts', { election: { begins: 'manual', answerWithin: '3s', coordinatorWithin: '9s' } }],
+  ])('with %s is the one that the checker counts', (_, settings) => {
+    const file = {
+      lockstep: 1,
+      name: 'slow',
+      nodes: 5,
+      span: '60s',
+      timeline: ['10s kill 5', '11s elect 1'],
+      ...settings,
+    };
+    const { scenario } = readScenario(file);
+    const cluster = new SimulatedCluster(prepareExperiment({ scenario: 'slow', edits: [] }, [scenario]));
+    const store = createStore();
+    store.apply(cluster.hello(1, 0), 0);
+    while (cluster.uptoUs < 60e6) for (const frame of cluster.tick()) store.apply(frame, 0);
+    const { beganUs, messages } = store.snapshots.last.state.elections.last;
+    const election = store.highlights.elections.at(60e6);
+    expect(election).toMatchObject({ fromUs: beganUs, messageCount: 20, isOver: true, isPartial: false });
+    expect(Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0)).toBe(20);
+  });
+
+  it('after a pause shows the leader resume before it speaks', () => {
+    const { absences, messages } = storeAfter(12, ['6s pause master 3s']).store.highlights.elections.at(12e6);
+    expect(absences).toMatchObject([{ node: 5, isCrash: false }]);
+    expect(absences[0].toUs).toBeLessThanOrEqual(messages[0].sentUs);
+  });
+
+  it.each([
+    [[], true],
+    [['4s kill kmc'], true],
+    [['2s kill master'], false],
+    [['3s elect kmc'], false],
+    [['1s pause master 8s'], false],
+    [['1s kill master 3s', '1s kill sols 3s'], false],
+  ])('after %j is that of the start: %s', (edits, expected) => {
+    expect(isStartUp(storeAfter(11, edits).store.highlights.elections.at(11e6))).toBe(expected);
+  });
+
+  it.each([
+    ['1s pause master 8s', 'resumes'],
+    ['1s kill master 8s', 'starts'],
+  ])('after %s, marks that the node %s', (edit, text) => {
+    const { store, nameOf } = storeAfter(11, [edit]);
+    const election = store.highlights.elections.at(11e6);
+    const { marks } = electionDiagramOf(election, [], nameOf);
+    expect(marks.filter((mark) => ['starts', 'resumes'].includes(mark.text))).toMatchObject([{ node: 5, text }]);
+  });
+
+  it('counts the delivered and the lost messages as the checker does, and explains its marks', () => {
+    const { store, nameOf, state } = storeAfter(10, ['6s kill master']);
+    const election = store.highlights.elections.at(10e6);
+    const { delivered } = state.elections.last;
+    expect(describeOutcome(election, nameOf)).toMatch(
+      new RegExp(`^sols won in \\d+.ms; ${delivered} messages delivered, ${election.messageCount - delivered} lost$`),
+    );
+    expect(keyOf(electionDiagramOf(election, [], nameOf))).toContain('“no heartbeat”: the node gets no heartbeat');
+  });
+
+  it('has no duration if its winner waited longer before it began', () => {
+    const election = {
+      fromUs: 467_000,
+      toUs: 467_000,
+      starts: [{ node: 1, atUs: 467_000, suspicion: { atUs: 0 } }],
+      results: [{ node: 1, leader: 1 }],
+      messages: [],
+      messageCount: 0,
+    };
+    expect(describeOutcome(election, () => 'kmc')).toBe('kmc won; 0 messages delivered');
+  });
+
+  function selectionAfterCrash(nodes, election) {
+    const options = { scenario: { nodes, spanS: 10 }, instead: { election, mutex: null } };
+    const { store, nameOf } = storeAfter(10, [`6s kill ${nodes}`], options);
+    const whole = store.highlights.elections.at(10e6);
+    const { messages, note } = selectMessages(whole, nameOf, () => true);
+    return { note, ...electionDiagramOf(whole, [], nameOf, messages) };
+  }
+
+  it('of the ring follows one list, which grows by the id of each sender', () => {
+    const { arrows, marks, note } = selectionAfterCrash(5, 'ring');
+    const delivered = arrows.filter(({ outcome }) => outcome === 'received');
+    const senders = delivered.slice(0, 4).map(({ from }) => from);
+    expect(delivered.map(({ label }) => label)).toEqual([
+      ...senders.map((_, i) => `ELECTION [${senders.slice(0, i + 1).join(', ')}]`),
+      ...senders.map(() => 'COORDINATOR'),
+    ]);
+    expect(marks.filter(({ kind }) => kind === 'step').map(({ node }) => node)).toEqual([senders[0]]);
+    expect(note).toMatch(/^\d nodes sent a list each/);
+  });
+
+  it('of ten members has only the messages of the winner', () => {
+    const { arrows, note } = selectionAfterCrash(10, 'bully');
+    expect(arrows.filter(({ from, to }) => from !== 9 && to !== 9)).toEqual([]);
+    expect(new Set(arrows.map(({ label }) => label))).toEqual(new Set(['ELECTION', 'OK', 'COORDINATOR']));
+    expect(note).toBe('Only the messages to and from leslie are drawn.');
+    expect(selectionAfterCrash(5, 'bully').note).toBe('');
+  });
+
+  it('is forgotten when a console that knows none takes over', () => {
+    const { highlights } = storeAfter(3).store;
+    expect(highlights.elections.at(3e6)).toBeDefined();
+    highlights.addFrame({ election: null });
+    expect(highlights.elections.at(3e6)).toBeUndefined();
+  });
+
+  it('of a user’s program has the program’s names, and its wait', () => {
+    const message = (type, from, to, sentUs, outcome = 'received') => ({
+      kind: `program.election.${type}`,
+      from,
+      to,
+      sentUs,
+      delayUs: 5_000,
+      outcome,
+    });
+    const election = {
+      algorithm: 'program',
+      starts: [
+        { node: 1, atUs: 0, reason: { kind: 'leader-suspected', peer: 3 }, suspicion: { atUs: 0, why: 'missed' } },
+      ],
+      results: [{ node: 2, leader: 2, atUs: 305_000 }],
+      absences: [{ node: 3, fromUs: -900_000, toUs: null, isCrash: true }],
+      messages: [
+        message('hello', 1, 2, 0),
+        message('yes', 2, 1, 5_000),
+        message('hello', 2, 3, 5_000, 'unanswered'),
+        message('me', 2, 1, 305_000),
+      ],
+    };
+    const nameOf = (id) => `n${id}`;
+    const diagram = electionDiagramOf(election, [{ id: 1 }, { id: 2 }, { id: 3 }], nameOf);
+    expect(stepsFor(diagram, 1_210, 13).map((step) => describeStep(step, nameOf))).toEqual([
+      'n3 crashes.',
+      'n1 gets no heartbeat from the leader.',
+      'n1 sends hello to n2.',
+      'n2 sends yes to n1.',
+      'n2 sends hello to n3. It does not reach n3.',
+      'n2 waits 300\u00a0ms.',
+      'n2 sends me to n1.',
+    ]);
+  });
+});
+
+describe('the leader', () => {
+  it.each([
+    [[], 'The cluster started'],
+    [['6s kill master', '6.5s kill sols'], 'master and sols crashed'],
+    [['6s pause master 20s'], 'master stopped answering'],
+    [['14s pause master 2s'], 'master resumed'],
+    [['1s pause master 2s'], 'The cluster started'],
+    [['6s stop mit'], 'mit stopped'],
+    [['6s stop mit', '6s restart mit', '12s kill mit'], 'mit crashed'],
+    [['4s kill master 2s'], 'master restarted'],
+    [['6s partition kmc/mit'], 'The network was split'],
+    [['4s partition kmc/mit 2s'], 'The network was healed'],
+  ])('after %j has the sentence %s', (edits, sentence) => {
+    const { store, nameOf } = storeAfter(17, edits);
+    expect(describeChange(store.highlights.changes.at(17e6), nameOf)).toBe(sentence);
+  });
+
+  it('has a side of its own in a partition', () => {
+    const { state } = storeAfter(8, ['5s partition kmc,mit,tapmi,ledger/sols,master']);
+    const { places, cuts } = layOutMembers(sidesOf(state), 460, 280);
+    expect(places.map(({ x }) => x > cuts[0])).toEqual([false, false, false, true, true]);
+    expect(places.filter(({ y }) => y < 140).map(({ node }) => node.name)).toEqual(['tapmi', 'master']);
+    expect(verdictLineOf(state)).toMatchObject({
+      tone: 'warn',
+      text: expect.stringContaining('not hold now, as expected after a fault'),
+    });
+  });
+
+  it.each([1, 2, 5, 10, 14, 30, 50])('and %i members do not cover each other', (count) => {
+    const members = Array.from({ length: count }, (_, i) => ({
+      id: i + 1,
+      name: `n${i + 1}`,
+      up: true,
+      leader: `n${count}`,
+    }));
+    const { places } = layOutMembers([members], 460, 220);
+    for (const a of places) {
+      expect(Math.min(a.radius, a.x - a.radius, 460 - a.x - a.radius, 220 - a.y - a.radius)).toBeGreaterThan(0);
+      for (const b of places)
+        if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.radius + b.radius);
+    }
+  });
+});
+
+it.each([
+  [['idle', 'idle'], 'Nobody holds the lock.', 'plain'],
+  [['held', 'wanted'], 'n0 holds the lock, and 1 node waits for it.', 'plain'],
+  [['held', 'held'], 'n0 and n1 hold the lock at the same time.', 'bad'],
+])('says of the lock states %j: %s', (states, text, tone) => {
+  expect(lockLineOf({ mutex: {}, nodes: states.map((state, i) => ({ name: `n${i}`, mutex: { state } })) })).toEqual({
+    text,
+    tone,
+  });
+});

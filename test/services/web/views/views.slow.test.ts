@@ -1,0 +1,222 @@
+/** What the Clocks and Lock views show of simulated runs. */
+import { describe, expect, it } from 'vitest';
+import { findCorrection } from '../../../../services/web/views/clocks/corrections.ts';
+import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';
+import {
+  describeEntry,
+  describeRecovery,
+  entryDiagramOf,
+  knowsMessagesOf,
+  messagesOf,
+} from '../../../../services/web/views/lock/entry-diagram.ts';
+import { entriesUpTo, presentScene, recentScene } from '../../../../services/web/views/lock/scene.ts';
+import { describeScene, lockProblemOf } from '../../../../services/web/views/lock/sentences.ts';
+import { describeFaults, partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
+import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../../services/web/data/state/store.ts';
+import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
+import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+
+const plain = (text) => text.replaceAll('\u00a0', ' ');
+
+/** The page's store after it has received the run up to `untilS`. */
+function runUntil(untilS, edits = [], instead = {}) {
+  const experiment = prepareExperiment({ scenario: homeScenario.name, edits, instead }, [homeScenario]);
+  if (!experiment.ok) throw new Error(experiment.errors.join());
+  const cluster = new SimulatedCluster(experiment);
+  const store = createStore();
+  store.apply(cluster.hello(1, 0), 0);
+  while (cluster.uptoUs < untilS * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
+  const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
+  return { store, nameOf, nowUs: cluster.uptoUs, state: store.snapshots.last.state };
+}
+
+describe('the Clocks view', () => {
+  function explainAt({ store }, algorithm, atS, options = {}) {
+    const { state } = store.snapshots.at(atS * 1e6);
+    const correction = findCorrection(store, state, algorithm, atS * 1e6, options);
+    const explanation = explainCorrection(
+      correction,
+      state.nodes.map((node) => ({ ...node, hue: 1 })),
+    );
+    return { ...explanation, working: explanation.working.map(plain) };
+  }
+  const evaluate = (text) => Function(`return ${text.replaceAll('−', '-').replace(' ms', '')}`)();
+  /** The last two sides of each equation that has numbers on both. */
+  const equationsOf = ({ working }) =>
+    working
+      .map((line) =>
+        line
+          .replace(/^\w+: /, '')
+          .split(/ [=≈] /)
+          .slice(-2),
+      )
+      .filter(([left]) => !/[a-z]/i.test(left))
+      .map((sides) => sides.map(evaluate));
+
+  it('explains the round that answered a jump for as long as the clock slews, with the sign of the lessons', () => {
+    const run = runUntil(16, ['9s step kmc 500ms']);
+    const { outcome, picture, working } = explainAt(run, 'berkeley', 16);
+    expect(outcome).toBe('master adjusted 5 clocks to the mean of 4 of them');
+    expect(plain(picture.rows[0].text)).toMatch(/^\+(49\d|50\d) ms, left out$/);
+    expect(working[1]).toMatch(/^kmc: .* = −(49\d|50\d) ms$/);
+    expect(Math.abs(explainAt(run, 'berkeley', 16, { isLast: true }).picture.rows[0].us)).toBeLessThan(5_000);
+  });
+
+  it.each(['berkeley', 'cristian'])('has only true equations for %s, also around a crash and a scramble', (clock) => {
+    const run = runUntil(24, ['6s kill master', '12s scramble'], { clock });
+    for (const atS of [5, 11, 19, 24])
+      for (const isLast of [false, true]) {
+        const equations = equationsOf(explainAt(run, clock, atS, { isLast }));
+        expect(equations.length).toBeGreaterThan(1);
+        for (const [left, right] of equations)
+          expect(Math.abs(left - right)).toBeLessThanOrEqual(Number.isInteger(right) ? 0.5 : 0.00501);
+      }
+  });
+
+  it('gives a client that is ahead a positive offset and a negative adjustment', () => {
+    const { outcome, working } = explainAt(runUntil(13, ['9s step kmc 500ms'], { clock: 'cristian' }), 'cristian', 13);
+    expect(plain(outcome)).toMatch(/^kmc read the clock of master, and estimated its own offset as \+(49\d|50\d)/);
+    expect(plain(outcome)).toContain(working[2].split(' = ').at(-1));
+    for (const line of working.slice(3)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
+  });
+
+  it('comes within half a round trip of the combined adjustment, also while a clock slews', () => {
+    const run = runUntil(20, ['9s step kmc 500ms', '13s step kmc -800ms'], { clock: 'cristian' });
+    const workings = [8, 12, 15, 17, 20].map(
+      (atS) => explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 }).working,
+    );
+    expect(workings.join()).toContain('unfinished slew');
+    for (const working of workings) {
+      const [roundTrip, , , alone, combined] = working.map((line) => evaluate(line.split(' ').at(-2)));
+      expect(Math.abs(alone - combined), working.join('\n')).toBeLessThan(roundTrip / 2);
+    }
+  });
+
+  it('finds a correction that comes before the snapshot that shows its jump', () => {
+    const { trueUs } = runUntil(12, [], { clock: 'cristian' })
+      .store.events.between(9e6, 12e6)
+      .find(({ kind, node }) => kind === 'cristian.read' && node === 1);
+    const run = runUntil(15, [`${trueUs - 20_000}us step kmc 500ms`], { clock: 'cristian' });
+    expect(findCorrection(run.store, run.state, 'cristian', run.nowUs).sizeUs).toBeGreaterThan(490_000);
+  });
+
+  it('does not return to the correction of an earlier jump', () => {
+    const { store } = runUntil(28, ['9s step laptop 500ms', '24s step kmc 200ms'], { clock: 'cristian' });
+    for (let atUs = 24.2e6; atUs < 28e6; atUs += 0.2e6)
+      expect(findCorrection(store, store.snapshots.at(atUs).state, 'cristian', atUs).event.trueUs).toBeGreaterThan(
+        20e6,
+      );
+  });
+});
+
+describe('the Lock view', () => {
+  const members = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
+  const allAsk = members.map((name) => `7s enter ${name}`);
+
+  function lockOf(run) {
+    const { store, state, nowUs, nameOf } = run;
+    const entries = entriesUpTo(store, state, nowUs);
+    const scene = recentScene(
+      entries,
+      7e6,
+      nowUs,
+      false,
+      (entry) => messagesOf(store, entry, { entries }, nowUs).length > 0,
+    );
+    const lanes = members.map((label, i) => ({ id: i + 1, label }));
+    return {
+      entries,
+      scene,
+      problem: lockProblemOf(state, entries, nowUs, nameOf),
+      diagram: scene && entryDiagramOf(store, scene, scene.subject, lanes, nowUs),
+      title: scene && plain(describeEntry(scene.subject, 'X', messagesOf(store, scene.subject, scene, nowUs), nowUs)),
+    };
+  }
+
+  const costs = {
+    central: /3 messages: REQUEST, GRANT and RELEASE$/,
+    'central-lease': /3 messages: REQUEST, GRANT and RELEASE$/,
+    'ricart-agrawala': /8 messages: 4 REQUEST and 4 REPLY$/,
+    lamport: /12 messages: 4 REQUEST, 4 ACK and 4 RELEASE$/,
+    'token-ring': /TOKEN/,
+  };
+  it.each(switchable.mutex.filter((name) => name !== 'program' && name !== 'off'))(
+    'shows one holder, the queue in the order of entry, and named messages for %s',
+    (mutex) => {
+      const run = runUntil(10, allAsk, { mutex });
+      const { scene, problem, diagram, title } = lockOf(run);
+      expect(problem).toBeUndefined();
+      expect(scene.inside).toEqual([scene.subject]);
+      expect(scene.waiting.length).toBeGreaterThan(2);
+      const entered = run.store.events.between(scene.atUs, run.nowUs).filter(({ kind }) => kind === 'mutex.entered');
+      expect(scene.waiting.map(({ node }) => node)).toEqual(
+        [...new Set(entered.map(({ node }) => node))].filter((id) => scene.waiting.some(({ node }) => node === id)),
+      );
+      expect(title).toMatch(costs[mutex] ?? /REQUEST/);
+      const inside = layOutInOrder(diagram, 1200, 14)
+        .bars.filter(({ kind }) => kind === 'inside')
+        .toSorted((a, b) => a.fromX - b.fromX);
+      expect(inside.map(({ node }) => node)).toContain(scene.subject.node);
+      for (const [i, { fromX }] of inside.entries()) expect(fromX).toBeGreaterThanOrEqual(inside[i - 1]?.toX ?? 0);
+    },
+  );
+
+  it('counts no messages before they have reached the page', () => {
+    const run = runUntil(10, allAsk);
+    const { subject } = lockOf(run).scene;
+    expect(knowsMessagesOf(run.store, subject)).toBe(true);
+    run.store.messages.clear();
+    expect(knowsMessagesOf(run.store, subject)).toBe(false);
+    expect(describeEntry(subject, 'X', undefined, run.nowUs)).not.toContain('message');
+  });
+
+  it('knows which part a switch changed, and blames no fault for the first token', () => {
+    const { store, nameOf, nowUs } = runUntil(8, ['5s switch mutex=token-ring']);
+    expect(store.switches.lastUs('mutex', nowUs)).toBeGreaterThanOrEqual(5e6);
+    expect(store.switches.lastUs('clock', nowUs)).toBe(-Infinity);
+    expect(store.switches.setupAt(0).mutex).toBe('central-lease');
+    const created = store.events.between(5e6, nowUs).find(({ kind }) => kind === 'mutex.regenerated');
+    expect(describeRecovery(created, nameOf, 'just now')).toContain('master created the first one');
+  });
+
+  it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
+    const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
+    const { entries, problem } = lockOf(run);
+    expect(problem).toBe('nobody can enter without an answer from master');
+    const scene = presentScene(entries, run.nowUs, true);
+    const timestamps = scene.waiting.map(({ timestamp }) => timestamp);
+    expect(timestamps).toHaveLength(4);
+    expect(timestamps).toEqual(timestamps.toSorted((a, b) => a - b));
+    expect(describeScene(scene, run.nameOf)).toMatch(/^Nobody holds the lock, and .* wait$/);
+  });
+
+  it('finds nothing wrong once a central lock has a new coordinator', () => {
+    const run = runUntil(14, ['6s kill master']);
+    expect(partStatusOf(run.state, 'lock', lockOf(run).problem).text).toBe('Nothing is wrong with the lock now.');
+    expect(describeFaults(run.state)).toBe('master is down.');
+  });
+
+  it('counts a paused holder as inside, during its pause and after it', () => {
+    const { store } = runUntil(9, ['7s enter kmc']);
+    const { fromUs } = store.lanes.bars(1, 'held').find((bar) => bar.fromUs > 7e6);
+    const edits = ['7s enter kmc', `${fromUs + 10_000}us pause kmc 3s`];
+    expect(lockOf(runUntil(8, edits)).problem).toBe('kmc is paused inside the critical section');
+    const { entries } = lockOf(runUntil(12, edits));
+    expect(entries.find(({ enterUs }) => enterUs === fromUs).endUs).toBeGreaterThan(fromUs + 3e6);
+  });
+
+  it('prefers an overlap in a partition, and draws it with a width', () => {
+    const edits = ['3s partition kmc,mit,mobile/tapmi,sols,master,laptop,ledger', '9s enter kmc', '9s enter sols'];
+    const run = runUntil(10, edits, { mutex: 'central' });
+    const { scene, problem, diagram } = lockOf(run);
+    expect(problem).toBe('mit and master each grant the lock, so two nodes can be inside at once');
+    expect(describeFaults(run.state)).toBe('The network is split: kmc, mit | tapmi, sols, master.');
+    expect(describeScene(scene, run.nameOf)).toMatch(/^\w+ and \w+ held the lock at the same time$/);
+    const { bars } = layOutInOrder(diagram, 1200, 14);
+    const [a, b] = scene.inside.map(({ node }) => bars.findLast((bar) => bar.kind === 'inside' && bar.node === node));
+    expect(Math.min(a.toX, b.toX)).toBeGreaterThan(Math.max(a.fromX, b.fromX));
+  });
+});

@@ -1,0 +1,143 @@
+/** The wait of real members for each other, run in the simulator and judged by the checkers of a live cluster. */
+import { expect, it } from 'vitest';
+import { StartupWait } from '../../../../services/node/startup-wait.ts';
+import { RunChecker } from '../../../../shared/checkers/run-checker.ts';
+import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { stream } from '../../../../shared/core/random.ts';
+import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
+
+const ids = [1, 2, 3, 4, 5];
+
+/** `startsMs` has the start time of each member, or `null` for one that does not start. `mutate` replaces the wait. */
+function startCluster(startsMs, settings = {}, mutate = undefined) {
+  const election = { ...electionDefaults, ...settings };
+  const reports = [];
+  const checker = new RunChecker({
+    election,
+    faults: { nodes: [], delay: null, loss: 0 },
+    counting: { equalDelays: false, members: ids },
+  });
+  const running = new Map();
+  const withWait = (protocol) => ({
+    start(member, now, stored) {
+      const onGaveUp = (missing) => reports.push({ by: member.self, missing });
+      const held = new StartupWait({ member, election, isLedgerMissing: () => false, onGaveUp }).hold(protocol);
+      running.set(member.self, held);
+      return held.start(member, now, stored);
+    },
+    step: (state, input, now) => running.get(state.detector.member.self).step(state, input, now),
+  });
+  const observe = (event) => checker.observe(event);
+  const cluster = new ElectionCluster({ size: 5, election, down: ids, observe, mutate: mutate ?? withWait });
+  for (const [i, ms] of startsMs.entries())
+    if (ms !== null) cluster.at(milliseconds(ms), () => cluster.process(i + 1).start());
+  const [violated, atRisk] = [new Set(), new Set()];
+  for (let ms = 0; ms < 60_000; ms += 500)
+    cluster.at(milliseconds(ms), () => {
+      for (const { rule, isViolated, verdict } of checker.verdicts(cluster.sim.now())) {
+        if (isViolated) violated.add(rule);
+        if (verdict === 'at-risk') atRisk.add(rule);
+      }
+    });
+  const eventsOf = (wanted) => cluster.history.filter(({ kind }) => kind === wanted);
+  const wins = () => eventsOf('election.elected').filter(({ node, leader }) => node === leader);
+  return { cluster, atRisk, reports, violated, eventsOf, wins };
+}
+
+const variants = [...algorithms.map((algorithm) => ({ algorithm })), { mode: 'safe' }];
+
+it.each(variants)('with %j, elects the highest member once, soon after the last start, in any order', (settings) => {
+  const random = stream(1, 'chance', 1);
+  for (let round = 0; round < 5; round++) {
+    const starts = ids.map(() => Math.round(14_000 * random()));
+    const { cluster, reports, violated, eventsOf, wins } = startCluster(starts, settings);
+    cluster.run(seconds(20));
+    expect(wins(), `${starts}`).toMatchObject([{ node: 5 }]);
+    expect(wins()[0].trueUs).toBeLessThan(milliseconds(Math.max(...starts) + 2_000));
+    expect([...eventsOf('heartbeat.suspected'), ...reports, ...violated]).toEqual([]);
+  }
+});
+
+it('puts no invariant at risk by its start, but by a later restart', () => {
+  const { cluster, atRisk } = startCluster([0, 1_000, 2_000, 3_000, 4_000]);
+  cluster.run(seconds(10));
+  expect([...atRisk]).toEqual([]);
+  cluster.process(1).crash();
+  cluster.process(1).start();
+  cluster.run(seconds(1));
+  expect([...atRisk]).toContain('election.agreement');
+});
+
+it('counts the wait from the latest start', () => {
+  const { cluster, wins } = startCluster([0, 4_000, 8_000, 12_000, 24_000]);
+  cluster.run(seconds(30));
+  expect(wins()).toMatchObject([{ node: 5 }]);
+});
+
+it.each([
+  [[0, 1_000, 2_000, 3_000, null], 4, [5]],
+  [[null, 3_000, null, 1_000, 0], 5, [1, 3]],
+])('with the starts %j, goes on after 15 s, and only member %i reports %j', (starts, by, missing) => {
+  const { cluster, reports, violated, wins } = startCluster(starts);
+  cluster.run(seconds(18));
+  expect(wins()).toEqual([]);
+  cluster.run(seconds(12));
+  expect(wins()).toMatchObject([{ node: by }]);
+  expect(wins()[0].trueUs).toBeLessThan(seconds(20));
+  expect(reports).toEqual([{ by, missing }]);
+  expect([...violated]).toEqual([]);
+});
+
+it('violates agreement if the members wait for ever', () => {
+  const { cluster, violated } = startCluster([0, 0, 0, 0, null], {}, (protocol) => ({
+    ...protocol,
+    step: (state, input, now) =>
+      input.timer === 'election.listen' ? { state, effects: [] } : protocol.step(state, input, now),
+  }));
+  cluster.run(seconds(30));
+  expect(violated).toContain('election.agreement');
+});
+
+it('elects another member if the highest crashes before its election', () => {
+  const { cluster } = startCluster([0, 0, 0, 0, 0]);
+  cluster.at(milliseconds(400), () => cluster.process(5).crash()).run(seconds(5));
+  expect(cluster.leaders()).toEqual([4]);
+});
+
+it('waits again after all members have crashed', () => {
+  const { cluster, wins } = startCluster([0, 0, 0, 0, 0]);
+  for (const id of ids)
+    cluster
+      .at(seconds(5), () => cluster.process(id).crash())
+      .at(seconds(5 * id + 1), () => cluster.process(id).start());
+  cluster.run(seconds(30));
+  expect(wins().map(({ node }) => node)).toEqual([5, 5]);
+});
+
+it('delays neither a failover nor a restart into a running cluster that lacks a member', () => {
+  const [waiting, plain] = [undefined, (protocol) => protocol].map((mutate) => {
+    const { cluster, reports, eventsOf, wins } = startCluster([0, 0, 0, 0, 0], {}, mutate);
+    for (const id of [1, 5]) cluster.at(seconds(10), () => cluster.process(id).crash());
+    cluster.at(seconds(15), () => cluster.process(5).start()).run(seconds(40));
+    expect(reports).toEqual([]);
+    return [...wins().slice(-2), eventsOf('heartbeat.suspected').at(-1)];
+  });
+  expect(waiting).toMatchObject([{ node: 4 }, { node: 5 }, { node: 5, peer: 1 }]);
+  // The two runs draw different link delays.
+  for (const [i, { trueUs }] of waiting.entries()) expect(trueUs).toBeLessThan(plain[i].trueUs + milliseconds(20));
+});
+
+it.each([
+  [true, 14, false],
+  [true, 16, true],
+  [false, 2, true],
+])('with the ledger missing: %s, a request for the lock after %i s goes ahead: %s', (isMissing, at, goesAhead) => {
+  const member = { self: 1, incarnation: 1, members: [1] };
+  const wait = new StartupWait({ member, election: electionDefaults, isLedgerMissing: () => isMissing });
+  const held = wait.hold({ start: () => undefined, step: () => 'handled' });
+  const request = (mono) => held.step({}, { kind: 'timer', timer: 'mutex.want' }, { mono });
+  held.start(member, { mono: 0 });
+  request(0);
+  expect(request(seconds(at)) === 'handled').toBe(goesAhead);
+});

@@ -1,0 +1,76 @@
+/** The cause that a verdict names is the fault that led to the violation, and not merely the newest one. */
+import { expect, it } from 'vitest';
+import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
+import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
+
+const verdictOn = (rule, fields) => verdictsOf(runScenario(scenarioOf(fields))).find((found) => found.rule === rule);
+
+it.each([
+  [
+    'a long outage, not the switch that the node learns of when it is back',
+    'mutex.progress',
+    {
+      nodes: 6,
+      mutex: { algorithm: 'ricart-agrawala', hold: '1s' },
+      timeline: ['4s switch --discipline regression', '5.3s kill tapmi --for 20s'],
+      span: '40s',
+    },
+    /^tapmi (?:is down|restarted after it was down for 20\.0 s)/,
+  ],
+  [
+    'a grant that was held back, not the lease that expired because of it',
+    'mutex.exclusion',
+    {
+      mutex: { algorithm: 'central-lease', hold: '200ms' },
+      timeline: ['5s hold master:kmc 1050ms', '5s enter kmc', '5.1s enter mit'],
+      span: '10s',
+    },
+    /grant from master to kmc took 1\.0 s/,
+  ],
+  [
+    'the suspicion between the two holders, not one of a third node',
+    'mutex.exclusion',
+    {
+      election: 'bully',
+      mutex: { algorithm: 'suzuki-kasami', hold: '3s' },
+      timeline: ['5s enter master', '5.5s partition kmc/mit/tapmi,sols,master --for 6s', '5.6s enter kmc'],
+      span: '20s',
+    },
+    /^kmc suspected master/,
+  ],
+  [
+    'a partition, not a slight loss that began later',
+    'election.agreement',
+    { nodes: 3, election: 'bully', timeline: ['3s partition kmc,mit/tapmi', '3.1s lose all 0.02'], span: '10s' },
+    /is cut$/,
+  ],
+])('names %s', (_, rule, fields, cause) =>
+  expect(verdictOn(rule, fields)).toMatchObject({
+    verdict: 'expected-violation',
+    cause: { description: expect.stringMatching(cause) },
+  }),
+);
+
+it.each(['ring', 'bully'])(
+  'gives a lost %s message as evidence of a configured loss, which no event records',
+  (algorithm) => {
+    const experiment = {
+      algorithm,
+      mode: 'classic',
+      nodes: 5,
+      down: [5],
+      initiators: [1],
+      loss: 0.3,
+      runs: 1,
+      seed: 1,
+    };
+    const { verdicts } = measureElection({ ...experiment, delay: parseDelay('constant:10ms') });
+    expect(verdicts.find(({ rule }) => rule === 'election.agreement')).toMatchObject({
+      cause: { description: 'every link loses 30 % of its messages' },
+      evidence: [{ kind: 'message.dropped' }],
+    });
+  },
+);

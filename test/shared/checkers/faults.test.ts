@@ -1,0 +1,88 @@
+/** Tests which faults explain a false suspicion or disturb a cluster, and for how long. */
+import { expect, it } from 'vitest';
+import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
+import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
+
+const scenarioWith = (fields: object) => scenarioOf({ nodes: 3, election: 'bully', span: '20s', ...fields });
+function faultsOf(fields: object, from = 0) {
+  const { faults, cluster } = new Dispatcher({ ...scenarioWith(fields), from });
+  for (const { id, name } of scenarioWith(fields).nodes) cluster.setName(id, name);
+  return faults;
+}
+const instant = (s: number) => ({ since: s * 1e6, at: s * 1e6 });
+/** The different results of a search at each half second. */
+const sample = (find) => [
+  ...new Set(
+    Array.from({ length: 20 }, (_, i) => find(instant(i / 2)) ?? [])
+      .flat()
+      .map(({ assumption, of, from, until }) => `${assumption} [${of}] ${from / 1e6}-${until / 1e6}`),
+  ),
+];
+
+it.each([
+  [{}, []],
+  [{ loss: 0.5 }, ['no-loss [] 0-Infinity']],
+  [{ loss: 0.01 }, ['no-loss [] 0-Infinity']],
+  [{ delay: 'constant:5s' }, ['bounded-delay [] 0-Infinity']],
+  [{ timeline: ['1s pause mit', '2s resume kmc', '3s resume mit'] }, ['no-long-pause [2] 1-3']],
+  [{ timeline: ['1s pause mit', '2s kill mit'] }, ['no-long-pause [2] 1-2']],
+  [{ timeline: ['1s pause mit --for 4s'] }, ['no-long-pause [2] 1-5']],
+  [{ timeline: ['1s pause tapmi', '1s partition mit / tapmi'] }, []],
+  [{ timeline: ['1s slow mit 20', '3s slow mit 1'] }, ['no-long-pause [2] 1-3']],
+  [{ timeline: ['1s partition kmc / mit', '2s heal'] }, ['no-loss [2,1] 1-2']],
+  [
+    { timeline: ['1s pause mit', '2s resume mit', '3s pause mit', '4s resume mit', '5s pause mit'] },
+    ['no-long-pause [2] 1-2', 'no-long-pause [2] 3-4', 'no-long-pause [2] 5-Infinity'],
+  ],
+  [{ timeline: ['1s stall mit 9s', '2s resume mit', '3s kill mit'] }, ['no-long-pause [2] 1-3']],
+  [{ timeline: ['1s heal', '2s partition kmc / mit', '3s heal', '4s heal'] }, ['no-loss [2,1] 2-3']],
+  [{ links: ['duplicate all 0.5', 'delay all constant:50ms', 'lose all 1 message=berkeley.poll'] }, []],
+])('finds what holds up the heartbeats from mit to kmc in %j', (fields, expected) => {
+  const faults = faultsOf(fields);
+  expect(sample((period) => faults.findSilenceCause(period, 2, 1))).toEqual(expected);
+});
+
+it.each([
+  [{ loss: 0.1, delay: 'constant:900ms', timeline: ['1s duplicate all 0.5', '1s delay all constant:5ms'] }, undefined],
+  [{ loss: 0.5 }, 'every link loses 50 % of its messages'],
+  [{ timeline: ['1s delay kmc:mit constant:50ms'] }, 'the link from kmc to mit delays messages by up to 50.0 ms'],
+  [{ timeline: ['1s lose all 1 message=bully.ok'] }, 'every link loses 100 % of its bully.ok messages'],
+  [{ timeline: ['1s lose all 1 message=berkeley.poll', '1s pause tapmi'] }, undefined],
+])('finds what disturbs the election of kmc and mit in %j', (fields, description) => {
+  expect(faultsOf(fields).findDisturbance(instant(2), [1, 2], (kind) => kind.startsWith('bully'))?.description).toBe(
+    description,
+  );
+});
+
+it('counts time from the start of the run', () => {
+  expect(faultsOf({ timeline: ['1s pause mit --for 1s'] }, 5e6).findSilenceCause(instant(6), 2, 1)).toMatchObject({
+    from: 6e6,
+    until: 7e6,
+  });
+});
+
+it('finds no cut at the start of a run, and a recorded cut in either direction', () => {
+  const faults = faultsOf({});
+  expect(faults.findCut(instant(1), [1], [2])).toBeUndefined();
+  faults.on['link.shaped']({ node: 2, verb: 'partition', to: [1], lasts: null, trueUs: 0 }, 2, 0);
+  expect(faults.findSilenceCause(instant(1), 1, 2)).toBeUndefined();
+  expect(faults.findCut(instant(1), [1], [2])?.description).toBe('the link from mit to kmc is cut');
+});
+
+it.each([
+  [['1s pause mit'], 'at-risk'],
+  [['1s pause mit --for 2s'], 'bug'],
+  [['1s pause kmc'], 'bug'],
+  [[], 'bug'],
+])('checks a lasting suspicion of mit with the timeline %j: %s', (timeline, verdict) => {
+  const checker = checkerOf(scenarioWith({ timeline }));
+  for (const event of runScenario(scenarioWith({ timeline: ['1s pause mit'] })).history) checker.observe(event);
+  expect(checker.verdicts().find(({ rule }) => rule === 'detector.suspicions')).toMatchObject({ verdict });
+});
+
+it('names a fault that is still active before a later one that has ended', () => {
+  const faults = faultsOf({ timeline: ['1s partition kmc / mit', '2s pause kmc 1s'] });
+  expect(faults.findDisturbance({ since: 0, at: 5e6 }, [1, 2], () => true)?.description).toMatch(/is cut$/);
+});

@@ -1,0 +1,240 @@
+/**
+ * Files that a release wrote open in this build. Never edit a fixture: a failure here means that users' files no longer
+ * open.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { describe, expect, it } from 'vitest';
+import { readConfig } from '../../../../services/common/config/node-config.ts';
+import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
+import {
+  compareWithRecorded,
+  decodeSharedRun,
+  readSavedRun,
+} from '../../../../services/web/data/simulation/experiment/shared-run.ts';
+import { withParsedFile } from '../../../../services/web/data/simulation/scenario-file.ts';
+import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
+import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { releasedFiles as found } from '../../../helpers/interface/records.ts';
+import { baseEnvironments } from '../../../helpers/interface/variables.ts';
+import { expectFullyReadable, parseHistory } from '../../../helpers/released-history.ts';
+import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
+
+const folder = join(import.meta.dirname, '../../../fixtures/released');
+const textOf = (name) => readFileSync(join(folder, name), 'utf8');
+const jsonLinesOf = (name) =>
+  textOf(name)
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
+describe('a released history', () => {
+  it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectFullyReadable(join(folder, name)));
+
+  it('has the version of its release', () => {
+    expect(found('0913cc4/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([1, 1, 1]);
+    expect(found('86be207/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([2, 2, 2, 2]);
+    expect(found('6ff4177/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3, 3, 3, 3, 3]);
+    expect(found('9d941c63/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
+    expect(found('690dceca/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
+  });
+
+  it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
+    const path = join(folder, '86be207/history-maekawa-deadlock.jsonl');
+    const alone = await lockstep('replay', path, '--transcript');
+    expect(alone.out).toMatch(/inconclusive +mutex.votes: .*does not record its configuration \(replay --of/);
+    expect(alone.code).toBe(1);
+    const given = await lockstep('replay', path, '--of', 'maekawa-deadlock', '--transcript');
+    expect([given.code, given.out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
+  });
+
+  it.each([
+    ['6ff4177/check/failures/bully-leader-dies', 1, 20, 'bug'],
+    // The checkers of a replay know nothing of an assignment's limits, nor that its program must survive a partition.
+    ['9d941c63/check/failures/lowest-few-messages', 0, 70, 'at-risk'],
+    ['9d941c63/check/failures/lowest-split', 1, 46, 'expected-violation'],
+  ])('of a program that failed its check has the same verdict: %s', async (name, exitCode, events, verdict) => {
+    const { code, out } = await lockstep('replay', join(folder, name, 'history.jsonl'), '--json');
+    const verdicts = expect.arrayContaining([expect.objectContaining({ rule: 'election.agreement', verdict })]);
+    expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
+  });
+
+  it.each(found('690dceca/check/failures/*/history.jsonl'))('of a logical clock opens completely: %s', (name) =>
+    expectFullyReadable(join(folder, name)),
+  );
+
+  it('is decided by its own run record from version 3 on', async () => {
+    const { code, out } = await lockstep(
+      'replay',
+      join(folder, '6ff4177/history-maekawa-deadlock.jsonl'),
+      '--transcript',
+    );
+    expect([code, out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
+  });
+
+  it.each([
+    '0913cc4/history-bully-10-crashed.jsonl',
+    '0913cc4/history-mutual-exclusion.jsonl',
+    '86be207/history-saved-by-page.jsonl',
+    '6ff4177/history-saved-by-page.jsonl',
+    '6ff4177/history-live-program.jsonl',
+  ])('passes if it has what the checkers need: %s', async (name) =>
+    expect((await lockstep('replay', join(folder, name))).code).toBe(0),
+  );
+});
+
+it.each(found('*/scenario-*'))('a released scenario file meets its own expectations: %s', async (name) => {
+  const vectorClock = `'${process.execPath}' '${join(folder, '690dceca/programs/javascript/vector-clock.mjs')}'`;
+  const options = textOf(name).includes('logical: program') ? ['--program', vectorClock] : [];
+  const { code, out } = await lockstep('run', join(folder, name), ...options, '--json');
+  expect([code, JSON.parse(out).held]).toEqual([0, true]);
+});
+
+describe('a run shared by 0.1.0', () => {
+  it('opens from its URL, and shows which version recorded it', async () => {
+    const { shared } = await decodeSharedRun(parseUrlState(textOf('86be207/share-address.txt').trim()).run);
+    expect(shared).toEqual({
+      scenario: { nodes: 3, spanS: 4 },
+      edits: ['2s kill tapmi'],
+      recorded: { release: '0.1.0' },
+    });
+    expect(prepareExperiment(shared, scenarios).ok).toBe(true);
+    expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({
+      text: 'recorded with 0.1.0, run with this version',
+      isWarning: false,
+    });
+  });
+
+  it('opens from its file', () => {
+    const text = textOf('86be207/saved-run.json');
+    const { scenario, edits } = JSON.parse(text);
+    const { shared } = readSavedRun(text, 'run.json');
+    expect(shared).toEqual({ scenario, edits, recorded: { release: '0.1.0' } });
+    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+  });
+
+  // A URL omits default values, so the defaults are part of the format. Each line has a URL and the scenario that 0.1.0
+  // derived from it.
+  const urls = jsonLinesOf('86be207/shared-urls.jsonl');
+  it.each(urls)('has the same scenario, seed and edits: $name', async ({ url, ...expected }) => {
+    const { shared } = await decodeSharedRun(url);
+    const { scenario, errors } = prepareExperiment(shared, scenarios);
+    expect(errors).toBeUndefined();
+    expect({
+      name: scenario.name,
+      seed: scenario.seed,
+      spanUs: scenario.span,
+      nodes: scenario.nodes.map(({ id, name, role, offset, drift }) => [id, name, role, offset, drift].join(' ')),
+      clock: scenario.clock,
+      election: scenario.election?.algorithm ?? null,
+      mutex: scenario.mutex?.algorithm ?? null,
+      edits: shared.edits,
+    }).toEqual(expected);
+  });
+});
+
+describe.each([
+  ['0.2.0', '6ff4177'],
+  ['0.3.0', '9d941c63'],
+  ['0.4.0', '690dceca'],
+])('a run shared by %s', (release, commit) => {
+  const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
+
+  it.each(urls.filter(({ holds }) => holds?.scenario))(
+    'opens from its URL with all its content: $holds.recorded.digest',
+    async ({ url, holds }) => {
+      const decoded = await decodeSharedRun(parseUrlState(url).run);
+      expect(decoded.shared).toEqual(holds);
+      const { shared } = await withParsedFile(decoded);
+      expect(prepareExperiment(shared, scenarios).edits).toHaveLength(holds.edits.length);
+    },
+  );
+
+  it('opens at the same view and instant, and gives no warning if this version plays it differently', async () => {
+    const state = parseUrlState(textOf(`${commit}/share-address.txt`).trim());
+    expect(state).toMatchObject({ view: 'lab', atUs: 3_900_000 });
+    const { shared } = await decodeSharedRun(state.run);
+    expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({
+      text: `recorded with ${release}, run with this version`,
+      isWarning: false,
+    });
+  });
+});
+
+it('a run that 0.2.0 saved opens from its file', () => {
+  const text = textOf('6ff4177/saved-run.json');
+  const { scenario, edits, recorded } = JSON.parse(text);
+  const { shared } = readSavedRun(text, 'run.json');
+  expect(shared).toEqual({ scenario, edits, recorded });
+  expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+});
+
+describe('an export of 0.2.0', () => {
+  const exportAs = async (format) => {
+    const path = join(temporaryFolder(), 'exported');
+    await lockstep('export', join(folder, '6ff4177/history-lab-sheet-average.jsonl'), `--${format}`, '--to', path);
+    return readFileSync(path, 'utf8');
+  };
+
+  it.each([
+    ['csv', 'export.csv'],
+    ['mermaid', 'export.mmd'],
+    ['shiviz', 'export.shiviz.log'],
+    ['tsviz', 'export.tsviz.log'],
+  ])('as %s, which other programs read, is written again from its history', async (format, name) => {
+    expect(await exportAs(format)).toBe(textOf(`6ff4177/${name}`));
+  });
+
+  it('as SVG, whose look may change, is drawn again with the same messages', async () => {
+    const messagesIn = (svg) => svg.match(/(?<=<title>)berkeley\.\w+/g);
+    expect(messagesIn(textOf('6ff4177/export.svg'))).toHaveLength(6);
+    expect(messagesIn(await exportAs('svg'))).toEqual(messagesIn(textOf('6ff4177/export.svg')));
+  });
+});
+
+describe.each(['6ff4177', '9d941c63', '690dceca'])('an exercise of %s', (commit) => {
+  const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
+  const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
+
+  it.each(commands.map((line, i) => [line, results[i]]))(
+    'has the same result and lab sheet lines: %s',
+    async (line, recorded) => {
+      const { exercise, runtime, input, lines, result } = recorded;
+      expect(JSON.parse((await lockstep(...line.split(' '), '--json')).out)).toMatchObject({
+        exercise,
+        runtime,
+        input,
+        lines,
+        result,
+      });
+    },
+  );
+
+  /** The words of the command in a report, with their quotes. */
+  const commandIn = (html: string): readonly string[] =>
+    /<code>npx lockstep (.*?)<\/code><\/footer>/
+      .exec(html)[1]
+      .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
+      .match(/"[^"]*"|\S+/g);
+
+  it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
+    const words = commandIn(textOf(name));
+    const report = join(temporaryFolder(), 'report.html');
+    const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
+    // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
+    for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
+      expect(out).toContain(paragraph);
+    // The new report quotes a list, which PowerShell would split.
+    expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
+  });
+});
+
+it('a node accepts the CLUSTER that 0.2.0 wrote', () => {
+  const [base] = baseEnvironments(temporaryFolder());
+  const { config } = readConfig({ ...base, ...parseEnv(textOf('6ff4177/cluster.env')) });
+  expect(config.cluster.map(({ id, name, role }) => `${id} ${name} ${role}`)).toEqual([
+    ...['1 kmc member', '2 mit member', '3 tapmi member'],
+    ...['101 mobile device', '102 laptop device', '103 ledger ledger'],
+  ]);
+});

@@ -1,0 +1,27 @@
+/**
+ * The published JSON Schema and the reference page follow the real schema. `UPDATE_SCHEMA=1` regenerates the JSON
+ * Schema.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { scenarioFileSchema } from '../../../../../shared/simulation/scenario/file/fields.ts';
+import { jsonSchemaOf } from '../../../../../shared/simulation/scenario/file/json-schema.ts';
+
+const reference = (name) => new URL(`../../../../../docs/reference/${name}`, import.meta.url);
+const schema = jsonSchemaOf(scenarioFileSchema);
+
+it('publishes the current JSON Schema', () => {
+  if (process.env.UPDATE_SCHEMA) writeFileSync(reference('scenario.schema.json'), JSON.stringify(schema));
+  const published = JSON.parse(readFileSync(reference('scenario.schema.json'), 'utf8'));
+  expect(published, 'Run this test with UPDATE_SCHEMA=1, then npm run format.').toEqual(schema);
+});
+
+it('documents every field', () => {
+  const keysIn = (value) =>
+    typeof value === 'object' && value
+      ? [...Object.keys(value.properties ?? {}), ...Object.values(value).flatMap(keysIn)]
+      : [];
+  const page = readFileSync(reference('scenarios.md'), 'utf8');
+  expect(keysIn(schema)).toContain('idlePause');
+  expect(keysIn(schema).filter((key) => !new RegExp(`[\`.]${key}[\`.]`).test(page))).toEqual([]);
+});

@@ -1,0 +1,31 @@
+/** Programs with another algorithm than their assignment asks for get these exact scores with the public seeds. */
+import { describe, expect, it, vi } from 'vitest';
+import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
+import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { hasPython } from '../../../programs/released.ts';
+import { answerMs, failuresOf, launchSubmission, wrongSubmissions } from '../../../programs/submissions.ts';
+
+vi.setConfig({ testTimeout: 900_000 });
+
+describe.skipIf(!hasPython)('a submission', () => {
+  it.each(wrongSubmissions)('as %s, %s gets %d points and violates %s', (assignment, name, points, invariant) => {
+    const failures = failuresOf(assignment, launchSubmission(name));
+    expect(assignments[assignment].stages.length - failures.length).toBe(points);
+    expect(failures.map((failure) => failure.invariant)).toContain(invariant);
+  });
+
+  // The last two keep every rule that is checked, as docs/reference/assignments.md says.
+  it.each([
+    ['token-ring', 'should-not-score/token_ring_no_ring.py', 0],
+    ['bully', 'should-not-score/bully_roll_call.py', 6],
+    ['chang-roberts', 'should-not-score/chang_roberts_no_ids.py', 10],
+  ])('as %s, %s gets %d points', (name, path, points) => {
+    const [assignment, launch] = [loadAssignment(name), launchSubmission(path)];
+    const passed = assignment.stages.filter((stage) =>
+      trialsOf(assignment, stage).every(
+        (trial) => runTrial({ ...trial, repeat: false }, launch, { answerMs }).failure === undefined,
+      ),
+    );
+    expect(passed.reduce((total, stage) => total + stage.points, 0)).toBe(points);
+  });
+});

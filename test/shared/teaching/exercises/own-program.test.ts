@@ -1,0 +1,106 @@
+/** An exercise with a student's own program: its input, the verdict on its run, and its report. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
+import { exercises } from '../../../../shared/teaching/exercises/index.ts';
+import { describeRun } from '../../../../shared/teaching/exercises/program/account.ts';
+import { writeProgramReport } from '../../../../shared/teaching/exercises/program/report.ts';
+import { toProgramTask } from '../../../../shared/teaching/exercises/program/task.ts';
+import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
+
+const library = { name: 'lockstep.mjs', text: readFileSync('services/starter/javascript/lockstep.mjs', 'utf8') };
+const solution = (name) =>
+  readFileSync(`test/programs/solutions/${name}.mjs`, 'utf8').replace(/'[^']*\/lockstep\.mjs'/, "'./lockstep.mjs'");
+const programWith = (methods) => `import { Node, run } from './lockstep.mjs';\nrun(class extends Node { ${methods} });`;
+
+const taskOf = (name, input) => toProgramTask(name, exercises[name].prepare(input, false));
+function play(name, input, text) {
+  const task = taskOf(name, input);
+  const launch = launchJavaScript({ language: 'javascript', library, main: { name: 'a.mjs', text } });
+  return describeRun(task, runProgram(task.scenario, launch, { vectors: false }));
+}
+
+const three = { nodes: '3', down: '3', initiator: '1' };
+const clocks = { clocks: 'KMC=3:00,MIT=3:25,TAPMI=2:50' };
+
+describe('a correct program', () => {
+  it('elects on a ring with the id 0, and the first election is left out', () => {
+    const account = play('ring', { order: '3,5,0', down: '5', initiator: '0' }, solution('ring'));
+    expect(account).toMatchObject({
+      isCorrect: true,
+      result: { winner: 3, messages: { election: 3, coordinator: 3 } },
+    });
+    expect(account.steps[1]).toMatch(/^0 +0 +elect +to 3: election\(visited=\[0\]\)$/);
+    expect(account.summary[0]).toContain('of which 2 went to a crashed process');
+  });
+
+  it('reads the times of day that the student typed', () => {
+    const text = solution('berkeley').replace('onLeader(', 'onInit() { console.log(this.clock); }\n$&');
+    const { printed, result, isCorrect } = play('berkeley', clocks, text);
+    expect(printed.map((line) => line.split(/: +/))).toEqual([
+      ['MIT', `${3 * 3_600 + 25 * 60}`],
+      ['TAPMI', `${2 * 3_600 + 50 * 60}`],
+      ['KMC', `${3 * 3_600}`],
+    ]);
+    expect(result.clocks.map(({ adjustmentUs }) => adjustmentUs / 60e6)).toEqual([5, -20, 15]);
+    expect([isCorrect, result.total]).toEqual([true, 6]);
+  });
+
+  it('follows the time server', () => {
+    const { result, isCorrect } = play('cristian', { clients: 'PHONE=+2s' }, solution('cristian'));
+    expect(result.clocks.map(({ name, adjustmentUs }) => [name, Math.round(adjustmentUs / 1e5)])).toEqual([
+      ['SERVER', 0],
+      ['PHONE', -20],
+    ]);
+    expect(isCorrect).toBe(true);
+  });
+});
+
+it.each([
+  ['bully', three, 'onElect() { this.follow(this.id); }', 'Wrong: every running process must follow process 2'],
+  ['bully', { ...three, down: 'none' }, 'onInit() { this.follow(3); } onElect() {}', 'held no election'],
+  ['bully', three, 'onElect() { null.x; }', 'Failed: on Process 1, in step 2 (elect), the program ended with an error'],
+  ['bully', three, 'onInit() { null.x; }', 'in step 1 (init), the program ended with an error'],
+  ['mutex', {}, 'onWant() { this.enter(); } onRelease() {}', 'processes 1 and 3 are in the critical section together'],
+  ['mutex', {}, 'onWant() {}', 'processes 1, 3 never enter'],
+  ['berkeley', clocks, 'onLeader() {}', 'KMC, MIT, TAPMI are not within 30 ms of the average, 3:05'],
+])('%s %j with %s is not correct', (name, input, methods, verdict) => {
+  const { isCorrect, summary } = play(name, input, programWith(methods));
+  expect([isCorrect, summary.at(-1)]).toEqual([false, expect.stringContaining(verdict)]);
+});
+
+it('cuts the run of a program that never stops sending', () => {
+  const text = programWith(
+    "onElect() { this.send(2, 'a'); } onMessage(peer) { console.log(1); this.send(peer, 'a'); }",
+  );
+  const { steps, printed, extent } = play('bully', three, text);
+  expect([steps.length, printed.length]).toEqual([301, 301]);
+  expect(extent).toMatch(/Only the first 300 of \d+ steps/);
+});
+
+it('shows one step of a slew for each clock, and adds up all of them', () => {
+  const text = programWith("onInit() { this.setTimer('t', 1); } onTimer() { this.adjust(0.1); this.onInit(); }");
+  const { steps, result } = play('cristian', { clients: 'A' }, text);
+  expect(steps).toHaveLength(3);
+  expect(result.clocks[0].adjustmentUs).toBeGreaterThan(1e6);
+});
+
+it('points out unusual ids if the program is wrong', () => {
+  const summaryOf = (nodes) => play('bully', { nodes }, programWith('onElect() {}')).summary.join();
+  expect(summaryOf('0-2')).toContain('not 1 to n');
+  expect(summaryOf('3')).not.toContain('not 1 to n');
+});
+
+it('refuses a ring that a program cannot know', () => {
+  expect(() => taskOf('ring', { order: '3,5,0,4,1' })).toThrow('use --order "0,1,3,4,5"');
+});
+
+it('escapes every text of the program in the report, and has none of the built-in run', () => {
+  const text = programWith("onElect() { console.log('<b>'); this.send(2, '<i>', { a: '<u>' }); } onMessage() {}");
+  const check = { command: 'check', lines: ['<q>'], summary: 'bully: 0 of 6 stages passed.' };
+  const work = { sources: [{ name: '<s>', text }], account: play('bully', three, text), check };
+  const page = writeProgramReport('Bully', taskOf('bully', three), work, { command: '', runtime: '', release: '' });
+  expect(page).not.toMatch(/<[biuqs]>|coordinator/i);
+  for (const part of ['Process 1: &#60;b&#62;', '&#60;I&#62; (1)', 'class extends Node', 'Wrong:', check.summary])
+    expect(page).toContain(part);
+});

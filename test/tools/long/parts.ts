@@ -1,0 +1,192 @@
+/** The parts of `npm run test:long`. A new file with `.endurance.` or `.long.` in its name joins a part by itself. */
+import { basename, join } from 'node:path';
+import { filesUnder } from '../../helpers/architecture/sources.ts';
+import { firstSeedOfDay } from './date.ts';
+
+/** An npm script and its arguments. */
+export type Command = readonly [script: string, ...args: string[]];
+
+export interface Part {
+  readonly name: string;
+  readonly description: string;
+  readonly commands: readonly Command[];
+  /**
+   * A part that only `computes` runs at the lowest priority, beside a part that mostly `waits`. The other parts run
+   * `alone`, afterwards: they need both cores and real time, or a browser, which drops its connections when Docker
+   * creates a network.
+   */
+  readonly load: 'computes' | 'waits' | 'alone';
+  /** What the part's job in `.github/workflows/nightly.yml` needs, beyond GitHub's image of Ubuntu. */
+  readonly needs?: readonly ('git-history' | 'chrony' | 'webkit' | 'micromamba' | 'kubernetes' | 'windows')[];
+}
+
+const memory = 'test/services/web/memory.long.browser.test.ts';
+const owner = 'test/deploy/owner.long.e2e.test.ts';
+const matrix = 'test/deploy/matrix.long.e2e.test.ts';
+const histories = 'test/compatibility/released-histories.endurance.test.ts';
+const programs = 'test/compatibility/released-programs.endurance.test.ts';
+const installed = 'test/deploy/installed.endurance.test.ts';
+const start = 'test/deploy/start.long.e2e.test.ts';
+const upgrade = 'test/compatibility/upgrade.long.e2e.test.ts';
+
+const testsIn = (suite: string, except: readonly string[]): readonly string[] =>
+  filesUnder(join(import.meta.dirname, '../../..'), 'test').filter(
+    (path) => path.endsWith(`.${suite}.test.ts`) && !except.includes(path),
+  );
+
+const enduranceTests = (names: RegExp): readonly string[] =>
+  testsIn('endurance', []).filter((path) => names.test(basename(path, '.endurance.test.ts')));
+const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
+const simulations = enduranceTests(/^(?:coarse-timers|failure-files|lessons|scenario-writer|thousand)$/);
+/** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
+const compute = (...files: readonly string[]): Command => [
+  'test:endurance',
+  ...files,
+  '--maxWorkers=2',
+  '--testTimeout=900000',
+];
+
+const seed = `${firstSeedOfDay}`;
+const hours = process.env.HOURS ?? '30';
+
+/** Parts with the same load run in this order. Those that wait and are least sensitive to a busy machine come first. */
+export const parts: readonly Part[] = [
+  {
+    name: 'swarm',
+    description: 'random simulated clusters, with more seeds and larger sizes than in .ci/run',
+    load: 'computes',
+    commands: [['test:swarm', '--budget', '5m']],
+  },
+  {
+    name: 'hours',
+    description: `${hours} simulated cluster-hours with random faults, on all cores`,
+    load: 'computes',
+    commands: [['test:swarm', '--hours', hours, '--budget', '0s', 'test/shared/runtime/faults/nemesis.swarm.test.ts', '-t', 'cluster-hours']],
+  },
+  {
+    name: 'mutation',
+    description: 'a seeded sample of the mutation list in test/tools/mutation/',
+    load: 'computes',
+    commands: [['test:mutation', '--sample', '30', '--seed', seed]],
+  },
+  {
+    name: 'assignments',
+    description: 'every solution, typical bug and skeleton, against its assignment, and the grading of a messy class',
+    load: 'computes',
+    commands: [compute(...assignments)],
+  },
+  {
+    name: 'simulations',
+    description: 'the long tests that need only the simulator',
+    load: 'computes',
+    commands: [compute(...simulations)],
+  },
+  {
+    name: 'histories',
+    description: 'the history of every scenario, as each released version writes it',
+    load: 'computes',
+    needs: ['git-history'],
+    commands: [['test:endurance', histories]],
+  },
+  {
+    name: 'workflows',
+    description: 'the GitHub workflows, checked by actionlint and zizmor',
+    load: 'computes',
+    needs: ['micromamba'],
+    commands: [['lint:workflows']],
+  },
+  {
+    name: 'fuzz',
+    description: 'a running cluster that receives extreme and malformed messages',
+    load: 'waits',
+    commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
+  },
+  {
+    name: 'matrix',
+    description: 'every container fault in every phase of a node',
+    load: 'waits',
+    commands: [['test:matrix']],
+  },
+  { name: 'two-hosts', description: 'Docker Swarm on two engines', load: 'waits', commands: [['test:two-hosts']] },
+  {
+    name: 'owner',
+    description: 'random sequences of Docker commands and buttons, on the cluster in containers',
+    load: 'waits',
+    commands: [['test:e2e', owner]],
+  },
+  {
+    name: 'containers',
+    description: 'the container tests that are in neither .ci/run nor another part',
+    load: 'waits',
+    commands: [['test:e2e', ...testsIn('long.e2e', [owner, matrix, start, upgrade])]],
+  },
+  {
+    name: 'kubernetes',
+    description: 'the whole lab on the Kubernetes cluster in KUBERNETES_TEST_CONTEXT',
+    load: 'waits',
+    needs: ['git-history', 'kubernetes'],
+    commands: [['test:kubernetes']],
+  },
+  {
+    name: 'endurance',
+    description: 'long tests on real processes',
+    load: 'waits',
+    needs: ['chrony'],
+    commands: [
+      [
+        'test:endurance',
+        ...testsIn('endurance', [histories, programs, installed, ...assignments, ...simulations]),
+      ],
+    ],
+  },
+  {
+    name: 'start',
+    description: 'the log of docker compose up on one core and on two, with a late or a missing member',
+    load: 'alone',
+    needs: ['git-history'],
+    commands: [['test:e2e', start]],
+  },
+  {
+    name: 'releases',
+    description: 'programs, assignments and container volumes of the released versions',
+    load: 'alone',
+    needs: ['git-history'],
+    commands: [
+      ['test:endurance', programs],
+      ['test:e2e', upgrade],
+    ],
+  },
+  {
+    name: 'package',
+    description: 'the package, installed from its tarball and its git URL with npm 11 and 12',
+    load: 'alone',
+    needs: ['git-history'],
+    commands: [['test:package']],
+  },
+  {
+    name: 'windows',
+    description: 'a fresh clone on Windows or under Wine: the cluster, own programs, the printed commands and npm test',
+    load: 'alone',
+    needs: ['windows'],
+    commands: [['test:windows']],
+  },
+  {
+    name: 'pages',
+    description: 'the long browser tests: every lesson, the editor, the Cluster view and files',
+    load: 'alone',
+    commands: [['test:browser', ...testsIn('long.browser', [memory])]],
+  },
+  {
+    name: 'page-memory',
+    description: 'the memory of the web UI over 360,000 events',
+    load: 'alone',
+    commands: [['test:browser', memory]],
+  },
+  {
+    name: 'browsers',
+    description: 'the Overview, a lesson, the editor and the clipboard in Firefox and WebKit',
+    load: 'alone',
+    needs: ['webkit'],
+    commands: [['test:engines']],
+  },
+];
