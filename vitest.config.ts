@@ -58,31 +58,29 @@ const suites: readonly Suite[] = [
 
 export default defineConfig({
   test: {
-    projects: suites.map(
-      ({ name, workers, group, isolate = true, native = false, limit }) => ({
-        test: {
-          name,
-          include: [name === 'unit' ? 'test/**/*.test.ts' : `test/**/*.${name}.test.ts`],
-          // A project that sets `exclude` ignores `--exclude`, so only this one does.
-          ...(name === 'unit' && { exclude: suites.slice(1).map((other) => `**/*.${other.name}.test.ts`) }),
-          environment: 'node',
-          setupFiles: name === 'unit' || name === 'slow' ? ['test/helpers/seed-properties.ts'] : [],
-          // If the shell named a Kubernetes context, the commands that tests run would act on that cluster.
-          env: { LOCKSTEP_KUBERNETES: '' },
-          pool: 'forks',
-          // Node strips types with WebAssembly. When hundreds of threads start and end, V8 13 can free a piece of that
-          // code twice, and aborts with "Check failed: jit_page.has_value()".
-          execArgv: ['--no-wasm-code-gc'],
-          maxWorkers: workers,
-          isolate,
-          experimental: native ? { viteModuleRunner: false, nodeLoader: false } : {},
-          sequence: { groupOrder: group },
-          testTimeout: limit * 1_000,
-          hookTimeout: limit * 1_000,
-          // With the default of one second, tests would fail on a slow machine.
-          expect: { poll: { timeout: limit * 500 } },
-        },
-      }),
-    ),
+    projects: suites.map(({ name, workers, group, isolate = true, native = false, limit }) => ({
+      test: {
+        name,
+        include: [name === 'unit' ? 'test/**/*.test.ts' : `test/**/*.${name}.test.ts`],
+        // A project that sets `exclude` ignores `--exclude`, so only this one does.
+        ...(name === 'unit' && { exclude: suites.slice(1).map((other) => `**/*.${other.name}.test.ts`) }),
+        environment: 'node',
+        setupFiles: name === 'unit' || name === 'slow' ? ['test/helpers/seed-properties.ts'] : [],
+        // If the shell named a Kubernetes context, the commands that tests run would act on that cluster.
+        env: { LOCKSTEP_KUBERNETES: '' },
+        pool: 'forks',
+        // Node strips types with WebAssembly. When hundreds of threads start and end, V8 13 can free a piece of that
+        // code twice, and aborts with "Check failed: jit_page.has_value()".
+        execArgv: ['--no-wasm-code-gc'],
+        maxWorkers: workers,
+        isolate,
+        experimental: native ? { viteModuleRunner: false, nodeLoader: false } : {},
+        sequence: { groupOrder: group },
+        testTimeout: limit * 1_000,
+        hookTimeout: limit * 1_000,
+        // With the default of one second, tests would fail on a slow machine.
+        expect: { poll: { timeout: limit * 500 } },
+      },
+    })),
   },
 });

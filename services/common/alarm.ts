@@ -5,8 +5,9 @@
  * Node's timers are not enough: they count whole milliseconds, wait at least one, can fire slightly early, and cannot
  * wait longer than 24 days.
  */
-import { TaskQueue } from '../../shared/runtime/driver/task-queue.ts';
+
 import type { TrueTime } from '../../shared/core/time.ts';
+import { TaskQueue } from '../../shared/runtime/driver/task-queue.ts';
 import { trueNow } from './clock.ts';
 import { timerTickUs } from './platform.ts';
 

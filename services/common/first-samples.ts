@@ -11,10 +11,10 @@ import { Agent, get } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import type { Node } from '../../shared/runtime/node/node.ts';
-import type { ClockSegment } from '../../shared/runtime/oracle.ts';
 import type { NodeId, Protocol } from '../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../shared/core/time.ts';
+import type { Node } from '../../shared/runtime/node/node.ts';
+import type { ClockSegment } from '../../shared/runtime/oracle.ts';
 import type { Cluster } from './cluster.ts';
 
 /** One sample a second. The home dashboard draws ten seconds about 50 pixels wide. */

@@ -8,8 +8,14 @@
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import type { RunningLabels } from '../../shared/runtime/metrics/kinds.ts';
+import {
+  type Exporter,
+  type LabelValues,
+  type Metric,
+  type MetricName,
+  metrics,
+} from '../../shared/runtime/metrics/metrics.ts';
 import type { Sample } from '../../shared/runtime/metrics/samples.ts';
-import { type Exporter, type LabelValues, type Metric, type MetricName, metrics } from '../../shared/runtime/metrics/metrics.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -6,15 +6,15 @@
 
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
+import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../shared/checkers/clock.ts';
 import type { FaultPlan } from '../../shared/checkers/faults.ts';
-import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
 import type { LastingLinkFault } from '../../shared/runtime/faults/types.ts';
+import { delaysOf } from '../../shared/runtime/tuning.ts';
 import { type ClusterConfig, clusterConfigOf } from '../../shared/simulation/formats/run-record.ts';
-import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
 import { nodeClockAssumptionsOf } from '../../shared/simulation/scenario/scenario.ts';
 import { formatTimelineLine } from '../../shared/simulation/scenario/text.ts';
-import { delaysOf } from '../../shared/runtime/tuning.ts';
 import { type Cluster, parseCluster } from '../common/cluster.ts';
 import { electionConfig, validateElection } from '../common/config/elections.ts';
 import { validateQuorums } from '../common/config/mutexes.ts';

@@ -1,9 +1,9 @@
 /** Parsers for command-line values. Each error states what is allowed, and Commander turns it into exit code 2. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { constantDelay, type Delay, delayExamples, parseDelay } from '../../shared/runtime/faults/delay.ts';
-import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/core/text/names.ts';
 import { type NodeId, nodeId } from '../../shared/core/protocol.ts';
+import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/core/text/names.ts';
 import { type Duration, explainDuration, none, parseDuration, seconds } from '../../shared/core/time.ts';
+import { constantDelay, type Delay, delayExamples, parseDelay } from '../../shared/runtime/faults/delay.ts';
 
 export function integerIn(min: number, max: number): (text: string) => number {
   return (text) => {

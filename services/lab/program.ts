@@ -6,8 +6,8 @@
  */
 
 import { Command, CommanderError } from 'commander';
-import { tokenise } from '../../shared/runtime/faults/tokeniser.ts';
 import { matchName } from '../../shared/core/text/names.ts';
+import { tokenise } from '../../shared/runtime/faults/tokeniser.ts';
 import { commandNames } from '../../shared/simulation/scenario/command-names.ts';
 import { version } from '../common/package.ts';
 import { restoreSourcePositions } from '../common/stack-trace.ts';

@@ -5,20 +5,21 @@
  * error of its estimate of the leader's clock. Only metrics and the oracle (the code that computes true errors) use the
  * segments, never an algorithm.
  */
-import type { Lie } from '../../shared/runtime/faults/lies.ts';
-import type { LinkRule } from '../../shared/runtime/faults/link-rules.ts';
-import { Links } from '../../shared/runtime/faults/links.ts';
-import type { HistoryEvent } from '../../shared/runtime/history.ts';
+
+import type { ClockReadings, Member, NodeId, PersistentState, Protocol } from '../../shared/core/protocol.ts';
+import { stream } from '../../shared/core/random.ts';
+import { type Duration, elapsed, later, minus, none, type Ppm, type TrueTime } from '../../shared/core/time.ts';
 import { commit } from '../../shared/runtime/driver/commit.ts';
 import type { MessageCounter } from '../../shared/runtime/driver/counts.ts';
 import { Host } from '../../shared/runtime/driver/host.ts';
 import type { Envelope, Ports, Sender } from '../../shared/runtime/driver/ports.ts';
 import type { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
+import type { Lie } from '../../shared/runtime/faults/lies.ts';
+import type { LinkRule } from '../../shared/runtime/faults/link-rules.ts';
+import { Links } from '../../shared/runtime/faults/links.ts';
+import type { HistoryEvent } from '../../shared/runtime/history.ts';
 import { isClockMessage, type Node, syncStateOf, toRecordedMessage } from '../../shared/runtime/node/node.ts';
 import { type ClockAt, type ClockSegment, clockAt } from '../../shared/runtime/oracle.ts';
-import type { ClockReadings, Member, NodeId, PersistentState, Protocol } from '../../shared/core/protocol.ts';
-import { stream } from '../../shared/core/random.ts';
-import { type Duration, elapsed, later, minus, none, type Ppm, type TrueTime } from '../../shared/core/time.ts';
 import { encode, type Frame, prepareFrame } from '../../shared/runtime/wire/wire.ts';
 import { Alarms } from '../common/alarm.ts';
 import { trueNow } from '../common/clock.ts';

@@ -12,9 +12,9 @@
  * Only timers are postponed. Messages and commands are handled as usual.
  */
 import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
-import { maxDetectorTimeout, maxStartupWait, type Node } from '../../shared/runtime/node/node.ts';
 import { type Member, type NodeId, type Protocol, peers } from '../../shared/core/protocol.ts';
 import { later, longest, type MonoTime, milliseconds } from '../../shared/core/time.ts';
+import { maxDetectorTimeout, maxStartupWait, type Node } from '../../shared/runtime/node/node.ts';
 
 interface Options {
   readonly member: Member;

@@ -14,10 +14,10 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createOscillator, wander } from '../../shared/algorithms/clocks/oscillator.ts';
-import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/core/protocol.ts';
 import { stream } from '../../shared/core/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/core/time.ts';
+import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
 import { describeFileError, describeStateDirError } from '../common/files.ts';
 import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';

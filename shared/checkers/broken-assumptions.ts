@@ -6,10 +6,10 @@
  * reported once.
  */
 
-import type { HistoryEvent } from '../runtime/history.ts';
 import type { Assumption } from '../core/assumptions.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { type Duration, later, type TrueTime } from '../core/time.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { assumptionRetention, mergeGap } from './limits.ts';
 
 export interface BrokenAssumption {

@@ -9,11 +9,11 @@
  * | `led`     | and all running members follow one running leader                                                           |
  */
 
-import type { EventOf } from '../runtime/history.ts';
 import type { Assumption } from '../core/assumptions.ts';
 import type { ProgramPart } from '../core/program.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { type Duration, later, none, type TrueTime } from '../core/time.ts';
+import type { EventOf } from '../runtime/history.ts';
 import { type BrokenAssumption, type BrokenAssumptions, type Cause, forever } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { Faults } from './faults.ts';

@@ -5,9 +5,9 @@
  * This class receives each event after the checkers do, so the checkers see the state just before the event.
  */
 import type { ElectionConfig } from '../algorithms/elections/config.ts';
+import { formatTerm, linkKey, type NodeId, type Term } from '../core/protocol.ts';
 import type { EventOf } from '../runtime/history.ts';
 import { compareSetupVersions, type SetupVersion } from '../runtime/node/node.ts';
-import { formatTerm, linkKey, type NodeId, type Term } from '../core/protocol.ts';
 import { dispatchTo, type EventHandlers } from './invariant-checker.ts';
 
 /** The event by which a node accepts a leader, possibly itself. */

@@ -3,9 +3,9 @@
  * share the first and the last, and give the same verdicts as they do alone.
  */
 import type { DetectorConfig } from '../algorithms/failure-detector/heartbeat.ts';
-import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import type { NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import { Cluster } from './cluster.ts';
 import { type FaultPlan, Faults } from './faults.ts';
 import { callAll, type EventKind, type Handler, type Route, RouteCache, routeTo } from './invariant-checker.ts';

@@ -6,12 +6,12 @@
  * algorithms. Violations under an earlier algorithm are retained, and the worst verdict wins.
  */
 
-import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type ElectionConfig, electionDefaults } from '../algorithms/elections/config.ts';
 import { waitsOf } from '../algorithms/elections/descriptor.ts';
 import { electionDescriptorOf, isElectionKind } from '../algorithms/elections/index.ts';
-import type { HistoryEvent } from '../runtime/history.ts';
+import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type Duration, half, microseconds, type TrueTime } from '../core/time.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { Dispatcher, type SetupEvent } from './dispatcher.ts';
 import { agreement } from './election/agreement.ts';
 import { oneLeader } from './election/one-leader.ts';

@@ -12,6 +12,10 @@ import {
   maxDetectorTimeout,
   maxStartupWait,
 } from '../algorithms/failure-detector/heartbeat.ts';
+import { mutexDefaults } from '../algorithms/locks/config.ts';
+import type { Assumption } from '../core/assumptions.ts';
+import type { NodeId } from '../core/protocol.ts';
+import { type Duration, formatDuration, formatSpan, later, longest, none, type TrueTime } from '../core/time.ts';
 import { type Delay, maxDelayOf, worstDelayOf } from '../runtime/faults/delay.ts';
 import { linkFaultOfRecord } from '../runtime/faults/link-event.ts';
 import { type LinkRule, maxReorderDelay } from '../runtime/faults/link-rules.ts';
@@ -24,10 +28,6 @@ import {
   rulesOfFault,
 } from '../runtime/faults/types.ts';
 import type { EventOf, HistoryEvent } from '../runtime/history.ts';
-import { mutexDefaults } from '../algorithms/locks/config.ts';
-import type { Assumption } from '../core/assumptions.ts';
-import type { NodeId } from '../core/protocol.ts';
-import { type Duration, formatDuration, formatSpan, later, longest, none, type TrueTime } from '../core/time.ts';
 import { type BrokenAssumption, forever } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { EventHandlers } from './invariant-checker.ts';

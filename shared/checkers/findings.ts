@@ -10,9 +10,10 @@
  *
  * An invariant without a violation is at risk while one of its assumptions is broken, and holds again afterwards.
  */
-import type { HistoryEvent } from '../runtime/history.ts';
+
 import type { Assumption } from '../core/assumptions.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { type BrokenAssumption, type BrokenAssumptions, type Cause, isInferredRestart } from './broken-assumptions.ts';
 import type { Calm, CalmLevel } from './calm.ts';
 import { maxRetainedViolations, recurrenceGap } from './limits.ts';

@@ -2,9 +2,10 @@
  * The interface of an invariant checker: it handles the events of a history in order, and can give its verdicts at any
  * time.
  */
-import type { EventOf, HistoryEvent } from '../runtime/history.ts';
+
 import type { NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import type { Verdict } from './verdict.ts';
 
 export type EventKind = HistoryEvent['kind'];

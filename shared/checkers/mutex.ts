@@ -8,11 +8,11 @@
  */
 import { isClockKind } from '../algorithms/clocks/index.ts';
 import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
-import type { HistoryEvent } from '../runtime/history.ts';
 import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
 import { isKindOfLock, isLease } from '../algorithms/locks/index.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { type Duration, maxDriftOver, minus, type TrueTime } from '../core/time.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { Dispatcher, type SetupEvent } from './dispatcher.ts';
 import type { Findings } from './findings.ts';
 import { lastingAssumptionsOf } from './invariant-assumptions.ts';

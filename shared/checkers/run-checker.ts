@@ -2,11 +2,12 @@
  * The only place that creates checkers: a cluster's configuration and its events go in, and the verdicts come out.
  * `run`, `simulate`, `replay`, the console and the browser all use it. Events must arrive in the order of true time.
  */
-import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
+
 import { type ElectionConfig, fixedLeaderConfig } from '../algorithms/elections/config.ts';
-import type { HistoryEvent } from '../runtime/history.ts';
+import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
 import { notedState } from '../core/node-state.ts';
 import { type Duration, none, type TrueTime } from '../core/time.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
 import { type ClockAssumptions, ClockChecker } from './clock.ts';
 import type { Cluster } from './cluster.ts';

@@ -6,9 +6,13 @@
 import { minClocksFor } from '../algorithms/clocks/agreement.ts';
 import type { Config as BerkeleyConfig } from '../algorithms/clocks/berkeley/berkeley.ts';
 import type { Config as CristianConfig } from '../algorithms/clocks/cristian/cristian.ts';
-import { detectorTimeout, maxDetectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import type { ElectionConfig } from '../algorithms/elections/config.ts';
 import { electionDescriptorOf } from '../algorithms/elections/index.ts';
+import { detectorTimeout, maxDetectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
+import type { MutexConfig } from '../algorithms/locks/config.ts';
+import { locks } from '../algorithms/locks/index.ts';
+import type { Assumption } from '../core/assumptions.ts';
+import type { ProgramPart } from '../core/program.ts';
 import {
   type Delay,
   formatDelay,
@@ -19,10 +23,6 @@ import {
   p90DelayOf,
   slowestOf,
 } from '../runtime/faults/delay.ts';
-import type { MutexConfig } from '../algorithms/locks/config.ts';
-import { locks } from '../algorithms/locks/index.ts';
-import type { Assumption } from '../core/assumptions.ts';
-import type { ProgramPart } from '../core/program.ts';
 
 export interface ClusterSettings {
   readonly nodes: readonly { readonly role: 'member' | 'device' | 'ledger' }[];

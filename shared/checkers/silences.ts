@@ -1,8 +1,9 @@
 /** Tells the checkers about nodes that do not report. Only a console's history has such periods. */
-import type { EventOf, HistoryEvent } from '../runtime/history.ts';
+
 import { isSilent, type NodeState } from '../core/node-state.ts';
 import type { NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
 import { isDeferrable } from './deferrable.ts';
 import type { Observer } from './observer.ts';

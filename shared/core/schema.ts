@@ -3,9 +3,9 @@
  * inferred from its schema (`MessageOf`).
  */
 import { z } from 'zod';
+import { maxBodyLength, maxTypeLength } from './program.ts';
 import { type Incarnation, maxMembers, type NodeId, type Term } from './protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from './time.ts';
-import { maxBodyLength, maxTypeLength } from './program.ts';
 
 /**
  * Without `jitless`, Zod tests whether `eval` works when the first schema is built. A browser reports that test as a

@@ -6,14 +6,14 @@
  * only it can observe, such as a new clock segment or the outcome of a message.
  */
 import type { ClockFault } from '../algorithms/clocks/oscillator.ts';
-import type { LinkFaultRecord } from './faults/link-event.ts';
-import type { DropReason } from './faults/link-rules.ts';
 import type { LamportTime } from '../algorithms/logical-clocks/lamport.ts';
 import type { Stamp } from '../algorithms/logical-clocks/stamp.ts';
-import type { Node } from './node/node.ts';
-import type { ClockSegment } from './oracle.ts';
 import type { Incarnation, NodeId } from '../core/protocol.ts';
 import type { ClockTime, Duration, TrueTime } from '../core/time.ts';
+import type { LinkFaultRecord } from './faults/link-event.ts';
+import type { DropReason } from './faults/link-rules.ts';
+import type { Node } from './node/node.ts';
+import type { ClockSegment } from './oracle.ts';
 
 /**
  * The node of an event, and the event's time: true time, the node's disciplined (corrected) clock and its logical

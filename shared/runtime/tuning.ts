@@ -5,14 +5,14 @@
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/berkeley.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../algorithms/clocks/marzullo/marzullo.ts';
-import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type ElectionConfig, type ElectionSettings, electionDefaults } from '../algorithms/elections/config.ts';
-import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
-import type { LinkFault } from './faults/types.ts';
+import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
 import { matchName } from '../core/text/names.ts';
-import type { ClockAlgorithmName, NodeConfig, Role } from './node/node.ts';
 import { type Duration, longest, microseconds, sum } from '../core/time.ts';
+import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
+import type { LinkFault } from './faults/types.ts';
+import type { ClockAlgorithmName, NodeConfig, Role } from './node/node.ts';
 
 /** A cluster's overrides of the default clock settings. */
 export interface Tuning {

@@ -5,8 +5,8 @@ import type { MutexAlgorithm, MutexConfig } from '../algorithms/locks/config.ts'
 import { quorumsOf } from '../algorithms/locks/maekawa/quorums.ts';
 import { type MutexProtocol, mutex } from '../algorithms/locks/mutex-protocol.ts';
 import { pathBetween } from '../algorithms/locks/raymond/trees.ts';
-import { type State, syncStateOf } from './node/node.ts';
 import type { ClockReadings, NodeId } from '../core/protocol.ts';
+import { type State, syncStateOf } from './node/node.ts';
 
 /** An interval that contains the leader's time, or `undefined` if the node has no error bound. */
 export const leaderTimeOf = (state: State, now: ClockReadings): Interval | undefined =>

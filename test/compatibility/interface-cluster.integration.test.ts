@@ -60,7 +60,9 @@ describe.each(Object.keys(checks))('%s', (section) => {
 const lines = missingFrom([...quickCommandLines, ...slowCommandLines, ...faultCommandLines], recordedCommandLines);
 
 it.each(lines)('lockstep %s prints every recorded key', (line) => {
-  expect(Object.keys(seen.jsonKeys), 'Add this command line to test/helpers/interface/cluster-tour.ts.').toContain(line);
+  expect(Object.keys(seen.jsonKeys), 'Add this command line to test/helpers/interface/cluster-tour.ts.').toContain(
+    line,
+  );
   assertHasRecordedKeys(line, seen.jsonKeys[line], [seen.outputs[line], ...seen.timeouts]);
 });
 

@@ -10,12 +10,12 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { loadAssignment } from '../../services/lab/check/assignment.ts';
+import { parseUrlState } from '../../services/web/data/state/url-state.ts';
 import { type Opened, type OpenResult, openFolder } from '../../services/web/views/editor/assignment/opened.ts';
 import { decodeAssignment } from '../../services/web/views/editor/assignment/url.ts';
 import { createChoice } from '../../services/web/views/editor/assignment-choice.ts';
 import { createDrafts } from '../../services/web/views/editor/drafts.ts';
 import { openPackaged } from '../../services/web/views/editor/starter-files.ts';
-import { parseUrlState } from '../../services/web/data/state/url-state.ts';
 import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 

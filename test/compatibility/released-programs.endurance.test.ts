@@ -10,9 +10,9 @@ import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../helpers/interface/cli.ts';
 import { releasedPath, root } from '../helpers/interface/records.ts';
+import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { copyReleased, copySolution, readReleased, releasedSolutions } from '../programs/released.ts';
 import { python } from '../programs/solutions.ts';
-import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 
 const readJson = (name) => JSON.parse(readReleased(name));
 /** The wording of a failure may improve. Its seed and its invariant decide the score. */

@@ -3,9 +3,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { caveatsOf } from '../../services/console/protocol/caveats.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { wireVersions } from '../../shared/runtime/wire/wire.ts';
+import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from '../helpers/e2e/cluster.ts';
 import { failuresBeyondLoad } from '../helpers/integration/history-checks.ts';
 import { ignored, newerBuild, refusals, total } from '../helpers/mixed-builds.ts';
-import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from '../helpers/e2e/cluster.ts';
 
 const SECOND = 1_000;
 const OLDER = ['kmc', 'tapmi', 'mobile', 'laptop', 'ledger'];

@@ -15,8 +15,8 @@ import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { choosePorts } from '../../services/lab/launcher/ports.ts';
 import { compareTerms, compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
-import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';
+import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
 
 const MINUTE = 60_000;
 const FIVE = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

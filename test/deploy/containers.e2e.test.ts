@@ -4,7 +4,6 @@
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { deviations } from '../helpers/unit/posture.ts';
 import {
   type Cluster,
   clockNodes,
@@ -23,6 +22,7 @@ import {
   whileDisconnected,
 } from '../helpers/e2e/cluster.ts';
 import { Owner } from '../helpers/e2e/owner.ts';
+import { deviations } from '../helpers/unit/posture.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;

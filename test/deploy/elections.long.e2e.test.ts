@@ -8,16 +8,6 @@ import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../services/lab/client/console-client.ts';
 import { compareTerms } from '../../shared/core/protocol.ts';
 import {
-  commandsOf,
-  expectedViolations,
-  lateSteps,
-  leaderships,
-  termOf,
-  unexpectedVerdicts,
-  verdictsOn,
-} from '../helpers/integration/history-checks.ts';
-import { prepareHistory } from '../helpers/prepare-history.ts';
-import {
   type Cluster,
   clockNodes,
   errorBoundOf,
@@ -28,6 +18,16 @@ import {
   start,
   type Watch,
 } from '../helpers/e2e/cluster.ts';
+import {
+  commandsOf,
+  expectedViolations,
+  lateSteps,
+  leaderships,
+  termOf,
+  unexpectedVerdicts,
+  verdictsOn,
+} from '../helpers/integration/history-checks.ts';
+import { prepareHistory } from '../helpers/prepare-history.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SOLS = 4;

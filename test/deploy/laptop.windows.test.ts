@@ -6,7 +6,14 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { filesUnder } from '../helpers/architecture/sources.ts';
-import { describeUnfinished, keepWineRunning, listRunning, root, run, startInConsole } from '../helpers/windows/shell.ts';
+import {
+  describeUnfinished,
+  keepWineRunning,
+  listRunning,
+  root,
+  run,
+  startInConsole,
+} from '../helpers/windows/shell.ts';
 
 const project = join(import.meta.dirname, '../..');
 const [clone, work] = ['my clone', 'my work'];

@@ -5,8 +5,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchNewestSeq, fetchState } from '../../services/lab/client/console-client.ts';
-import { electionMessages } from '../helpers/integration/history-checks.ts';
 import { type Cluster, clockNodes, eventually, named, type Running, report, start } from '../helpers/e2e/cluster.ts';
+import { electionMessages } from '../helpers/integration/history-checks.ts';
 
 const SERVICES = ['console', 'ledger', 'kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;

@@ -6,9 +6,9 @@ import { chmodSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
 import { clockNodes, eventually, named, type Running, start } from '../helpers/e2e/cluster.ts';
 import { findShapeError, panelQueries, prometheusAt } from '../helpers/e2e/prometheus.ts';
+import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
 
 const SECOND = 1_000;
 const SERVICES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger', 'console', 'prometheus'];

@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../helpers/run-command.ts';
 import { cluster, eventually, json, report } from '../helpers/e2e/cluster.ts';
+import { temporaryFolder } from '../helpers/run-command.ts';
 
 const rounds = Number(process.env.ROUNDS ?? 1);
 const members = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

@@ -17,8 +17,7 @@ it('summaries.json matches the definitions of the commands', async () => {
     { term: help.subcommandTerm(command), description: help.subcommandDescription(command), alias: command.alias() },
   ]);
   const current = { commands: Object.fromEntries(commands), options: [...new Set(optionsOf(program))] };
-  await expect(
-    `${JSON.stringify(current, null, 2)}\n`,
-    'Run: npx vitest run test/docs --update',
-  ).toMatchFileSnapshot(resolve('services/lab/commands/summaries.json'));
+  await expect(`${JSON.stringify(current, null, 2)}\n`, 'Run: npx vitest run test/docs --update').toMatchFileSnapshot(
+    resolve('services/lab/commands/summaries.json'),
+  );
 });

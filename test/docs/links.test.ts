@@ -67,8 +67,7 @@ it('reports a missing file, anchor or path, and nothing else', () => {
   const page =
     '[a](formats.md#history) [b](formats.md#none) [c](none.md) [d](https://example.org/none.md) `[e](code.md)`';
   expect(brokenLinks('docs/reference/cli.md', page)).toEqual(['formats.md#none', 'none.md']);
-  expect(missingPaths('shared/core/time.ts. shared/none.ts, shared/algorithms/locks/NAME/a.ts, test/none/*.ts')).toEqual([
-    'shared/none.ts',
-    'test/none/*.ts',
-  ]);
+  expect(
+    missingPaths('shared/core/time.ts. shared/none.ts, shared/algorithms/locks/NAME/a.ts, test/none/*.ts'),
+  ).toEqual(['shared/none.ts', 'test/none/*.ts']);
 });

@@ -7,7 +7,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { clockStates, mutexStates } from '../../shared/runtime/metrics/metrics.ts';
-import { alerts, metricsIn, rangeSeconds, recording } from '../helpers/grafana/expressions.ts';
 import {
   type Cluster,
   clockNodes,
@@ -36,6 +35,7 @@ import {
   prometheusAt,
   type Series,
 } from '../helpers/e2e/prometheus.ts';
+import { alerts, metricsIn, rangeSeconds, recording } from '../helpers/grafana/expressions.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;

@@ -1,7 +1,7 @@
 /** Tests the check that runs against real Grafana, on small pages with Grafana's test ids. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { checkDashboard } from '../helpers/e2e/grafana-page.ts';
 import { startChromium } from '../helpers/browser/chromium.ts';
+import { checkDashboard } from '../helpers/e2e/grafana-page.ts';
 
 let browser;
 let page;

@@ -9,13 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import {
-  countInLastMinute,
-  downTargets,
-  exactIncrease,
-  orNone,
-  verdictsOn,
-} from '../../grafana/build/expressions.ts';
+import { countInLastMinute, downTargets, exactIncrease, orNone, verdictsOn } from '../../grafana/build/expressions.ts';
 import { files } from '../../grafana/build/files.ts';
 import { panels, panelsOf } from '../helpers/grafana/dashboards.ts';
 import { alerts, findErrors, recording, substituteVariables } from '../helpers/grafana/expressions.ts';

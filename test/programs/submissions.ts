@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { createProgramLauncher } from '../../services/common/program/launcher.ts';
+import type { Launch } from '../../shared/runtime/program/process.ts';
 import { assignments, runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
 import type { AssignmentName, Failure } from '../../shared/teaching/assignments/types.ts';
-import type { Launch } from '../../shared/runtime/program/process.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { type Solution, toSolution } from './solutions.ts';
 

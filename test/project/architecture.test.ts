@@ -4,12 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { bans } from '../helpers/architecture/bans.ts';
-import {
-  bannedUses,
-  folderCycles,
-  forbiddenImports,
-  importCycles,
-} from '../helpers/architecture/checks.ts';
+import { bannedUses, folderCycles, forbiddenImports, importCycles } from '../helpers/architecture/checks.ts';
 import { architecture } from '../helpers/architecture/layers.ts';
 import { filesUnder, load, type Sources } from '../helpers/architecture/sources.ts';
 
@@ -57,11 +52,7 @@ describe('the source', () => {
 const sourcesOf = (files: Readonly<Record<string, string>>): Sources => new Map(Object.entries(files));
 const violations = (files: Readonly<Record<string, string>>): readonly string[] => {
   const sources = sourcesOf(files);
-  return [
-    ...forbiddenImports(architecture, sources),
-    ...importCycles(sources),
-    ...bannedUses(bans, sources),
-  ];
+  return [...forbiddenImports(architecture, sources), ...importCycles(sources), ...bannedUses(bans, sources)];
 };
 
 describe('the architecture checks', () => {
@@ -90,10 +81,16 @@ describe('the architecture checks', () => {
     ['services/web/components', 'services/web/shell/app.tsx'],
   ])('refuse that %s imports %s', (folder, target) => {
     const from = target.includes('/') ? `./${posix.relative(folder, target)}` : target;
-    const forms = [`import {\n  a,\n} from '${from}';`, `export * from '${from}';`, `const a = await import('${from}');`];
+    const forms = [
+      `import {\n  a,\n} from '${from}';`,
+      `export * from '${from}';`,
+      `const a = await import('${from}');`,
+    ];
     if (folder.startsWith('shared/')) forms.push(`import type { A } from '${from}';`);
     for (const source of forms)
-      expect(violations({ [`${folder}/a.ts`]: source })).toEqual([`${folder}/a.ts: ${folder}/ may not import ${target}`]);
+      expect(violations({ [`${folder}/a.ts`]: source })).toEqual([
+        `${folder}/a.ts: ${folder}/ may not import ${target}`,
+      ]);
   });
 
   it('refuse a file outside the layers', () =>
@@ -160,7 +157,9 @@ describe('the architecture checks', () => {
       'shared/simulation/simulator/b.ts': `import type { C } from './c.ts';`,
       'shared/simulation/simulator/c.ts': `export { b } from './b.ts';`,
     };
-    expect(violations(sources)).toEqual(['import cycle: shared/simulation/simulator/b.ts -> shared/simulation/simulator/c.ts -> shared/simulation/simulator/b.ts']);
+    expect(violations(sources)).toEqual([
+      'import cycle: shared/simulation/simulator/b.ts -> shared/simulation/simulator/c.ts -> shared/simulation/simulator/b.ts',
+    ]);
   });
 
   it('find a cycle between folders whose files form none', () => {

@@ -17,9 +17,13 @@ it('the parts name only scripts and files that exist', () => {
 
 describe('test:long', () => {
   it('rejects an unknown part before it runs any, and lists the parts', () => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, 'test/tools/long/run.ts'), 'hours', 'huors'], {
-      encoding: 'utf8',
-    });
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [join(root, 'test/tools/long/run.ts'), 'hours', 'huors'],
+      {
+        encoding: 'utf8',
+      },
+    );
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toContain('unknown part: huors\n');
     for (const { name } of parts) expect(stderr).toContain(`\n  ${name} `);
@@ -48,7 +52,9 @@ describe('test:long', () => {
   });
 
   it('lists every part for the nightly workflow, which provides what each needs', () => {
-    const { stdout } = spawnSync(process.execPath, [join(root, 'test/tools/long/run.ts'), '--json'], { encoding: 'utf8' });
+    const { stdout } = spawnSync(process.execPath, [join(root, 'test/tools/long/run.ts'), '--json'], {
+      encoding: 'utf8',
+    });
     const jobs = JSON.parse(stdout);
     expect(jobs.map(({ name }) => name)).toEqual(parts.map(({ name }) => name));
     const provided = read('.github/workflows/nightly.yml').match(/(?<=contains\(matrix\.needs, ')[^']+/g);

@@ -19,7 +19,9 @@ it('the compiler rejects every line that the type-level tests mark, and no other
 });
 
 it('no type-level test is outside test/project/types/, where no compiler would read it', () => {
-  const others = filesUnder(root, 'test').filter((path) => path.endsWith('.ts') && !path.startsWith('test/project/types/'));
+  const others = filesUnder(root, 'test').filter(
+    (path) => path.endsWith('.ts') && !path.startsWith('test/project/types/'),
+  );
   const typeLevel = /\/\/ @ts-expect-error\s|\b(?:expectTypeOf|assertType)\s*[<(]/;
   expect([...load(root, others)].filter(([, text]) => typeLevel.test(text)).map(([path]) => path)).toEqual([]);
 });

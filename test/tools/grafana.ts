@@ -6,9 +6,9 @@
  */
 import type { Browser } from 'playwright-core';
 import { startChromium } from '../helpers/browser/chromium.ts';
-import { dashboards } from '../helpers/grafana/dashboards.ts';
 import { eventually, inStep, loggedErrors, report, start } from '../helpers/e2e/cluster.ts';
 import { checkDashboard, viewport } from '../helpers/e2e/grafana-page.ts';
+import { dashboards } from '../helpers/grafana/dashboards.ts';
 
 const timeoutMs = Number(process.argv[2] ?? 120) * 1_000;
 if (!(timeoutMs > 0)) {

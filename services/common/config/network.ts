@@ -1,5 +1,7 @@
 /** Reads the link delays and link faults from the environment. Timeouts are derived from the delays. */
 
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
 import {
   type NameResolver,
   type ParsedFault,
@@ -15,11 +17,9 @@ import {
   rulesOfFault,
   withoutDuration,
 } from '../../../shared/runtime/faults/types.ts';
-import { findNode } from '../../../shared/core/text/names.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
-import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
 import type { Network } from '../../../shared/runtime/tuning.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
+import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
 import type { Cluster } from '../cluster.ts';
 import type { VariableValues } from './variables.ts';
 

@@ -6,9 +6,9 @@
  */
 
 import { randomInt } from 'node:crypto';
+import type { Duration, Ppm } from '../../../shared/core/time.ts';
 import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
 import type { NodeConfig } from '../../../shared/runtime/node/node.ts';
-import type { Duration, Ppm } from '../../../shared/core/time.ts';
 import { type Cluster, type Peer, parseCluster } from '../cluster.ts';
 import { checkWritable, readKey } from '../files.ts';
 import type { TrueTimeSource } from '../host-clock.ts';

@@ -4,9 +4,9 @@
  */
 
 import { z } from 'zod';
+import type { Tuning } from '../../../shared/runtime/tuning.ts';
 import { parseJson } from '../../../shared/simulation/formats/json.ts';
 import { clockSettingsSchemas } from '../../../shared/simulation/scenario/file/fields.ts';
-import type { Tuning } from '../../../shared/runtime/tuning.ts';
 
 const time = z.int().min(0).max(3_600_000_000);
 const schema = z.strictObject(clockSettingsSchemas(time, time.positive(), { firstRound: z.enum(['mean', 'median']) }));

@@ -6,6 +6,9 @@
  * network. The algorithms are not notified of a fault.
  */
 import { randomInt } from 'node:crypto';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
+import { type Duration, parseDuration } from '../../../shared/core/time.ts';
 import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { isNodeCommandName, parseNodeFaultArguments } from '../../../shared/runtime/faults/node-fault-text.ts';
 import {
@@ -17,13 +20,10 @@ import {
   maxFaultDuration,
   nodeCommandNames,
 } from '../../../shared/runtime/faults/types.ts';
-import { findNode } from '../../../shared/core/text/names.ts';
-import { parseSwitch } from '../../../shared/runtime/node/switch-arguments.ts';
 import type { Node } from '../../../shared/runtime/node/node.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
-import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
-import { type Duration, parseDuration } from '../../../shared/core/time.ts';
+import { parseSwitch } from '../../../shared/runtime/node/switch-arguments.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
+import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
 import type { LocalFault } from './local-faults.ts';
 
 type Arguments = readonly (string | number)[];

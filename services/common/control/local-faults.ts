@@ -5,11 +5,11 @@
  * slow process stalls for most of every 100 ms, as it would under a CPU limit of the kernel (CFS bandwidth control).
  */
 import type { ClockFault } from '../../../shared/algorithms/clocks/oscillator.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
 import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
 import { groupOf } from '../../../shared/runtime/faults/overlap.ts';
 import { maxFaultDuration, type NodeFault } from '../../../shared/runtime/faults/types.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
-import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
 import { trueNow } from '../clock.ts';
 
 export type LocalFault = Extract<NodeFault<NodeId>, { verb: 'clock' | 'lie' | 'slow' | 'stall' }>;

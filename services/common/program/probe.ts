@@ -1,7 +1,13 @@
 /** Tries a command once, so that a wrong one is reported before a cluster or a long run starts. */
-import { ProgramError } from '../../../shared/runtime/program/process.ts';
-import { type InputLine, programLimits, protocolVersion, type Workload } from '../../../shared/runtime/program/protocol.ts';
+
 import { nodeId } from '../../../shared/core/protocol.ts';
+import { ProgramError } from '../../../shared/runtime/program/process.ts';
+import {
+  type InputLine,
+  programLimits,
+  protocolVersion,
+  type Workload,
+} from '../../../shared/runtime/program/protocol.ts';
 import type { ProgramCommand } from './command.ts';
 import { createProgramLauncher, type LauncherOptions } from './launcher.ts';
 

@@ -8,18 +8,18 @@
 
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
+import { programPartsOf } from '../../../shared/core/program.ts';
 import {
   isLinkCommandName,
   type LinkCommandName,
   type LinkFault,
   linkCommandNames,
 } from '../../../shared/runtime/faults/types.ts';
-import { programPartsOf } from '../../../shared/core/program.ts';
 import { type Choice, noLeaderToSwitch } from '../../../shared/runtime/node/node.ts';
+import { isVariant, whichIsSafe } from '../../../shared/runtime/wire/wire.ts';
 import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
 import type { Action } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../shared/simulation/scenario/text.ts';
-import { isVariant, whichIsSafe } from '../../../shared/runtime/wire/wire.ts';
 import { localCommands } from '../../common/control/commands.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';

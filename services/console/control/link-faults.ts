@@ -6,6 +6,7 @@
  * minutes, even if the console is gone by then. A console that restarts learns the active faults from the nodes.
  */
 
+import { programPartsOf } from '../../../shared/core/program.ts';
 import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { overlapOf } from '../../../shared/runtime/faults/overlap.ts';
 import {
@@ -15,9 +16,8 @@ import {
   type LinkFault,
   maxFaultDuration,
 } from '../../../shared/runtime/faults/types.ts';
-import { programPartsOf } from '../../../shared/core/program.ts';
-import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
+import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { LinkCommand } from '../monitor/types.ts';

@@ -3,10 +3,10 @@
  * until it is undone or expires. The node times the fault itself; the console only records it.
  */
 
+import { later, type TrueTime } from '../../../shared/core/time.ts';
 import { formatNodeFault } from '../../../shared/runtime/faults/node-fault-text.ts';
 import { overlapOf } from '../../../shared/runtime/faults/overlap.ts';
 import { maxFaultDuration, type NodeFault, undoActionOf } from '../../../shared/runtime/faults/types.ts';
-import { later, type TrueTime } from '../../../shared/core/time.ts';
 import { parseNodeCommand } from '../../common/control/commands.ts';
 import { needsRevert } from '../../common/control/local-faults.ts';
 import type { Monitor } from '../monitor/monitor.ts';

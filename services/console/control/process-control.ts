@@ -5,9 +5,9 @@
  * user to run.
  */
 
+import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
 import { overlapOf } from '../../../shared/runtime/faults/overlap.ts';
 import { maxFaultDuration, type NodeFault } from '../../../shared/runtime/faults/types.ts';
-import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { CommandExecutor } from '../protocol/live-frames.ts';

@@ -4,15 +4,15 @@
  * timeline runs at a time. When it ends, or on the command `calm`, all active faults are undone.
  */
 
-import { nemesisKinds } from '../../../shared/runtime/faults/nemesis.ts';
 import { matchName } from '../../../shared/core/text/names.ts';
+import type { Duration } from '../../../shared/core/time.ts';
+import { nemesisKinds } from '../../../shared/runtime/faults/nemesis.ts';
 import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { type FaultPlan, parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
 import { extraArgumentError } from '../../../shared/simulation/scenario/fault-commands.ts';
 import { isClusterRequest, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 import { defaultPlanDuration, planFaults } from '../../../shared/simulation/scenario/timeline.ts';
-import type { Duration } from '../../../shared/core/time.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { CommandOutcome, Result } from './process-control.ts';
 

@@ -3,10 +3,10 @@
  * (`shared/checkers/election/tracker.ts`). This file adds what led to it: suspicions, and members that were down.
  */
 import type { LatestElection } from '../../../shared/checkers/election/tracker.ts';
-import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { fullNameOf } from '../../../shared/core/message-names.ts';
-import { decodeReason } from '../../../shared/core/reasons.ts';
 import { isSilent, type NodeState } from '../../../shared/core/node-state.ts';
+import { decodeReason } from '../../../shared/core/reasons.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../protocol/highlights.ts';
 import type { NodeRecord } from './node-record.ts';
 

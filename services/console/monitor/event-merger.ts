@@ -9,9 +9,9 @@
  * reach back to the start of the cluster, the checks begin at the first instant from which no event is missing.
  */
 
-import { type HistoryEvent, isNote } from '../../../shared/runtime/history.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import { type HistoryEvent, isNote } from '../../../shared/runtime/history.ts';
 import type { NodeRecord } from './node-record.ts';
 import { NodeStream, type StreamListener } from './node-stream.ts';
 import type { HelloFrame } from './types.ts';

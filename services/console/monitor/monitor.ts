@@ -7,18 +7,19 @@
  *
  * A node's watermark is the time up to which it has sent all its events.
  */
+
+import type { ElectionConfig } from '../../../shared/algorithms/elections/config.ts';
+import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../../shared/checkers/clock.ts';
 import type { FaultPlan, PlannedEntry } from '../../../shared/checkers/faults.ts';
 import type { MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
-import type { ElectionConfig } from '../../../shared/algorithms/elections/config.ts';
-import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
-import type { HistoryEvent, Note } from '../../../shared/runtime/history.ts';
-import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
-import type { RunningAlgorithms } from '../../../shared/runtime/metrics/kinds.ts';
 import { isSilent, type NodeState, nextNodeState, notedState } from '../../../shared/core/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import type { HistoryEvent, Note } from '../../../shared/runtime/history.ts';
+import type { RunningAlgorithms } from '../../../shared/runtime/metrics/kinds.ts';
 import { heartbeatTimeoutOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
+import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
 import type { Highlights } from '../protocol/highlights.ts';
 import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import { ActiveFaults } from './active-faults.ts';

@@ -6,12 +6,12 @@
  * So a snapshot (the state of the cluster at one instant) is never taken later than the watermark of a node that is up.
  */
 
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { countedNameOf } from '../../../shared/core/message-names.ts';
 import type { NodeState } from '../../../shared/core/node-state.ts';
-import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 import type { Incarnation, NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, Role, SetupView } from '../protocol/live-frames.ts';
 import {
   applyLedgerEvent,

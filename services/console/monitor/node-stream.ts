@@ -10,11 +10,11 @@
  * An inferred event has `seq` 0.
  */
 import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
+import { parseTerm } from '../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import { type EventBody, type EventOf, type HistoryEvent, isClockEvent } from '../../../shared/runtime/history.ts';
 import { clockAt, pendingAt } from '../../../shared/runtime/oracle.ts';
-import { parseTerm } from '../../../shared/core/protocol.ts';
 import { HistorySummary, topicOf } from '../../../shared/simulation/replay/history-summary.ts';
-import type { TrueTime } from '../../../shared/core/time.ts';
 import type { NodeRecord } from './node-record.ts';
 import type { HelloFrame } from './types.ts';
 

@@ -8,10 +8,11 @@
  * A node's watermark is the time up to which it has sent all its events. The snapshot's instant is the smallest
  * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
  */
-import { clockAt } from '../../../shared/runtime/oracle.ts';
+
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
+import { clockAt } from '../../../shared/runtime/oracle.ts';
+import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
 import { newestLeaderOf } from '../protocol/leaders.ts';
 import type {
   BuildView,

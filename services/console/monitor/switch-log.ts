@@ -2,8 +2,9 @@
  * Records each switch of algorithms, so that a saved history can list all switches even after the console has dropped
  * their events.
  */
-import { addSwitch, type Switch } from '../../../shared/simulation/formats/run-record.ts';
+
 import type { TrueTime } from '../../../shared/core/time.ts';
+import { addSwitch, type Switch } from '../../../shared/simulation/formats/run-record.ts';
 
 /** Limits the console's memory use if a script switches algorithms very often. The oldest switches are dropped. */
 const maxSwitches = 1_000;

@@ -3,8 +3,9 @@
  * cluster. The console retains them for as long as they are the last, so the Overview can show them to a viewer who
  * comes late. Times are in microseconds of true time.
  */
-import type { Reason } from '../../../shared/core/reasons.ts';
+
 import type { NodeState } from '../../../shared/core/node-state.ts';
+import type { Reason } from '../../../shared/core/reasons.ts';
 import type { MessageRowOutcome } from './message-outcomes.ts';
 
 /** The largest difference between the known values, or 0. */

@@ -2,8 +2,9 @@
  * Finds every node that believes that it leads. A state's `leader` names only the one with the newest term, so it does
  * not show a split brain.
  */
-import { formatAll } from '../../../shared/core/text/plural.ts';
+
 import { compareTerms, parseTerm } from '../../../shared/core/protocol.ts';
+import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { NodeView, StateView } from './live-frames.ts';
 
 export const leadersOf = ({ nodes }: Pick<StateView, 'nodes'>): readonly NodeView[] =>

@@ -8,15 +8,15 @@
  * A viewer is a browser that shows the web UI. A tick is a regular update that the console sends to it.
  */
 
-import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { Status } from '../../../shared/algorithms/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
-import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { EventHeader } from '../../../shared/runtime/history.ts';
 import type { Catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import type { Choice } from '../../../shared/runtime/node/node.ts';
-import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { LockStructure } from '../../../shared/runtime/view.ts';
+import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
 import type { Highlights } from './highlights.ts';
 import type { Orchestrator } from './shell-commands.ts';
 

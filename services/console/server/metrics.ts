@@ -5,13 +5,18 @@
  * all clocks at the same instant.
  */
 
+import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
-import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
-import { type CostEdge, lastingFaults, type MetricName, shownClockStates } from '../../../shared/runtime/metrics/metrics.ts';
 import { nodeStates } from '../../../shared/core/node-state.ts';
+import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
+import {
+  type CostEdge,
+  lastingFaults,
+  type MetricName,
+  shownClockStates,
+} from '../../../shared/runtime/metrics/metrics.ts';
 import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
 import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import { createMeters, type Meters, type MetricText } from '../../common/metrics.ts';

@@ -1,7 +1,8 @@
 /** Finds when the members of a cluster agreed on a leader, from the election events that they emitted. */
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+
 import { compareTerms, type NodeId, type Term } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 
 /** From `at` on, all members followed the leader of `term`. `term` is `undefined` if they did not agree. */
 export interface AgreementChange {

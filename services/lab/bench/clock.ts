@@ -8,11 +8,11 @@
  */
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formatTable } from '../../../shared/core/text/table.ts';
+import { later, milliseconds, type TrueTime } from '../../../shared/core/time.ts';
 import { type Delay, formatDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { type ClockSegment, clockAt, isWithinBound } from '../../../shared/runtime/oracle.ts';
-import { formatTable } from '../../../shared/core/text/table.ts';
-import { later, milliseconds, type TrueTime } from '../../../shared/core/time.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
 import { collectHistory } from '../runner/history-collector.ts';

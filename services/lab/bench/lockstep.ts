@@ -3,8 +3,9 @@
  * come from the console's history. Nodes timestamp their events with the host's monotonic clock, so the time to collect
  * them is not measured.
  */
-import { type HistoryEvent, isElectionEvent } from '../../../shared/runtime/history.ts';
+
 import type { NodeId, Term } from '../../../shared/core/protocol.ts';
+import { type HistoryEvent, isElectionEvent } from '../../../shared/runtime/history.ts';
 import { type ConsoleEndpoint, fetchHistory } from '../client/console-client.ts';
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';

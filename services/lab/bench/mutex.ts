@@ -4,8 +4,9 @@
  *
  * The cluster has no ledger, so only the lock is measured. The lock writes nothing to disk.
  */
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+
 import { formatTable } from '../../../shared/core/text/table.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';

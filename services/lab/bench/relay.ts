@@ -8,9 +8,9 @@
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
-import { type Delay, sampleDelay } from '../../../shared/runtime/faults/delay.ts';
 import { type Random, stream } from '../../../shared/core/random.ts';
 import { type Duration, later, minus, type TrueTime } from '../../../shared/core/time.ts';
+import { type Delay, sampleDelay } from '../../../shared/runtime/faults/delay.ts';
 import { Alarms } from '../../common/alarm.ts';
 import { trueNow } from '../../common/clock.ts';
 import { loopback } from '../launcher/ports.ts';

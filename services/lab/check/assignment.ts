@@ -2,13 +2,13 @@
 import { isUtf8 } from 'node:buffer';
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
+import { didYouMean, matchName } from '../../../shared/core/text/names.ts';
+import { printable, printableLines } from '../../../shared/core/text/printable.ts';
+import { decodeSource } from '../../../shared/simulation/scenario/file/source.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { type FolderFiles, readAssignmentFolder } from '../../../shared/teaching/assignments/folder/reader.ts';
 import { fileTooLarge, maxFileBytes } from '../../../shared/teaching/assignments/limits.ts';
 import { type Assignment, assignmentNames, exampleNames } from '../../../shared/teaching/assignments/types.ts';
-import { didYouMean, matchName } from '../../../shared/core/text/names.ts';
-import { printable, printableLines } from '../../../shared/core/text/printable.ts';
-import { decodeSource } from '../../../shared/simulation/scenario/file/source.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { findUtf16 } from '../../common/program/start-failure.ts';
 import { builtInFolder } from '../../starter/kit.ts';

@@ -1,11 +1,11 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { failureDiagramSvg } from '../../../shared/teaching/assignments/diagram.ts';
-import type { Failure, ProcessInput } from '../../../shared/teaching/assignments/types.ts';
 import { writeHistory } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
 import { writeScenario } from '../../../shared/simulation/scenario/file/writer.ts';
+import { failureDiagramSvg } from '../../../shared/teaching/assignments/diagram.ts';
+import type { Failure, ProcessInput } from '../../../shared/teaching/assignments/types.ts';
 import { version } from '../../common/package.ts';
 import { quoteArgument } from '../../common/program/command.ts';
 import { adaptCommands } from '../invocation.ts';

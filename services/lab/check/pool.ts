@@ -2,8 +2,9 @@
  * Plays trials on several threads. A trial is one simulated run of the user's program with one seed. Each thread has
  * its own child processes.
  */
-import type { Failure, Trial } from '../../../shared/teaching/assignments/types.ts';
+
 import { printable } from '../../../shared/core/text/printable.ts';
+import type { Failure, Trial } from '../../../shared/teaching/assignments/types.ts';
 import { usageFailure } from '../failure.ts';
 import { createThreadPool } from '../parallel/pool.ts';
 import { startWorker } from '../parallel/threads.ts';

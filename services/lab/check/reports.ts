@@ -2,10 +2,11 @@
  * The reports of a check for graders: JUnit XML, Gradescope's `results.json`, and plain text. Each stage of the
  * assignment is one test. Students read these reports, so they show only the points of a hidden stage.
  */
-import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
-import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
+
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
+import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
+import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { countPassed, pointsOf, type StageResult, scoreOf } from './stages.ts';
 import { formatDetails, formatFinding, formatStep, formatSummary } from './text.ts';
 

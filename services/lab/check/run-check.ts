@@ -4,12 +4,12 @@
  */
 import { sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
-import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { parseAnswer } from '../../../shared/runtime/program/answer.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
 import { type ProgramAction, programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
+import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
+import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { Child, type ChildFailure } from '../../common/program/child.ts';
 import { planSpawn, type SpawnPlan } from '../../common/program/command.ts';
 import { formatProbeLine, probeNodes } from '../../common/program/probe.ts';

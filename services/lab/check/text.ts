@@ -1,10 +1,10 @@
 /** The results of a check as text, for the terminal and for reports. */
 
-import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
-import type { Assignment, Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
+import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
+import type { Assignment, Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { countPassed, type StageResult, scoreOf } from './stages.ts';
 
 const indent = (lines: readonly string[]): readonly string[] =>

@@ -4,11 +4,11 @@
  */
 import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
+import { type Launch, ProgramError } from '../../../shared/runtime/program/process.ts';
 import { shrinkFailure } from '../../../shared/teaching/assignments/shrink.ts';
 import { findBuiltInDraw } from '../../../shared/teaching/assignments/stages/built-in.ts';
 import { playTrial } from '../../../shared/teaching/assignments/trial.ts';
 import type { Failure, Trial, TrialOptions } from '../../../shared/teaching/assignments/types.ts';
-import { type Launch, ProgramError } from '../../../shared/runtime/program/process.ts';
 import type { ProgramCommand } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';

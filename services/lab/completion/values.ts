@@ -90,7 +90,8 @@ export const sourcesByCommand: Readonly<Record<string, Source>> = {
   'enter node': members,
   'elect --from': members,
   'diff other': files,
-  'nemesis --kinds': async () => commaSeparated((await import('../../../shared/runtime/faults/nemesis.ts')).nemesisKinds),
+  'nemesis --kinds': async () =>
+    commaSeparated((await import('../../../shared/runtime/faults/nemesis.ts')).nemesisKinds),
   'exercise --algorithm': async ({ args: [name = ''] }) => ({
     names:
       matchName(name, ['ring']) === undefined

@@ -1,14 +1,19 @@
 /** Runs an exercise with a student's own program. For a report, it also checks the program against its assignment. */
+
+import { printable } from '../../../shared/core/text/printable.ts';
+import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
 import { readBuiltIn } from '../../../shared/teaching/assignments/catalogue.ts';
 import type { Assignment } from '../../../shared/teaching/assignments/types.ts';
-import { type ExerciseName, exercises, formatCommand as formatExercise } from '../../../shared/teaching/exercises/index.ts';
+import {
+  type ExerciseName,
+  exercises,
+  formatCommand as formatExercise,
+} from '../../../shared/teaching/exercises/index.ts';
 import { InputError } from '../../../shared/teaching/exercises/input.ts';
 import { type Account, describeRun } from '../../../shared/teaching/exercises/program/account.ts';
 import { writeProgramReport } from '../../../shared/teaching/exercises/program/report.ts';
 import { type ProgramTask, toProgramTask } from '../../../shared/teaching/exercises/program/task.ts';
 import type { Task } from '../../../shared/teaching/exercises/types.ts';
-import { printable } from '../../../shared/core/text/printable.ts';
-import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
 import { version } from '../../common/package.ts';
 import { formatCommand, formatProgramArguments } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';

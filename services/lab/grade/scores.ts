@@ -1,7 +1,8 @@
 /** The scores of the submissions as CSV. */
-import type { Stage } from '../../../shared/teaching/assignments/types.ts';
-import { textField } from '../../../shared/simulation/exports/csv.ts';
+
 import { printable } from '../../../shared/core/text/printable.ts';
+import { textField } from '../../../shared/simulation/exports/csv.ts';
+import type { Stage } from '../../../shared/teaching/assignments/types.ts';
 import { pointsOf, type StageResult, scoreOf } from '../check/stages.ts';
 
 export interface Grade {

@@ -1,6 +1,7 @@
 /** The default cluster of `npm start`, and larger and smaller ones. */
-import type { Role } from '../../../shared/runtime/node/node.ts';
+
 import { between, stream } from '../../../shared/core/random.ts';
+import type { Role } from '../../../shared/runtime/node/node.ts';
 import { defaultNodes } from '../../../shared/simulation/scenario/default-cluster.ts';
 
 export interface LabNode {

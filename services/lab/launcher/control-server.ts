@@ -6,8 +6,8 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import { isFaultDuration } from '../../../shared/runtime/faults/link-fault-text.ts';
 import type { Duration } from '../../../shared/core/time.ts';
+import { isFaultDuration } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { markAuthenticated, openPort } from '../../common/net/port.ts';
 import { type ProcessCommandName, processCommands, type Result } from '../../console/control/process-control.ts';
 import { type Access, bearerTokenOf, isAllowedHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';

@@ -9,13 +9,13 @@ import type { ElectionConfig } from '../../../shared/algorithms/elections/config
 import { electionNames } from '../../../shared/algorithms/elections/index.ts';
 import { electionMutants } from '../../../shared/algorithms/elections/mutants.ts';
 import { mutants as safeBullyMutants } from '../../../shared/algorithms/elections/safe-bully/mutants.ts';
-import { constantDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { lockMutants, mutateLock } from '../../../shared/algorithms/locks/mutants.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
-import type { Scenario, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { milliseconds, none, ppm, seconds } from '../../../shared/core/time.ts';
+import { constantDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { Tuning } from '../../../shared/runtime/tuning.ts';
+import type { Scenario, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import {
   autoElectionScenario,
   clockScenario,

@@ -1,10 +1,10 @@
 /** Builds the scenarios that mutants (deliberate bugs) run in. */
 import { type ElectionConfig, fixedLeaderConfig } from '../../../shared/algorithms/elections/config.ts';
-import { constantDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { MutexConfig, Workload } from '../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
-import type { Scenario, ScenarioNode, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
+import { constantDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import type { Scenario, ScenarioNode, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 
 export const member = (id: number, offsetMs = 0, drift = 0): ScenarioNode => ({
   id: nodeId(id),

@@ -4,8 +4,8 @@
  * node's inputs and effects.
  */
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/core/protocol.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { seconds } from '../../../shared/core/time.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { autoElectionScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { isHeartbeatInput, type Mutation, mutateEffects, mutateInputs } from './mutations.ts';

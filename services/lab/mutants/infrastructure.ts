@@ -6,13 +6,13 @@
  * These parts have no option that enables a bug, so a wrapper changes a node's inputs, state and effects.
  */
 import { peerRecordOf } from '../../../shared/algorithms/failure-detector/heartbeat.ts';
+import { type Input, nodeId, type Reading } from '../../../shared/core/protocol.ts';
+import { type MonoTime, milliseconds, seconds } from '../../../shared/core/time.ts';
 import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Node } from '../../../shared/runtime/node/node.ts';
-import { type Input, nodeId, type Reading } from '../../../shared/core/protocol.ts';
 import { holderPaused } from '../../../shared/simulation/scenario/catalog/mutex/lease.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { type MonoTime, milliseconds, seconds } from '../../../shared/core/time.ts';
 import { autoElectionScenario, clockScenario, singleElectionScenario, typicalScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import {

@@ -5,12 +5,12 @@
  * runs without the bug, and then no invariant may have the verdict `bug`.
  */
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import type { Protocol } from '../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Node } from '../../../shared/runtime/node/node.ts';
-import type { Protocol } from '../../../shared/core/protocol.ts';
 import { checkerOf, endOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
-import type { TrueTime } from '../../../shared/core/time.ts';
 
 export interface Mutant {
   /** The mutated part and the bug, such as `lamport/does-not-queue`. */

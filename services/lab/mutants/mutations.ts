@@ -2,8 +2,9 @@
  * Wrappers that add a deliberate bug to a node. They change its inputs, its state or its effects (the actions that it
  * requests, such as sending a message).
  */
-import type { Node } from '../../../shared/runtime/node/node.ts';
+
 import type { Effect, Input, Protocol, Reading } from '../../../shared/core/protocol.ts';
+import type { Node } from '../../../shared/runtime/node/node.ts';
 
 export type State = Node['state'];
 export type Mutation = (protocol: Protocol<Node>) => Protocol<Node>;

@@ -6,8 +6,16 @@ import {
   canSplitClockRuns,
   runClockBatch,
 } from '../../../shared/simulation/simulator/measure-clocks.ts';
-import { type ElectionBatch, type ElectionExperiment, runElectionBatch } from '../../../shared/simulation/simulator/measure-election.ts';
-import { type MutexBatch, type MutexExperiment, runMutexBatch } from '../../../shared/simulation/simulator/measure-mutex.ts';
+import {
+  type ElectionBatch,
+  type ElectionExperiment,
+  runElectionBatch,
+} from '../../../shared/simulation/simulator/measure-election.ts';
+import {
+  type MutexBatch,
+  type MutexExperiment,
+  runMutexBatch,
+} from '../../../shared/simulation/simulator/measure-mutex.ts';
 import type { Sliced } from '../../../shared/simulation/simulator/slices.ts';
 import type { JobDefinition } from './job.ts';
 

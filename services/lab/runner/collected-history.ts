@@ -1,6 +1,7 @@
 /** Takes the events that a console has collected, and prepares them for the checkers. */
-import type { Switch } from '../../../shared/simulation/formats/run-record.ts';
+
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import type { Switch } from '../../../shared/simulation/formats/run-record.ts';
 import { summariseHistory } from '../../../shared/simulation/replay/history-summary.ts';
 import { addStarts, firstEvents } from '../../../shared/simulation/replay/inferred-events.ts';
 import type { NodeView } from '../../console/protocol/live-frames.ts';

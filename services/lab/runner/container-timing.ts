@@ -3,9 +3,10 @@
  * gone when it starts, and that every answer arrives before its timeout. A scenario may allow 50 ms for the first and
  * 100 ms for the second, which containers often miss.
  */
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+
 import { longest, seconds, sum } from '../../../shared/core/time.ts';
 import { electionConfigOf } from '../../../shared/runtime/tuning.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 
 const minAnswerTimeout = seconds(3);
 

@@ -1,11 +1,11 @@
 /** Converts a scenario to environment variables, for both processes and containers. */
 
+import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
+import { type Duration, milliseconds } from '../../../shared/core/time.ts';
 import { formatDelay } from '../../../shared/runtime/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
-import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
-import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, milliseconds } from '../../../shared/core/time.ts';
 import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
+import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

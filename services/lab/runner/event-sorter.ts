@@ -3,8 +3,8 @@
  * does.
  */
 import TinyQueue from 'tinyqueue';
-import { compareEvents, type EventPosition } from '../../../shared/simulation/formats/history.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { compareEvents, type EventPosition } from '../../../shared/simulation/formats/history.ts';
 import { Spool } from '../spool.ts';
 
 const defaultBatchCharacters = 4 * 1024 * 1024;

@@ -3,8 +3,8 @@
  * its end.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type HistoryEvent, isNote } from '../../../shared/runtime/history.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import { type HistoryEvent, isNote } from '../../../shared/runtime/history.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchHistory, fetchRunInfo } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
 

@@ -5,6 +5,8 @@
  * The first pass validates the file and surveys it. If the lines are out of order, or the file turns out to have
  * version 1, two more passes sort and survey it. Each call of `events` is another pass.
  */
+
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { compareEvents, type HistoryHeader } from '../../../shared/simulation/formats/history.ts';
 import {
   emptyHistoryError,
@@ -16,7 +18,6 @@ import {
   rereadEvent,
 } from '../../../shared/simulation/formats/history-reader.ts';
 import { historyFormat } from '../../../shared/simulation/formats/version.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { HistorySurvey } from '../../../shared/simulation/replay/survey.ts';
 import { withSmallHeap } from '../../common/engine.ts';
 import { usageFailure } from '../failure.ts';

@@ -4,9 +4,9 @@
  * written after the run.
  */
 import { statfsSync } from 'node:fs';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { writeFirstLine, writeLine } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { estimateRunSize } from '../../../shared/simulation/scenario/file/size.ts';
 import type { CheckResult, RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { version } from '../../common/package.ts';

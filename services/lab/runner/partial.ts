@@ -1,6 +1,7 @@
 /** The result of a run or a replay that has ended early. */
-import type { RunContext } from '../../../shared/simulation/scenario/scenario.ts';
+
 import { type Duration, formatDuration } from '../../../shared/core/time.ts';
+import type { RunContext } from '../../../shared/simulation/scenario/scenario.ts';
 import { exitCodes, Failure } from '../failure.ts';
 
 export const interruptedEarly = (): Failure =>

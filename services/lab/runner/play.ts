@@ -1,9 +1,10 @@
 /** Runs a scenario for `lockstep run`, in any runtime, and passes its events on without retaining them. */
+
+import { type Duration, elapsed, formatDuration, type TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { EndlessRunError } from '../../../shared/simulation/simulator/work-limit.ts';
-import { type Duration, elapsed, formatDuration, type TrueTime } from '../../../shared/core/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { LongTask } from '../long-task.ts';
 import { interruptedEarly } from './partial.ts';

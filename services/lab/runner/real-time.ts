@@ -6,14 +6,6 @@
  * instant when all nodes are up, and timeline entries are scheduled from then on the host's monotonic clock.
  */
 
-import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
-import { type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
-import { partOf } from '../../../shared/runtime/node/routing.ts';
-import { workloadOf } from '../../../shared/runtime/program/member.ts';
-import { Incarnations } from '../../../shared/simulation/replay/inferred-events.ts';
-import type { Run, RunContext, Scenario, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
-import { commandOf } from '../../../shared/simulation/scenario/text.ts';
-import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
 import {
   type Duration,
   elapsed,
@@ -24,6 +16,14 @@ import {
   sum,
   type TrueTime,
 } from '../../../shared/core/time.ts';
+import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
+import { type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
+import { partOf } from '../../../shared/runtime/node/routing.ts';
+import { workloadOf } from '../../../shared/runtime/program/member.ts';
+import { Incarnations } from '../../../shared/simulation/replay/inferred-events.ts';
+import type { Run, RunContext, Scenario, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { commandOf } from '../../../shared/simulation/scenario/text.ts';
+import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
 import { formatProgramFailures } from '../../common/program-failure.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';

@@ -1,9 +1,10 @@
 /** Checks a history file in bounded memory, with the same result as `checkReplay`. */
-import { type HistoryEvent, isNote } from '../../../shared/runtime/history.ts';
+
 import { isSilent, notedState } from '../../../shared/core/node-state.ts';
+import { type Duration, elapsed, longest, none } from '../../../shared/core/time.ts';
+import { type HistoryEvent, isNote } from '../../../shared/runtime/history.ts';
 import { planReplay, qualifyVerdicts, type ReplayPlan } from '../../../shared/simulation/replay/replay.ts';
 import type { CheckResult, RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, elapsed, longest, none } from '../../../shared/core/time.ts';
 import type { LongTask } from '../long-task.ts';
 import { type HistoryStream, progressOf } from './history-stream.ts';
 import { cutRun } from './partial.ts';

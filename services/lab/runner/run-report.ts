@@ -3,15 +3,20 @@
  * the full report, whose transcript waits in a spool until the run has ended.
  */
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { createCheckedFilter } from '../../../shared/simulation/replay/inferred-events.ts';
 import { isElectionActivity, resultWithoutExpectations } from '../../../shared/simulation/replay/replay.ts';
 import { type ReportOptions, reportLines } from '../../../shared/simulation/report/report.ts';
 import { createLineFormatter } from '../../../shared/simulation/report/transcript.ts';
-import { type CheckResult, namesOf, type RunContext, type RunStart } from '../../../shared/simulation/scenario/scenario.ts';
+import {
+  type CheckResult,
+  namesOf,
+  type RunContext,
+  type RunStart,
+} from '../../../shared/simulation/scenario/scenario.ts';
 import { ScenarioChecker } from '../../../shared/simulation/scenario/scenario-checker.ts';
 import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
 import { Spool } from '../spool.ts';
 import { coloured, outputColumns } from '../terminal/text.ts';
 import { formatRunSummary } from './run-summary.ts';

@@ -3,9 +3,11 @@
  * invariants that hold. `shared/simulation/report/report.ts` has the full report.
  */
 import { toOffset } from '../../../shared/core/offset.ts';
-import type { ClockAt } from '../../../shared/runtime/oracle.ts';
-import { printable } from '../../../shared/core/text/printable.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
+import { printable } from '../../../shared/core/text/printable.ts';
+import { formatTable } from '../../../shared/core/text/table.ts';
+import { type Duration, formatBound, formatOffset } from '../../../shared/core/time.ts';
+import type { ClockAt } from '../../../shared/runtime/oracle.ts';
 import {
   describeDeclinedSwitch,
   describeJitter,
@@ -13,9 +15,12 @@ import {
   type ReportParts,
 } from '../../../shared/simulation/report/report.ts';
 import { nameOf } from '../../../shared/simulation/report/transcript.ts';
-import { type CheckResult, namesOf, type RunContext, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { formatTable } from '../../../shared/core/text/table.ts';
-import { type Duration, formatBound, formatOffset } from '../../../shared/core/time.ts';
+import {
+  type CheckResult,
+  namesOf,
+  type RunContext,
+  type Scenario,
+} from '../../../shared/simulation/scenario/scenario.ts';
 import { type Layout, wrapLine } from '../terminal/text.ts';
 import { formatProblems, listOutlooks, summariseHeld } from '../terminal/verdicts.ts';
 import { isAboutClocks, type Story } from './story.ts';

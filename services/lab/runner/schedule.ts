@@ -6,9 +6,10 @@
  * or a pause, is injected from outside, so a separate step must end it. A paused or stalled node cannot receive a
  * command. It gets the command when it runs again, and the fault then lasts only for the rest of its duration.
  */
+
+import { type Duration, minus, sum } from '../../../shared/core/time.ts';
 import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
 import { isClusterRequest, type TimelineEntry, withExpiries } from '../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, minus, sum } from '../../../shared/core/time.ts';
 import { processCommands } from '../../console/control/process-control.ts';
 
 export const nodeOf = (entry: TimelineEntry): string | undefined => ('node' in entry ? entry.node : undefined);

@@ -1,11 +1,11 @@
 /** Runs a scenario in the simulator, with a user's program as child processes. */
 
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
+import type { Duration, TrueTime } from '../../../shared/core/time.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
 import { namesOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { createProgramMembers, type ProgramStep } from '../../../shared/simulation/simulator/run-program.ts';
 import { createScenarioSimulator, type SimulatorOptions } from '../../../shared/simulation/simulator/run-scenario.ts';
-import type { Duration, TrueTime } from '../../../shared/core/time.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';
 import { usageFailure } from '../failure.ts';

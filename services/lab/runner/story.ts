@@ -3,17 +3,9 @@
  * line. The memory that this needs does not grow with the length of the run.
  */
 
-import { describeLinkFault, describeNodeFault } from '../../../shared/runtime/faults/descriptions.ts';
-import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
-import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
-import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
-import { nameOf } from '../../../shared/simulation/report/transcript.ts';
-import { isClusterRequest, namesOf, type RunStart, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { objectsOf, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
-import type { Group, Style } from '../../../shared/runtime/sentences/grammar.ts';
 import {
   type Duration,
   formatDuration,
@@ -23,6 +15,19 @@ import {
   minus,
   sum,
 } from '../../../shared/core/time.ts';
+import { describeLinkFault, describeNodeFault } from '../../../shared/runtime/faults/descriptions.ts';
+import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
+import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
+import { objectsOf, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
+import type { Group, Style } from '../../../shared/runtime/sentences/grammar.ts';
+import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
+import { nameOf } from '../../../shared/simulation/report/transcript.ts';
+import {
+  isClusterRequest,
+  namesOf,
+  type RunStart,
+  type Scenario,
+} from '../../../shared/simulation/scenario/scenario.ts';
 import { wrapLine } from '../terminal/text.ts';
 
 /** In order of importance. Each topic after `main` is told only if all its steps fit. */

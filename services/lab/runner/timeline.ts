@@ -8,9 +8,9 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findNode } from '../../../shared/core/text/names.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../shared/core/time.ts';
 import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
-import { type Duration, elapsed, later, type TrueTime } from '../../../shared/core/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import {
   type ProcessCommandName,

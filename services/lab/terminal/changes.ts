@@ -1,7 +1,7 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
-import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { formatDuration } from '../../../shared/core/time.ts';
+import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 

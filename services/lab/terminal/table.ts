@@ -2,10 +2,10 @@
 
 import { toOffset } from '../../../shared/core/offset.ts';
 import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
-import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { formatBound, formatOffset, formatWholeSpan } from '../../../shared/core/time.ts';
+import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { caveatsOf, describeCheckDelay } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';

@@ -3,8 +3,9 @@
  *
  * Each event is serialised once, regardless of the number of consoles.
  */
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+
 import { LineBuffer, type LinePage } from '../../../shared/core/text/line-buffer.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { HistorySummary } from '../../../shared/simulation/replay/history-summary.ts';
 
 /** About ten minutes of a typical cluster's events, which is more than a console requests when it connects late. */

@@ -9,8 +9,8 @@
 import { closeSync, fsyncSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/core/time.ts';
+import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import { bootId, trueNow } from '../../common/clock.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import type { Logger } from '../../common/log.ts';

@@ -10,8 +10,8 @@
 import { spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import type { Duration } from '../../../shared/core/time.ts';
+import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import type { LocalProcessFault } from '../../common/control/commands.ts';
 import { describeFileError } from '../../common/files.ts';
 import { hasSignals } from '../../common/platform.ts';

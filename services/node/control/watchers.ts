@@ -9,11 +9,11 @@
  */
 import type { WebSocket } from 'ws';
 import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import { isLinkCommandName } from '../../../shared/runtime/faults/types.ts';
 import type { MessageCount } from '../../../shared/runtime/history.ts';
 import type { Choice } from '../../../shared/runtime/node/node.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
-import type { TrueTime } from '../../../shared/core/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { HostClock } from '../../common/host-clock.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';

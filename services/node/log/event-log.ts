@@ -6,8 +6,8 @@
  * election grows only linearly with the number of nodes.
  */
 
-import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { fullNameOf } from '../../../shared/core/message-names.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
 import type { LogFormat, Logger } from '../../common/log.ts';
 import {

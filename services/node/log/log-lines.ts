@@ -6,15 +6,15 @@
  * section have level debug.
  */
 
-import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/core/message-names.ts';
-import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
+import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
+import { formatOffset } from '../../../shared/core/time.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
+import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { type EventSentence, type SaidKind, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { readingFailures } from '../../../shared/runtime/sentences/reasons.ts';
-import { formatOffset } from '../../../shared/core/time.ts';
 import { type LogFormat, routineLevel } from '../../common/log.ts';
 import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
 

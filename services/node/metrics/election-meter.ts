@@ -2,10 +2,10 @@
  * Updates the election metrics: this node's role, the number and duration of its elections, and the changes of leader.
  */
 import type { Mode } from '../../../shared/algorithms/elections/config.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { type ElectionRole, electionRoles } from '../../../shared/runtime/metrics/metrics.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type ElectionRole, electionRoles } from '../../../shared/runtime/metrics/metrics.ts';
 import type { Meters } from '../../common/metrics.ts';
 
 export class ElectionMeter {

@@ -2,8 +2,8 @@
  * A member's mutual exclusion status for `/state`: its phase, the nodes that it waits for, and its number of entries.
  */
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/algorithms/locks/config.ts';
-import type { State } from '../../../shared/runtime/node/node.ts';
 import { formatToken, type NodeId } from '../../../shared/core/protocol.ts';
+import type { State } from '../../../shared/runtime/node/node.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { awaitedBy } from '../../../shared/runtime/view.ts';
 

@@ -5,10 +5,10 @@
  */
 
 import type { Oscillator } from '../../../shared/algorithms/clocks/oscillator.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { labelsOf, type RunningAlgorithms, type RunningLabels } from '../../../shared/runtime/metrics/kinds.ts';
 import { metricSamplesOf } from '../../../shared/runtime/metrics/samples.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
 import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';

@@ -1,8 +1,8 @@
 /** Builds the parts of a node's `/state` response. All values belong to one instant. */
 
-import { type Choice, type State, syncStateOf } from '../../../shared/runtime/node/node.ts';
-import { formatTerm, formatToken } from '../../../shared/core/protocol.ts';
 import type { LedgerConfig } from '../../../shared/algorithms/ledger/ledger.ts';
+import { formatTerm, formatToken } from '../../../shared/core/protocol.ts';
+import { type Choice, type State, syncStateOf } from '../../../shared/runtime/node/node.ts';
 import { leaderTimeOf } from '../../../shared/runtime/view.ts';
 import type { LocalSnapshot } from '../runtime.ts';
 

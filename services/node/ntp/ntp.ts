@@ -12,8 +12,8 @@
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
-import { syncStateOf } from '../../../shared/runtime/node/node.ts';
 import { elapsed, magnitude, minus, none, sum, type TrueTime } from '../../../shared/core/time.ts';
+import { syncStateOf } from '../../../shared/runtime/node/node.ts';
 import { trueNow } from '../../common/clock.ts';
 import { WallAnchor } from '../../common/wall-anchor.ts';
 import { TokenBucket } from '../mesh/rate-limit.ts';

@@ -5,12 +5,13 @@
  * The node is blocked until the program answers, so a slow answer has the same effect as a pause of the node. What the
  * program prints goes to the node's log, not to the history.
  */
-import type { Node, NodeConfig } from '../../../shared/runtime/node/node.ts';
+
+import type { Protocol } from '../../../shared/core/protocol.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
+import type { Node, NodeConfig } from '../../../shared/runtime/node/node.ts';
 import { programMember } from '../../../shared/runtime/program/member.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
 import type { Exchange } from '../../../shared/runtime/program/protocol.ts';
-import type { Protocol } from '../../../shared/core/protocol.ts';
 import type { ProgramConfig } from '../../common/config/program.ts';
 import type { Logger } from '../../common/log.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';

@@ -4,9 +4,9 @@
  * answers come from the history.
  */
 
-import type { AssignmentName, exampleNames } from '../../../shared/teaching/assignments/types.ts';
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
+import type { AssignmentName, exampleNames } from '../../../shared/teaching/assignments/types.ts';
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { OperatorCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';

@@ -3,19 +3,19 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
-import { listenToKeys } from './keys.ts';
-import { clocks, isLecture, lessonName, store, view } from '../data/state/model.ts';
-import { isSimulated } from '../data/state/simulated.ts';
-import { Header } from './header.tsx';
 import { Operate } from '../components/operate/operate.tsx';
 import { FooterNotices } from '../components/panels/aside-notes.tsx';
 import { LabErrors } from '../components/panels/lab-errors.tsx';
 import { PlaybackControls } from '../components/panels/playback-controls.tsx';
 import { ProgramFailures } from '../components/panels/program-failures.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
-import { viewDefinitions, waitingText } from './views.tsx';
 import { statusIcons } from '../components/widgets/icons.tsx';
 import { lazy } from '../components/widgets/lazy.tsx';
+import { clocks, isLecture, lessonName, store, view } from '../data/state/model.ts';
+import { isSimulated } from '../data/state/simulated.ts';
+import { Header } from './header.tsx';
+import { listenToKeys } from './keys.ts';
+import { viewDefinitions, waitingText } from './views.tsx';
 
 /** Shows the warnings that apply to all displayed data, if there are any. */
 function Caveats() {

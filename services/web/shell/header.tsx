@@ -1,15 +1,15 @@
 /** The header of every view: the tabs, the connection status, and the buttons on the right. */
 
+import { statusIcons } from '../components/widgets/icons.tsx';
+import { Menu } from '../components/widgets/menu.tsx';
 import { isOperating, operatorCapabilities, setOperating } from '../data/control/operator.ts';
-import { isLessonListOpen } from '../lessons/progress.ts';
 import { recording } from '../data/playback/run-progress.ts';
 import { lessonName, openView, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
+import { isLessonListOpen } from '../lessons/progress.ts';
 import { dashboardUrl } from '../text/dashboards.ts';
 import { viewDefinitions } from './views.tsx';
-import { statusIcons } from '../components/widgets/icons.tsx';
-import { Menu } from '../components/widgets/menu.tsx';
 
 /**
  * The Operate switch, which turns on the controls that act on the cluster. Only operators (users who may send commands)

@@ -1,11 +1,11 @@
 /** Keyboard shortcuts. Every shortcut also has a button. Shortcuts are off while the user types or a dialog is open. */
 
-import { isLessonListOpen } from '../lessons/progress.ts';
+import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from '../components/input/actions.ts';
+import { selectMessage } from '../components/input/message-selection.ts';
 import { speeds } from '../data/playback/playback.ts';
 import { clocks, isLecture, lessonName, openView, showsExplanations, store, view } from '../data/state/model.ts';
 import { views } from '../data/state/url-state.ts';
-import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from '../components/input/actions.ts';
-import { selectMessage } from '../components/input/message-selection.ts';
+import { isLessonListOpen } from '../lessons/progress.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 /** Elements that handle the space bar themselves. */

@@ -1,12 +1,12 @@
 /** The content of the help dialog: terms, symbols and keyboard shortcuts. */
 
 import { Fragment } from 'preact';
+import { Crown, Padlock, statusIcons } from '../components/widgets/icons.tsx';
+import { NodeId } from '../components/widgets/node-id.tsx';
 import { operatorCapabilities } from '../data/control/operator.ts';
 import { keyNames } from '../text/platform.ts';
 import { stateWords } from '../text/states.ts';
 import { definitions } from '../text/terms.ts';
-import { Crown, Padlock, statusIcons } from '../components/widgets/icons.tsx';
-import { NodeId } from '../components/widgets/node-id.tsx';
 
 const shortcuts = [
   ['Space', 'pause or resume'],

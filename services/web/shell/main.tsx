@@ -6,12 +6,12 @@
 import { render } from 'preact';
 import { onNavigation } from '../data/state/navigation.ts';
 import '../styles/all.css';
-import { App } from './app.tsx';
 import { openCompressedSocket } from '../data/connection/compressed-socket.ts';
 import { connectLive } from '../data/connection/live.ts';
 import { storedToken, takeToken } from '../data/connection/token.ts';
 import { store, syncWithUrl } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
+import { App } from './app.tsx';
 import '../data/simulation/workers.ts';
 
 const app = document.getElementById('app') as HTMLElement;

@@ -3,15 +3,15 @@
  * comparison.
  */
 import { render } from 'preact';
-import { App } from './app.tsx';
 import { setOperating } from '../data/control/operator.ts';
-import { OtherRun } from '../views/scenarios/other-run.tsx';
 import { homeExperiment, isHomeRun } from '../data/simulation/experiment/home.ts';
 import { withoutFaults } from '../data/simulation/experiment/presets.ts';
 import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from '../data/simulation/source.ts';
 import { syncWithUrl, view } from '../data/state/model.ts';
 import { hasServedHistory } from '../data/state/simulated.ts';
 import { parseUrlState } from '../data/state/url-state.ts';
+import { OtherRun } from '../views/scenarios/other-run.tsx';
+import { App } from './app.tsx';
 
 /** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
 const prefetchDelayMs = 3_000;
@@ -28,7 +28,9 @@ export function start(app: HTMLElement): void {
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
   void syncRunWithUrl(opensHome ? homeExperiment : withoutFaults).then(async () => {
     if (opensHistory)
-      await (await import('../data/simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
+      await (await import('../data/simulation/served-history.ts')).openServedHistory(
+        new URLSearchParams(location.search),
+      );
   });
   if (location.search === '?beside') {
     // The iframe has no tabs. It uses the Scenarios view's message filter.

@@ -1,11 +1,11 @@
 /** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
-import { Cluster } from '../views/cluster/cluster.tsx';
-import { Overview } from '../views/overview/overview.tsx';
+import { lazy } from '../components/widgets/lazy.tsx';
 import { store } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
-import { lazy } from '../components/widgets/lazy.tsx';
+import { Cluster } from '../views/cluster/cluster.tsx';
+import { Overview } from '../views/overview/overview.tsx';
 
 /** The title and component of each view. */
 export const viewDefinitions: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {

@@ -1,8 +1,8 @@
 /** Distinguishes messages without labels: the line style shows the protocol family, and the shape shows the purpose. */
 
-import { familyLines } from '../../../shared/simulation/diagram/palette.ts';
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { programFamilyOf } from '../../../shared/core/message-names.ts';
+import { familyLines } from '../../../shared/simulation/diagram/palette.ts';
 import { purposeOf, senderOf } from '../text/algorithms.ts';
 
 export const families = ['clock', 'election', 'lock', 'ledger'] as const;

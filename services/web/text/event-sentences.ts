@@ -1,6 +1,7 @@
 /** Chooses the events of the web UI's log, and gives their sentences the web UI's number formats. */
-import { formatAll } from '../../../shared/core/text/plural.ts';
+
 import type { NodeId } from '../../../shared/core/protocol.ts';
+import { formatAll } from '../../../shared/core/text/plural.ts';
 import { type EventSentence, type SaidKind, sentenceOf, type Tone } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';

@@ -7,8 +7,8 @@
  * cannot guarantee a bound reports none.
  */
 
-import { encodeReason } from '../../core/reasons.ts';
 import { compareTerms, type NodeId, type Reading, type Term } from '../../core/protocol.ts';
+import { encodeReason } from '../../core/reasons.ts';
 import {
   type ClockTime,
   type Duration,

@@ -6,11 +6,11 @@
  * them.
  */
 
+import type { NodeId, Term } from '../../core/protocol.ts';
+import type { Reason } from '../../core/reasons.ts';
+import type { Duration } from '../../core/time.ts';
 import type { ElectionEvent } from '../failure-detector/events.ts';
 import type { Leadership } from '../failure-detector/leadership.ts';
-import type { Reason } from '../../core/reasons.ts';
-import type { NodeId, Term } from '../../core/protocol.ts';
-import type { Duration } from '../../core/time.ts';
 
 /** The state, message and timer types of one algorithm. */
 export interface AlgorithmTypes {

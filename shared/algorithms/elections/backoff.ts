@@ -3,8 +3,8 @@
  * direction would cause elections to repeat quickly and without end.
  */
 
-import type { Reason } from '../../core/reasons.ts';
 import type { Reading, Term } from '../../core/protocol.ts';
+import type { Reason } from '../../core/reasons.ts';
 import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, shortest } from '../../core/time.ts';
 
 /**

@@ -1,8 +1,9 @@
 /** The deadlines of an election's timers. A timer that fires late shows that this node was paused. */
-import { maxTimerLateness } from '../failure-detector/stalls.ts';
-import { withEntry } from '../../core/sets.ts';
+
 import type { Effect, ProtocolTypes, Reading } from '../../core/protocol.ts';
+import { withEntry } from '../../core/sets.ts';
 import { elapsed, later, type MonoTime } from '../../core/time.ts';
+import { maxTimerLateness } from '../failure-detector/stalls.ts';
 
 export type Deadlines<T extends string> = ReadonlyMap<T, MonoTime>;
 

@@ -6,6 +6,24 @@
  * `shared/algorithms/elections/backoff.ts` limits how often.
  */
 
+import {
+  chainTransition,
+  compareTerms,
+  type Incarnation,
+  joinTransitions,
+  type Member,
+  type NodeId,
+  type Protocol,
+  peers,
+  type Reading,
+  type Step,
+  type Term,
+  unchanged,
+  unreachable,
+} from '../../core/protocol.ts';
+import type { Reason } from '../../core/reasons.ts';
+import { excluding, including } from '../../core/sets.ts';
+import type { Duration } from '../../core/time.ts';
 import { detectorTimeout } from '../failure-detector/heartbeat.ts';
 import {
   acceptLeader,
@@ -24,24 +42,6 @@ import {
 } from '../failure-detector/leadership.ts';
 import type { Heartbeat } from '../failure-detector/messages.ts';
 import { catchUpDelay } from '../failure-detector/stalls.ts';
-import type { Reason } from '../../core/reasons.ts';
-import { excluding, including } from '../../core/sets.ts';
-import {
-  chainTransition,
-  compareTerms,
-  type Incarnation,
-  joinTransitions,
-  type Member,
-  type NodeId,
-  type Protocol,
-  peers,
-  type Reading,
-  type Step,
-  type Term,
-  unchanged,
-  unreachable,
-} from '../../core/protocol.ts';
-import type { Duration } from '../../core/time.ts';
 import { backoffDelay, initialBackoff, recordElection } from './backoff.ts';
 import type { ElectionConfig } from './config.ts';
 import { isLate, recordDeadlines, removeDeadline } from './deadlines.ts';

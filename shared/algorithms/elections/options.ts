@@ -1,7 +1,8 @@
 /** The options that all election algorithms share: timeouts, and when an election starts. */
-import { type DetectorConfig, detectorDefaults } from '../failure-detector/heartbeat.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../../core/time.ts';
+import { type DetectorConfig, detectorDefaults } from '../failure-detector/heartbeat.ts';
 
 export interface ElectionOptions {
   /**

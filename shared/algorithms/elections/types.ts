@@ -1,7 +1,8 @@
 /** The state, message, timer and event types of the election protocol, for any algorithm. */
+
+import type { NodeId, Term } from '../../core/protocol.ts';
 import type { ElectionEvent } from '../failure-detector/events.ts';
 import type { Heartbeat, HeartbeatAck } from '../failure-detector/messages.ts';
-import type { NodeId, Term } from '../../core/protocol.ts';
 import type { ElectionBackoff } from './backoff.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { AlgorithmState, ElectionMessage, ElectionTimer } from './index.ts';

@@ -6,6 +6,15 @@
  * Every change of leader goes through `shared/algorithms/failure-detector/leadership.ts`.
  */
 
+import {
+  compareTerms,
+  type Effect,
+  type NodeId,
+  type PersistentState,
+  type Reading,
+  type Term,
+} from '../../core/protocol.ts';
+import type { Reason } from '../../core/reasons.ts';
 import type { ElectionEvent } from '../failure-detector/events.ts';
 import {
   acceptLeader,
@@ -16,8 +25,6 @@ import {
   raiseHighest,
 } from '../failure-detector/leadership.ts';
 import type { Heartbeat, HeartbeatAck } from '../failure-detector/messages.ts';
-import type { Reason } from '../../core/reasons.ts';
-import { compareTerms, type Effect, type NodeId, type PersistentState, type Reading, type Term } from '../../core/protocol.ts';
 import type { Algorithm, AlgorithmTypes, Move } from './algorithm.ts';
 
 interface Effects<W extends AlgorithmTypes> extends AlgorithmTypes {

@@ -6,8 +6,15 @@
  * won.
  */
 
+import {
+  compareTerms,
+  incarnation,
+  type Member,
+  type NodeId,
+  type PersistentState,
+  type Term,
+} from '../../core/protocol.ts';
 import { encodeReason, type Reason } from '../../core/reasons.ts';
-import { compareTerms, incarnation, type Member, type NodeId, type PersistentState, type Term } from '../../core/protocol.ts';
 import type { ElectionEvent } from './events.ts';
 
 export interface Leadership {

@@ -10,7 +10,7 @@
  * that was paused beyond the end of its lease. No check by the holder can help, because it may be paused between the
  * check and the write (Kleppmann 2016, "How to do distributed locking").
  */
-import { withEntry } from '../../core/sets.ts';
+
 import {
   compareTokens,
   type FencingToken,
@@ -20,6 +20,7 @@ import {
   type Register,
   type Step,
 } from '../../core/protocol.ts';
+import { withEntry } from '../../core/sets.ts';
 
 /** `open` reads the register; `close` stores `value` in it. */
 export interface Write {

@@ -1,7 +1,7 @@
 /** The node state that is common to all locks: the phase of its request, the leader, and the suspected peers. */
 import { log } from '../../core/maths.ts';
-import { excluding, including } from '../../core/sets.ts';
 import type { Member, NodeId, Reading, Signal, Term } from '../../core/protocol.ts';
+import { excluding, including } from '../../core/sets.ts';
 import { type Duration, microseconds, none } from '../../core/time.ts';
 import type { Workload } from './config.ts';
 

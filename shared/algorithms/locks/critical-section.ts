@@ -7,8 +7,8 @@
  * the check and the write. So the ledger must refuse stale writes.
  */
 import type { Effect, FencingToken, NodeId } from '../../core/protocol.ts';
-import type { Accepted, Refused, Write } from '../ledger/ledger.ts';
 import type { Duration } from '../../core/time.ts';
+import type { Accepted, Refused, Write } from '../ledger/ledger.ts';
 import type { MutexEvent } from './events.ts';
 
 export interface Section {

@@ -3,18 +3,7 @@
  * lock when a session (a channel to one incarnation of a peer) starts. A message from a node to itself bypasses the
  * links and is delivered immediately.
  */
-import { fairLoss } from '../retransmission/fair-loss.ts';
-import { perfectLinks } from '../retransmission/sessions.ts';
-import {
-  type Frame,
-  findSession,
-  initialSessions,
-  isSessionTimer,
-  type LinkNotification,
-  type LinkStep,
-  type Links,
-  type SessionTimer,
-} from '../retransmission/types.ts';
+
 import {
   chainTransition,
   type Effect,
@@ -30,6 +19,18 @@ import {
   unchanged,
 } from '../../core/protocol.ts';
 import type { MonoTime } from '../../core/time.ts';
+import { fairLoss } from '../retransmission/fair-loss.ts';
+import { perfectLinks } from '../retransmission/sessions.ts';
+import {
+  type Frame,
+  findSession,
+  initialSessions,
+  isSessionTimer,
+  type LinkNotification,
+  type LinkStep,
+  type Links,
+  type SessionTimer,
+} from '../retransmission/types.ts';
 import type { MutexConfig } from './config.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';

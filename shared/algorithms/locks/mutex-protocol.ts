@@ -3,7 +3,7 @@
  * inside, and which peers block it. The configured lock is notified of each request and each exit, and decides when the
  * node may enter. The leader is the coordinator of the central locks, and replaces lost tokens.
  */
-import { type Frame, isSessionTimer, type SessionTimer } from '../retransmission/types.ts';
+
 import {
   type FencingToken,
   joinTransitions,
@@ -14,8 +14,9 @@ import {
   type Term,
   unchanged,
 } from '../../core/protocol.ts';
-import type { Accepted, Refused, Write } from '../ledger/ledger.ts';
 import { elapsed, microseconds } from '../../core/time.ts';
+import type { Accepted, Refused, Write } from '../ledger/ledger.ts';
+import { type Frame, isSessionTimer, type SessionTimer } from '../retransmission/types.ts';
 import type { MutexConfig } from './config.ts';
 import { applySignal, type Contender, drawThinkTime } from './contender.ts';
 import {

@@ -1,7 +1,8 @@
 /** The state of mutual exclusion on one node. */
-import type { Sessions } from '../retransmission/types.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
 import type { MonoTime } from '../../core/time.ts';
+import type { Sessions } from '../retransmission/types.ts';
 import type { Contender } from './contender.ts';
 import type { Section } from './critical-section.ts';
 import type { LockMessage } from './index.ts';

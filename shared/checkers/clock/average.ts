@@ -14,11 +14,21 @@
 
 import { type Average, toleratedFaults } from '../../algorithms/clocks/agreement.ts';
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Assumption } from '../../core/assumptions.ts';
-import { targetErrorAt } from '../../runtime/oracle.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { type Duration, formatOffset, longest, mean, minus, none, shortest, sum, type TrueTime } from '../../core/time.ts';
+import {
+  type Duration,
+  formatOffset,
+  longest,
+  mean,
+  minus,
+  none,
+  shortest,
+  sum,
+  type TrueTime,
+} from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { targetErrorAt } from '../../runtime/oracle.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

@@ -8,11 +8,20 @@
  */
 
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
-import type { EventOf } from '../../runtime/history.ts';
 import { toOffset } from '../../core/offset.ts';
-import { type ClockAt, type ClockSegment, clockAt, isWithinBound, pendingAt } from '../../runtime/oracle.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { type Duration, formatBound, formatOffset, magnitude, minus, none, sum, type TrueTime } from '../../core/time.ts';
+import {
+  type Duration,
+  formatBound,
+  formatOffset,
+  magnitude,
+  minus,
+  none,
+  sum,
+  type TrueTime,
+} from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
+import { type ClockAt, type ClockSegment, clockAt, isWithinBound, pendingAt } from '../../runtime/oracle.ts';
 import type { BrokenAssumption, Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';

@@ -13,10 +13,10 @@
 import { panicLimit } from '../../algorithms/clocks/correction.ts';
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
 import { isClockKind } from '../../algorithms/clocks/index.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
-import { errorAt, pendingAt } from '../../runtime/oracle.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, formatSpan, later, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { errorAt, pendingAt } from '../../runtime/oracle.ts';
 import type { Violation } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';

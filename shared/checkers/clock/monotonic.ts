@@ -3,9 +3,9 @@
  * the history records. A built-in algorithm may step only in a node's first corrections; a user's program always steps.
  */
 
-import { errorAt } from '../../runtime/oracle.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { formatSpan } from '../../core/time.ts';
+import { errorAt } from '../../runtime/oracle.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { roundingUs, steppedCorrections } from '../limits.ts';

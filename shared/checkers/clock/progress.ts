@@ -3,8 +3,8 @@
  * that misses this deadline is overdue until its next correction.
  */
 
-import { formatTimes } from '../../core/text/plural.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { formatTimes } from '../../core/text/plural.ts';
 import { formatDuration, type TrueTime } from '../../core/time.ts';
 import type { Violation } from '../findings.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';

@@ -8,10 +8,10 @@ import { beyondPanicLimit, panicLimit } from '../../algorithms/clocks/correction
 import { maxDivergenceRate } from '../../algorithms/clocks/estimation/offset-bounds.ts';
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
 import { type ClockSettings, isClockKind } from '../../algorithms/clocks/index.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { targetErrorAt } from '../../runtime/oracle.ts';
 import { linkKey, type NodeId } from '../../core/protocol.ts';
 import { formatDuration, maxDriftOver, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { targetErrorAt } from '../../runtime/oracle.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

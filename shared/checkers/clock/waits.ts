@@ -5,10 +5,10 @@
 
 import type { ClockWaits } from '../../algorithms/clocks/descriptor.ts';
 import { type ClockSettings, type clockAlgorithms, clockWaitsOf, isClockKind } from '../../algorithms/clocks/index.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import type { NodeConfig } from '../../runtime/node/node.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, formatSpan, later, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import type { NodeConfig } from '../../runtime/node/node.ts';
 import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers, Handler } from '../invariant-checker.ts';

@@ -16,10 +16,10 @@ import {
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import { electionDescriptorOf } from '../../algorithms/elections/index.ts';
 import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { formatTimes } from '../../core/text/plural.ts';
 import type { NodeId, Reading } from '../../core/protocol.ts';
+import { formatTimes } from '../../core/text/plural.ts';
 import { type Duration, seconds, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

@@ -10,10 +10,10 @@ import {
 } from '../../algorithms/elections/cost.ts';
 import { electionDescriptorOf } from '../../algorithms/elections/index.ts';
 import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
-import type { MessageCount } from '../../runtime/history.ts';
 import type { Assumption } from '../../core/assumptions.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { MessageCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { Findings } from '../findings.ts';

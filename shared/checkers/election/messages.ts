@@ -2,9 +2,10 @@
  * Decides which messages belong to an election, and counts them. A message belongs to the election during which it was
  * sent. One that was sent earlier, for example to a paused node, is late, and is counted apart.
  */
-import type { EventOf, MessageCount } from '../../runtime/history.ts';
+
 import { countedNameOf, fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import type { EventOf, MessageCount } from '../../runtime/history.ts';
 
 const outcomes = {
   'message.sent': 'attempted',

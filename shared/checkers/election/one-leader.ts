@@ -3,11 +3,11 @@
  * guarantees this only without faults; under faults, two leaders are expected.
  */
 
-import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Assumption } from '../../core/assumptions.ts';
-import { formatTimes, pluralise } from '../../core/text/plural.ts';
 import { compareTerms } from '../../core/protocol.ts';
+import { formatTimes, pluralise } from '../../core/text/plural.ts';
 import { type Duration, elapsed, formatSpan, longest, none, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

@@ -6,10 +6,10 @@
 
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import { safeBully } from '../../algorithms/elections/safe-bully/descriptor.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { formatTimes } from '../../core/text/plural.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { formatTimes } from '../../core/text/plural.ts';
 import { later, microseconds, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

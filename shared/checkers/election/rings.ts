@@ -4,11 +4,11 @@
  */
 
 import { electionOfKind, isElectionKind } from '../../algorithms/elections/index.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
 import { kindFor, type Purpose } from '../../core/descriptor.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import { formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxInFlight } from '../limits.ts';
 import type { Observer } from '../observer.ts';

@@ -5,9 +5,9 @@
  */
 
 import type { DetectorConfig } from '../../algorithms/failure-detector/heartbeat.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { formatSpan, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { detectorAssumptions } from '../invariant-assumptions.ts';

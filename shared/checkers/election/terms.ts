@@ -7,9 +7,9 @@
 
 import { clockAlgorithms } from '../../algorithms/clocks/index.ts';
 import { elections } from '../../algorithms/elections/index.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { formatTimes, pluralise } from '../../core/text/plural.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
+import { formatTimes, pluralise } from '../../core/text/plural.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Elected } from '../cluster.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

@@ -10,11 +10,11 @@
 import type { Algorithm, ElectionConfig, Mode } from '../../algorithms/elections/config.ts';
 import { waitsOf } from '../../algorithms/elections/descriptor.ts';
 import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../algorithms/elections/index.ts';
-import type { EventOf, HistoryEvent, MessageCount } from '../../runtime/history.ts';
 import type { Assumption } from '../../core/assumptions.ts';
-import { decodeReason } from '../../core/reasons.ts';
 import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
+import { decodeReason } from '../../core/reasons.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent, MessageCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';

@@ -4,10 +4,11 @@
  * has started since, runs an older lock until it learns of the switch. Its requests and messages in that time are
  * ignored by the new lock's checkers.
  */
-import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../runtime/history.ts';
+
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import { isKindOfLock } from '../../algorithms/locks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../runtime/history.ts';
 import type { Cluster } from '../cluster.ts';
 import type { SetupEvent } from '../dispatcher.ts';
 import type { EventKind } from '../invariant-checker.ts';

@@ -9,10 +9,10 @@
  * Counting restarts after every change (`Calm.changes`), and nothing is counted until all nodes trust each other.
  */
 
-import type { EventOf } from '../../runtime/history.ts';
-import { formatTimes } from '../../core/text/plural.ts';
 import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
+import { formatTimes } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import type { Entered, LockRun, Requested } from './run.ts';
 
 interface Wait {

@@ -3,8 +3,8 @@
  * incarnations emit no events.
  */
 
-import type { HistoryEvent } from '../../runtime/history.ts';
 import { formatTimes } from '../../core/text/plural.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';
 

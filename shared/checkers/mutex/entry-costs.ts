@@ -6,13 +6,13 @@
  * (`Calm.changes`) since the request.
  */
 
-import type { EventOf } from '../../runtime/history.ts';
 import type { Cost } from '../../algorithms/locks/descriptor.ts';
 import { quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
 import type { LamportTime } from '../../algorithms/logical-clocks/lamport.ts';
 import type { Purpose } from '../../core/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxOpenEntries } from '../limits.ts';

@@ -8,10 +8,10 @@
  * continue in a calm cluster, no node can use the lock, which violates `mutex.progress`.
  */
 
-import type { EventOf } from '../../runtime/history.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import { compareTokens, describeToken, type FencingToken, type NodeId } from '../../core/protocol.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxRefusalsWithLoss } from '../limits.ts';

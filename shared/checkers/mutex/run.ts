@@ -3,11 +3,11 @@
  * updated after the checkers have handled an event, so the checkers see the state just before the event.
  */
 
-import type { EventOf } from '../../runtime/history.ts';
 import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import { locks } from '../../algorithms/locks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, longest, microseconds, seconds, type TrueTime } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import type { EventHandlers, InvariantChecker } from '../invariant-checker.ts';
 import { maxRounds } from '../limits.ts';
 import type { Observer } from '../observer.ts';

@@ -9,10 +9,10 @@
  * sender to retransmit that message.
  */
 
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

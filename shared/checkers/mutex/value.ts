@@ -5,10 +5,10 @@
  * without tokens rely on mutual exclusion alone. An accepted write must also survive as long as the ledger's disk does.
  */
 
-import type { EventOf } from '../../runtime/history.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

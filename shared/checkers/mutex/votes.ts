@@ -12,10 +12,10 @@
  * sent no request to this arbiter yet.
  */
 
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';

@@ -2,10 +2,11 @@
  * Holds what one family of algorithms needs for its verdicts: its broken assumptions, and whether the cluster is calm
  * enough for it.
  */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import type { Assumption } from '../../core/assumptions.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { Duration, Ppm, TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { type BrokenAssumption, BrokenAssumptions, forever } from '../broken-assumptions.ts';
 import { Calm, type CalmNeeds } from '../calm.ts';
 import type { Cluster } from '../cluster.ts';

@@ -1,12 +1,12 @@
 /** Detects broken link assumptions: messages that are lost, duplicated, reordered, too slow or too fast. */
 
 import { isElectionKind } from '../../algorithms/elections/index.ts';
-import type { EventOf } from '../../runtime/history.ts';
 import type { Assumption } from '../../core/assumptions.ts';
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { linkKey } from '../../core/protocol.ts';
 import { formatDuration, formatSpan, none } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { deadLinkLosses, duplicateWindow } from '../limits.ts';

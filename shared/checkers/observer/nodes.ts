@@ -1,7 +1,8 @@
 /** Detects broken assumptions about nodes: starts, crashes, pauses, false suspicions and leader changes. */
-import type { EventOf } from '../../runtime/history.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
 import { formatSpan, type TrueTime } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import { sortedPair } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';

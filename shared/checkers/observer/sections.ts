@@ -3,11 +3,11 @@
  * that lost its state. A bug in the lock or the ledger looks the same, so each of these needs a cause outside them.
  */
 
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { isLease, locks } from '../../algorithms/locks/index.ts';
 import { kindFor } from '../../core/descriptor.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { formatSpan, later, type TrueTime } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';

@@ -4,10 +4,10 @@
  * in the past on every clock.
  */
 import { isPast, leaderInterval } from '../../algorithms/clocks/estimation/interval.ts';
-import type { EventBody } from '../history.ts';
-import { type Node, syncStateOf } from '../node/node.ts';
 import type { ClockReadings } from '../../core/protocol.ts';
 import { elapsed, half, later, milliseconds } from '../../core/time.ts';
+import type { EventBody } from '../history.ts';
+import { type Node, syncStateOf } from '../node/node.ts';
 import type { Ports } from './ports.ts';
 
 /** The interface that a transaction needs from its node. `state` is `undefined` while the node is down. */

@@ -10,15 +10,15 @@
 
 import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
 import type { SyncState } from '../../algorithms/clocks/sync-state.ts';
+import type { LamportTime } from '../../algorithms/logical-clocks/lamport.ts';
+import { initialStamp, type Stamp } from '../../algorithms/logical-clocks/stamp.ts';
+import type { Adjustment, ClockReadings, Input, NodeId, PersistentState, Reading } from '../../core/protocol.ts';
+import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
 import { linkFaultRecordOf } from '../faults/link-event.ts';
 import type { LinkFault } from '../faults/types.ts';
 import type { EventBody } from '../history.ts';
-import type { LamportTime } from '../../algorithms/logical-clocks/lamport.ts';
-import { initialStamp, type Stamp } from '../../algorithms/logical-clocks/stamp.ts';
 import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node/node.ts';
 import type { ClockSegment } from '../oracle.ts';
-import type { Adjustment, ClockReadings, Input, NodeId, PersistentState, Reading } from '../../core/protocol.ts';
-import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
 import { Driver, type DriverContext } from './driver.ts';
 import { NodeClocks } from './node-clocks.ts';
 import type { Arrival, Envelope, Ports, Sender } from './ports.ts';

@@ -5,11 +5,12 @@
  * All instants are true time, in whole microseconds. True time is the value of an ideal clock, and no algorithm can
  * read it.
  */
-import type { HistoryEvent } from '../history.ts';
+
 import type { Stamp } from '../../algorithms/logical-clocks/stamp.ts';
-import type { Node } from '../node/node.ts';
 import type { NodeId, PersistentState } from '../../core/protocol.ts';
 import type { RawTime, TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../history.ts';
+import type { Node } from '../node/node.ts';
 
 export interface Ports {
   /** Never decreases. */

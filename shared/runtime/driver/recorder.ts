@@ -5,12 +5,13 @@
  * Four in five events are about messages or clock segments. Those are built as one object literal, which is much faster
  * than copying their fields.
  */
-import type { EventBody, EventOf } from '../history.ts';
+
 import type { LamportTime } from '../../algorithms/logical-clocks/lamport.ts';
 import type { Stamp } from '../../algorithms/logical-clocks/stamp.ts';
+import type { Member, NodeId } from '../../core/protocol.ts';
+import type { EventBody, EventOf } from '../history.ts';
 import type { Node } from '../node/node.ts';
 import type { ClockSegment } from '../oracle.ts';
-import type { Member, NodeId } from '../../core/protocol.ts';
 import type { NodeClocks } from './node-clocks.ts';
 import type { Ports } from './ports.ts';
 import type { HostSetup } from './setup.ts';

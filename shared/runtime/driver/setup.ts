@@ -2,9 +2,10 @@
  * The inputs of a `Host`, the object that runs one node: the node to run, and the objects that are shared with other
  * nodes or survive a restart.
  */
+
+import type { Member, PersistentState, Protocol } from '../../core/protocol.ts';
 import type { Links } from '../faults/links.ts';
 import type { Node } from '../node/node.ts';
-import type { Member, PersistentState, Protocol } from '../../core/protocol.ts';
 import type { MessageCounter } from './counts.ts';
 import type { ClockSetup } from './node-clocks.ts';
 

@@ -11,7 +11,6 @@ import * as disciplined from '../../algorithms/clocks/disciplined.ts';
 import * as oscillators from '../../algorithms/clocks/oscillator.ts';
 import { boundOf, offsetOf, type SyncState, steadyBoundOf } from '../../algorithms/clocks/sync-state.ts';
 import type { LamportTime } from '../../algorithms/logical-clocks/lamport.ts';
-import type { ClockSegment } from '../oracle.ts';
 import { type Adjustment, formatTerm, type Reading, type Term } from '../../core/protocol.ts';
 import {
   type ClockTime,
@@ -24,6 +23,7 @@ import {
   type RawTime,
   type TrueTime,
 } from '../../core/time.ts';
+import type { ClockSegment } from '../oracle.ts';
 
 export class VirtualClock {
   #oscillator: oscillators.Oscillator;

@@ -7,8 +7,8 @@ import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import { electionKinds } from '../../algorithms/elections/index.ts';
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import { kindsOf } from '../../algorithms/locks/index.ts';
-import type { Exporter, LabelValues } from './metrics.ts';
 import type { ClockAlgorithmName } from '../node/node.ts';
+import type { Exporter, LabelValues } from './metrics.ts';
 
 /** The algorithms that a node runs, or that a console's nodes run. A switch can change them. */
 export interface RunningAlgorithms {

@@ -1,9 +1,10 @@
 /** Converts an event into samples for counters and histograms. */
-import type { HistoryEvent } from '../history.ts';
-import type { MutexEvent } from '../../algorithms/locks/events.ts';
-import type { MetricName } from './metrics.ts';
+
 import type { LedgerEvent } from '../../algorithms/ledger/ledger.ts';
+import type { MutexEvent } from '../../algorithms/locks/events.ts';
 import type { Duration } from '../../core/time.ts';
+import type { HistoryEvent } from '../history.ts';
+import type { MetricName } from './metrics.ts';
 
 /** An increment of a counter, or an observation for a histogram. */
 export interface Sample {

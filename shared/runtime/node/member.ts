@@ -5,11 +5,11 @@
  * Before it handles an input, a member checks whether it was paused and whether its lease has expired.
  */
 import { answerTimeRequest } from '../../algorithms/clocks/cristian/cristian.ts';
+import { type ElectionConfig, fixedLeaderConfig } from '../../algorithms/elections/config.ts';
+import type { Election } from '../../algorithms/elections/election.ts';
 import { leaderMessageOf } from '../../algorithms/failure-detector/discovery.ts';
 import { detectStall, type PeerRecord, peerRecordOf } from '../../algorithms/failure-detector/heartbeat.ts';
 import { isStale } from '../../algorithms/failure-detector/leadership.ts';
-import { type ElectionConfig, fixedLeaderConfig } from '../../algorithms/elections/config.ts';
-import type { Election } from '../../algorithms/elections/election.ts';
 import { isKindOfLock, isTimerOf, lockTimersOf } from '../../algorithms/locks/index.ts';
 import { type Input, type NodeId, type Reading, type Signal, unchanged, unreachable } from '../../core/protocol.ts';
 import { type Duration, type Ppm, ppm, sum } from '../../core/time.ts';

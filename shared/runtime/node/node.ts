@@ -8,12 +8,12 @@ import { isClockKind } from '../../algorithms/clocks/index.ts';
 import { initialSyncState, type SyncState } from '../../algorithms/clocks/sync-state.ts';
 import { isForwardedKind } from '../../algorithms/elections/index.ts';
 import { fullNameOf } from '../../core/message-names.ts';
+import type { Protocol } from '../../core/protocol.ts';
 import { device } from './device.ts';
 import { member } from './member.ts';
 import { register } from './register.ts';
 import { isHousekeeping } from './routing.ts';
 import type { Node, NodeConfig, ProgramParts, State } from './types.ts';
-import type { Protocol } from '../../core/protocol.ts';
 
 export { maxDetectorTimeout, maxStartupWait } from '../../algorithms/failure-detector/heartbeat.ts';
 export type { Choice, ClockAlgorithmName, SetupVersion } from './setup.ts';

@@ -5,9 +5,10 @@
  * therefore acts as the leader from the moment it wins until the moment it steps down. The detector reports suspicions,
  * and its heartbeats name the leader. Nothing else passes between the parts.
  */
-import { type Detector, failureDetector } from '../../algorithms/failure-detector/heartbeat.ts';
+
 import { type ElectionConfig, fixedLeaderConfig, manualElectionConfig } from '../../algorithms/elections/config.ts';
 import { type Election, type ElectionProtocol, election } from '../../algorithms/elections/election.ts';
+import { type Detector, failureDetector } from '../../algorithms/failure-detector/heartbeat.ts';
 import { mutexDefaults } from '../../algorithms/locks/config.ts';
 import { type MutexProtocol, type MutexTypes, mutex } from '../../algorithms/locks/mutex-protocol.ts';
 import { type Input, type Reading, type Signal, unchanged } from '../../core/protocol.ts';

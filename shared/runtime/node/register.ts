@@ -1,7 +1,7 @@
 /** The ledger node. It runs only the register: no election and no clock synchronisation. */
 
-import type { Input, Member, PersistentState, Reading } from '../../core/protocol.ts';
 import { type LedgerConfig, type LedgerTypes, ledger } from '../../algorithms/ledger/ledger.ts';
+import type { Input, Member, PersistentState, Reading } from '../../core/protocol.ts';
 import { ignoreInput, type NodeStep } from './composition.ts';
 import { partOf } from './routing.ts';
 import type { LedgerNodeState, Node } from './types.ts';

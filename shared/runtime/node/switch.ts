@@ -18,7 +18,6 @@
  * generation of the lock twice, or an earlier one. It asks the leader to restart the lock with a higher generation.
  */
 import { safeVariantHint, supportsMode } from '../../algorithms/elections/index.ts';
-import { including } from '../../core/sets.ts';
 import {
   compareTerms,
   type Effect,
@@ -31,6 +30,7 @@ import {
   type Term,
   unchanged,
 } from '../../core/protocol.ts';
+import { including } from '../../core/sets.ts';
 import { milliseconds, seconds } from '../../core/time.ts';
 import { andThen, emitEvent, joinSteps, type Message, type NodeStep, sendTo } from './composition.ts';
 import { switchedPartOf } from './routing.ts';

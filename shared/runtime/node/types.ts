@@ -4,15 +4,15 @@ import type { Cristian, Config as CristianConfig } from '../../algorithms/clocks
 import type { Discipline } from '../../algorithms/clocks/disciplines/index.ts';
 import type { Marzullo, Config as MarzulloConfig } from '../../algorithms/clocks/marzullo/marzullo.ts';
 import type { ProgramClock } from '../../algorithms/clocks/program.ts';
-import type { Discovery } from '../../algorithms/failure-detector/discovery.ts';
-import type { Detector } from '../../algorithms/failure-detector/heartbeat.ts';
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import type { Election, ElectionProtocol } from '../../algorithms/elections/election.ts';
+import type { Discovery } from '../../algorithms/failure-detector/discovery.ts';
+import type { Detector } from '../../algorithms/failure-detector/heartbeat.ts';
+import type { LedgerConfig, LedgerTypes } from '../../algorithms/ledger/ledger.ts';
 import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { Lock } from '../../algorithms/locks/lock.ts';
 import type { MutexTypes } from '../../algorithms/locks/mutex-protocol.ts';
 import type { NodeId, Protocol } from '../../core/protocol.ts';
-import type { LedgerConfig, LedgerTypes } from '../../algorithms/ledger/ledger.ts';
 import type { ClockAlgorithmName, Setup, SetupTags, Switching, SwitchProgress } from './setup.ts';
 
 export type Role = 'member' | 'device' | 'ledger';

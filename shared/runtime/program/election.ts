@@ -4,13 +4,13 @@
  * hide a program's bugs.
  */
 
-import { initialLeadership, type LeadershipStep } from '../../algorithms/failure-detector/leadership.ts';
 import { initialBackoff } from '../../algorithms/elections/backoff.ts';
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import type { Election, ElectionProtocol, ElectionState } from '../../algorithms/elections/election.ts';
+import { initialLeadership, type LeadershipStep } from '../../algorithms/failure-detector/leadership.ts';
+import { chainTransition, type NodeId, peers, type Step, unchanged } from '../../core/protocol.ts';
 import { encodeReason, type Reason } from '../../core/reasons.ts';
 import { excluding, including } from '../../core/sets.ts';
-import { chainTransition, type NodeId, peers, type Step, unchanged } from '../../core/protocol.ts';
 import type { AdapterAction, Conversation } from './conversation.ts';
 import { PeerTerms } from './terms.ts';
 

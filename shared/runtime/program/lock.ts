@@ -4,8 +4,8 @@
  */
 import type { Context, Lock, Move, Send } from '../../algorithms/locks/lock.ts';
 import type { ProgramMessage, ProgramTimer } from '../../core/program.ts';
-import { including } from '../../core/sets.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { including } from '../../core/sets.ts';
 import type { AdapterAction, Conversation } from './conversation.ts';
 
 type Message = ProgramMessage<'mutex'>;

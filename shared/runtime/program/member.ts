@@ -4,10 +4,10 @@
  */
 import { electionDefaults } from '../../algorithms/elections/config.ts';
 import { type ProgramPart, programPartsOf } from '../../core/program.ts';
-import type { ProgramParts } from '../node/types.ts';
-import { type Node, type NodeConfig, node } from '../node/node.ts';
 import type { Effect, PersistentState, Protocol, Step } from '../../core/protocol.ts';
 import { microseconds } from '../../core/time.ts';
+import { type Node, type NodeConfig, node } from '../node/node.ts';
+import type { ProgramParts } from '../node/types.ts';
 import { programClock } from './clock.ts';
 import { Conversation, type ConversationOptions } from './conversation.ts';
 import { programElection } from './election.ts';

@@ -2,17 +2,18 @@
  * How each event is said. The web UI, the summary of `run` and `replay`, and a node's log choose their events, and take
  * the words from here. Scripts search the logs, so reword a `text` that a node logs only if it is wrong.
  */
-import type { EventOf, HistoryEvent } from '../history.ts';
+
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
-import { decodeReason } from '../../core/reasons.ts';
 import { isSilent } from '../../core/node-state.ts';
 import { describeClockReason } from '../../core/offset.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import type { FencingToken, NodeId } from '../../core/protocol.ts';
-import { syncStatusWords } from './sync-status.ts';
+import { decodeReason } from '../../core/reasons.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import type { Duration } from '../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../history.ts';
 import { createGrammar, type Grammar, type Group, type Style } from './grammar.ts';
 import { describeReason, readingFailures } from './reasons.ts';
+import { syncStatusWords } from './sync-status.ts';
 
 export type Tone = 'plain' | 'good' | 'warn' | 'bad';
 

@@ -1,6 +1,7 @@
 /** The words for a reason. "It" is the node that has the reason. */
-import { encodeReason, type Reason } from '../../core/reasons.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
+import { encodeReason, type Reason } from '../../core/reasons.ts';
 
 export function describeReason(reason: Reason, nameOf: (id: NodeId) => string): string {
   switch (reason.kind) {

@@ -1,8 +1,8 @@
 /** The schemas of the events of clocks and clock synchronisation. */
 import { z } from 'zod';
 import { averages } from '../../algorithms/clocks/agreement.ts';
-import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
 import { maxMembers } from '../../core/protocol.ts';
+import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
 import { eventSchema, text } from './event-schema.ts';
 
 /** The maximum number of exchanges (a request and its reply) that a node keeps between two `clock.fitted` events. */

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { clockSchemas } from '../../algorithms/clocks/messages.ts';
-import { heartbeatShapes } from '../../algorithms/failure-detector/messages.ts';
 import { electionShapes } from '../../algorithms/elections/messages.ts';
+import { heartbeatShapes } from '../../algorithms/failure-detector/messages.ts';
 import { messageSchemas, term } from '../../core/schema.ts';
 import type { Node } from '../node/types.ts';
 import { mutexMessages } from './mutex.ts';

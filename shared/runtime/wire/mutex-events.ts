@@ -1,7 +1,7 @@
 /** The schemas of the events of mutual exclusion and the ledger. */
 import { z } from 'zod';
-import { anyNodeId, count, id, integer, nullable, term } from '../../core/schema.ts';
 import { maxMembers } from '../../core/protocol.ts';
+import { anyNodeId, count, id, integer, nullable, term } from '../../core/schema.ts';
 import { eventSchema, kindName, token } from './event-schema.ts';
 import { highestToken, lockMessage } from './mutex.ts';
 

@@ -3,9 +3,9 @@
  * message fields.
  */
 import { z } from 'zod';
-import { header, sessionMessages } from '../../algorithms/retransmission/messages.ts';
 import type { LockMessage } from '../../algorithms/locks/index.ts';
 import { lockMessages } from '../../algorithms/locks/messages.ts';
+import { header, sessionMessages } from '../../algorithms/retransmission/messages.ts';
 import {
   count,
   incarnation,

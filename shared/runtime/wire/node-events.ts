@@ -3,10 +3,10 @@
  * message.
  */
 import { z } from 'zod';
-import { linkCommandNames } from '../faults/types.ts';
-import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
-import { choices, runnable } from '../node/switch-arguments.ts';
 import { maxMembers } from '../../core/protocol.ts';
+import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
+import { linkCommandNames } from '../faults/types.ts';
+import { choices, runnable } from '../node/switch-arguments.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
 

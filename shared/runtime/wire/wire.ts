@@ -9,9 +9,9 @@
 import { z } from 'zod';
 import type { Stamp } from '../../algorithms/logical-clocks/stamp.ts';
 import { count, integer } from '../../core/schema.ts';
+import type { RawTime, TrueTime } from '../../core/time.ts';
 import type { Node } from '../node/node.ts';
 import type { ClockSegment } from '../oracle.ts';
-import type { RawTime, TrueTime } from '../../core/time.ts';
 import { cacheByKind, compileByMessageKind, fieldOf, parseWithCompiled } from './compiled.ts';
 import { quickVector, vector } from './event-schema.ts';
 import { message, messages } from './messages.ts';

@@ -1,6 +1,7 @@
 /** Events as CSV, quoted as in RFC 4180. */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import { printable } from '../../core/text/printable.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { type Names, nameOf } from '../report/transcript.ts';
 import {
   type Excerpt,

@@ -2,9 +2,10 @@
  * The input and the result of an export. The command line and the web UI build the same input, so they write the same
  * files.
  */
-import { type EventOf, type HistoryEvent, isMessageEvent, isNote } from '../../runtime/history.ts';
+
 import { fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { type EventOf, type HistoryEvent, isMessageEvent, isNote } from '../../runtime/history.ts';
 import { addStops } from '../replay/inferred-events.ts';
 import type { Names } from '../report/transcript.ts';
 

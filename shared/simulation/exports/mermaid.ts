@@ -1,8 +1,8 @@
 /** Messages as a Mermaid sequence diagram. */
 
-import type { HistoryEvent } from '../../runtime/history.ts';
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { printable } from '../../core/text/printable.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import {
   type Excerpt,
   type ExportedNode,

@@ -6,11 +6,12 @@
  * Both tools call a node a host. They require a host's own entry in its vector clock to start at 1, and to increase by
  * one with each of its events. `shared/simulation/simulator/causality.ts` computes such vectors.
  */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import { printable } from '../../core/text/printable.ts';
+import { elapsed, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { describeEvent, type Names, nameOf } from '../report/transcript.ts';
 import { computeVectors, createHostNamer } from '../simulator/causality.ts';
-import { elapsed, type TrueTime } from '../../core/time.ts';
 
 /**
  * The regular expression that parses an event. The tools read it from the first line of the file; the second line is

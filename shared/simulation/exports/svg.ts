@@ -3,16 +3,16 @@
  * horizontal line).
  */
 
+import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
+import { printable } from '../../core/text/printable.ts';
+import { formatDuration } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { familyOfMessage, messageFamilies } from '../../runtime/node/catalogue.ts';
 import { drawFigure, type LegendEntry, type Tick } from '../diagram/figure.ts';
 import type { Palette } from '../diagram/shapes.ts';
 import { type TimeAxis, timeAxisOf } from '../diagram/time-axis.ts';
 import type { ArrowStyle, Layout } from '../diagram/types.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
-import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
-import { familyOfMessage, messageFamilies } from '../../runtime/node/catalogue.ts';
-import { printable } from '../../core/text/printable.ts';
 import { addStarts } from '../replay/inferred-events.ts';
-import { formatDuration } from '../../core/time.ts';
 import { type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
 import { type Excerpt, type ExportResult, inDisplayOrder, nodeEvents } from './excerpt.ts';
 

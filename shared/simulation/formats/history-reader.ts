@@ -1,8 +1,8 @@
 /** Reads history files, for both the command line and the web UI. It reads every version and validates every line. */
 
 import type { z } from 'zod';
-import { type HistoryEvent, noteKinds } from '../../runtime/history.ts';
 import { integer } from '../../core/schema.ts';
+import { type HistoryEvent, noteKinds } from '../../runtime/history.ts';
 import { eventSchema } from '../../runtime/wire/event-schema.ts';
 import { events } from '../../runtime/wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';

@@ -4,8 +4,9 @@
  * The marker (`format` and `version`) and the run record (the configuration of the run) are extra keys of the first
  * event, not a line of their own. Every line is therefore an event, as programs written for versions 1 and 2 expect.
  */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import { isSilent } from '../../core/node-state.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import type { RunInfo, RunRecord } from './run-record.ts';
 import { historyFormat } from './version.ts';
 

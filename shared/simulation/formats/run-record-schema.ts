@@ -5,11 +5,11 @@
  */
 import { z } from 'zod';
 import { averages } from '../../algorithms/clocks/agreement.ts';
-import { parseDelay } from '../../runtime/faults/delay.ts';
-import { anyNodeId, count, integer, offset } from '../../core/schema.ts';
-import { isVariant, runnable, whichIsSafe } from '../../runtime/node/switch-arguments.ts';
 import { nodeId } from '../../core/protocol.ts';
+import { anyNodeId, count, integer, offset } from '../../core/schema.ts';
 import { type Ppm, ppm, type TrueTime } from '../../core/time.ts';
+import { parseDelay } from '../../runtime/faults/delay.ts';
+import { isVariant, runnable, whichIsSafe } from '../../runtime/node/switch-arguments.ts';
 import { setup } from '../../runtime/wire/node-events.ts';
 import type { RunRecord } from './run-record.ts';
 

@@ -3,17 +3,17 @@
  * again without its scenario. Times are in microseconds.
  */
 
-import type { VerdictKind } from '../../checkers/verdict.ts';
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
+import type { MutexConfig } from '../../algorithms/locks/config.ts';
+import type { VerdictKind } from '../../checkers/verdict.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, later } from '../../core/time.ts';
 import { type Delay, formatDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from '../../runtime/node/node.ts';
-import type { NodeId } from '../../core/protocol.ts';
 import { lessonsFor } from '../scenario/expected-verdicts.ts';
 import { type CheckResult, configOf, type Run, type Scenario } from '../scenario/scenario.ts';
 import { formatTimelineLine } from '../scenario/text.ts';
-import { type Duration, later } from '../../core/time.ts';
 
 /** The record needs no `firstRound`, because the event of each round names the rule that it used. */
 type Settings<Config> = Omit<Config, 'plant' | 'policy' | 'firstRound'>;

@@ -4,10 +4,11 @@
  * message is in flight. If `ElectionBounds` allows early timeouts, a timeout can expire before a message arrives, and
  * textbook Bully then elects two leaders.
  */
-import { isLeader } from '../../algorithms/failure-detector/leadership.ts';
+
 import { type Algorithm, electionDefaults, type Mode } from '../../algorithms/elections/config.ts';
 import { type Election, type ElectionState, election } from '../../algorithms/elections/election.ts';
 import { isForwardedKind } from '../../algorithms/elections/index.ts';
+import { isLeader } from '../../algorithms/failure-detector/leadership.ts';
 import {
   type ClockReadings,
   type Input,
@@ -18,8 +19,8 @@ import {
   type Reading,
   type Step,
 } from '../../core/protocol.ts';
-import { runToEnd } from '../simulator/slices.ts';
 import { type ClockTime, type MonoTime, none, ppm, type RawTime } from '../../core/time.ts';
+import { runToEnd } from '../simulator/slices.ts';
 import {
   addMessage,
   endsOf,

@@ -9,8 +9,8 @@ import type { Context, Lock, LockEffect, Move, SessionStart } from '../../algori
 import { type QuorumChoice, quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
 import { type LockMutator, noMutation } from '../../algorithms/locks/options.ts';
 import { incarnation, type NodeId, nodeId } from '../../core/protocol.ts';
-import { runToEnd } from '../simulator/slices.ts';
 import { type Duration, type MonoTime, milliseconds } from '../../core/time.ts';
+import { runToEnd } from '../simulator/slices.ts';
 import {
   addMessage,
   endsOf,

@@ -4,8 +4,9 @@
  * its lease does not notice that. The register may crash and restart from its disk. The invariant is that no
  * acknowledged update is lost, which only the register can ensure.
  */
-import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../../core/protocol.ts';
+
 import { type Accepted, type LedgerState, ledger, type Refused, type Write } from '../../algorithms/ledger/ledger.ts';
+import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../../core/protocol.ts';
 import {
   addMessage,
   endsOf,

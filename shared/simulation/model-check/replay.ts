@@ -6,10 +6,10 @@
  * it has been run (`shared/simulation/model-check/reproduce.ts`).
  */
 
+import { type Duration, seconds } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../runtime/faults/link-fault-text.ts';
 import type { LinkFault } from '../../runtime/faults/types.ts';
-import { type Duration, seconds } from '../../core/time.ts';
 import { endsOf, type ModelTransition, type SearchResult } from './explore.ts';
 import { schedule, tick } from './schedule.ts';
 import { type Inspector, type Trace, type TracedMessage, traceOf } from './trace.ts';

@@ -3,12 +3,12 @@
  * events, and the rest are defaults.
  */
 import { electionOfKind, electionOfName, isElectionKind } from '../../algorithms/elections/index.ts';
-import { constantDelay } from '../../runtime/faults/delay.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
 import { kindsOf, lockNames } from '../../algorithms/locks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { none, ppm } from '../../core/time.ts';
+import { constantDelay } from '../../runtime/faults/delay.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 
 /** `history` must be ordered by true time. */
 export function guessScenario(history: readonly HistoryEvent[]): Scenario {

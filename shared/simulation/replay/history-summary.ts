@@ -4,8 +4,9 @@
  * A checker that starts in the middle of a run needs only the resulting state: which nodes are up, which leader each
  * follows, which peers each suspects, which algorithms run, and which faults still last.
  */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import { elapsed, minus, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 
 export class HistorySummary {
   /**

@@ -2,11 +2,12 @@
  * Infers events that the checkers need and that a recorded history may lack. A killed process cannot record its own
  * stop, and a history that begins in the middle of a run has no starts. All histories here are ordered by true time.
  */
-import type { Switch } from '../formats/run-record.ts';
-import { type EventBody, type HistoryEvent, isNote } from '../../runtime/history.ts';
+
 import { isSilent, notedState } from '../../core/node-state.ts';
 import { type NodeId, parseTerm } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
+import { type EventBody, type HistoryEvent, isNote } from '../../runtime/history.ts';
+import type { Switch } from '../formats/run-record.ts';
 
 interface NamedNode {
   readonly id: number;

@@ -2,13 +2,16 @@
  * Checks a history file again. A violation is a bug only if the file has everything that the checker needs; otherwise
  * it is inconclusive.
  */
+
+import { isElectionKind } from '../../algorithms/elections/index.ts';
 import { settlingTimeOf } from '../../checkers/election.ts';
 import { isFailure, type Verdict, verdictOf } from '../../checkers/verdict.ts';
-import { isElectionKind } from '../../algorithms/elections/index.ts';
+import { type Duration, elapsed, none, ppm, type TrueTime } from '../../core/time.ts';
 import { parseDelay } from '../../runtime/faults/delay.ts';
+import { type HistoryEvent, isNote } from '../../runtime/history.ts';
+import { electionConfigOf } from '../../runtime/tuning.ts';
 import { type HistoryFile, type HistoryHeader, inTimeOrder } from '../formats/history.ts';
 import type { RunRecord, ScenarioRecord } from '../formats/run-record.ts';
-import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import { isNewerCheck } from '../scenario/expected-verdicts.ts';
 import {
   type CheckResult,
@@ -20,8 +23,6 @@ import {
   verdictsOf,
 } from '../scenario/scenario.ts';
 import { parseLinkLine, parseTimelineLine } from '../scenario/timeline.ts';
-import { type Duration, elapsed, none, ppm, type TrueTime } from '../../core/time.ts';
-import { electionConfigOf } from '../../runtime/tuning.ts';
 import { guessScenario, unnamedScenario } from './guess.ts';
 import { beginsAtStart, checkedEntries, inferStarts } from './inferred-events.ts';
 

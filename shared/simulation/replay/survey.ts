@@ -2,8 +2,9 @@
  * The first pass over a history that is too long to hold in memory. The checkers cannot start without it: the nodes,
  * the algorithms, the missing starts and the missing stops all depend on later events.
  */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { Incarnations } from './inferred-events.ts';
 
 interface Occurrences {

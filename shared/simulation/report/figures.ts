@@ -5,11 +5,11 @@
 
 import { Cluster } from '../../checkers/cluster.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
 import { fullNameOf } from '../../core/message-names.ts';
 import { formatTerm } from '../../core/protocol.ts';
-import { type CheckResult, endOf, type Run } from '../scenario/scenario.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { type CheckResult, endOf, type Run } from '../scenario/scenario.ts';
 import { Waits } from './waits.ts';
 
 export interface Figures {

@@ -4,12 +4,12 @@
  */
 
 import { type Offset, toOffset } from '../../core/offset.ts';
-import type { ClockAt } from '../../runtime/oracle.ts';
-import { printable } from '../../core/text/printable.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
+import { printable } from '../../core/text/printable.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { type Duration, formatOffset as format, formatBound, formatDuration } from '../../core/time.ts';
+import type { ClockAt } from '../../runtime/oracle.ts';
+import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
 import { type Names, nameOf, nameWidth } from './transcript.ts';
 
 export interface ReportOptions {

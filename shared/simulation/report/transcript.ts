@@ -6,12 +6,12 @@
  * (hybrid time, as seconds and a counter).
  */
 
-import type { EventHeader, HistoryEvent } from '../../runtime/history.ts';
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { describeClockReason, toOffset } from '../../core/offset.ts';
-import { printable } from '../../core/text/printable.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { printable } from '../../core/text/printable.ts';
 import { type Duration, elapsed, formatBound, formatOffset, type TrueTime } from '../../core/time.ts';
+import type { EventHeader, HistoryEvent } from '../../runtime/history.ts';
 
 export type Names = ReadonlyMap<NodeId, string>;
 

@@ -1,7 +1,8 @@
 /** Collects how long requests for the critical section waited, including those that were never granted. */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 
 export class Waits {
   readonly #ended: Duration[] = [];

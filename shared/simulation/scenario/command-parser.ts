@@ -5,10 +5,11 @@
  * A duration may be given by `--for` or as the last argument, and `--message KIND` as `message=KIND`. Commands,
  * options, and the names of nodes, algorithms and messages match in any letter case.
  */
-import type { ArgsAndOptions } from '../../runtime/faults/tokeniser.ts';
+
 import { findNode } from '../../core/text/names.ts';
-import { parseSwitch } from '../../runtime/node/switch-arguments.ts';
 import { parseDuration } from '../../core/time.ts';
+import type { ArgsAndOptions } from '../../runtime/faults/tokeniser.ts';
+import { parseSwitch } from '../../runtime/node/switch-arguments.ts';
 import {
   type CommandContext,
   extraArgumentError,

@@ -3,13 +3,13 @@
  * is a fold, because a file can describe a run whose history does not fit into memory.
  */
 import { Cluster } from '../../checkers/cluster.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
 import { fullNameOf } from '../../core/message-names.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { formatTimes, pluralise } from '../../core/text/plural.ts';
+import { type Duration, formatOffset, later, sum } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { partOf } from '../../runtime/node/routing.ts';
 import { errorAt, pendingAt } from '../../runtime/oracle.ts';
-import { formatTimes, pluralise } from '../../core/text/plural.ts';
-import type { NodeId } from '../../core/protocol.ts';
-import { type Duration, formatOffset, later, sum } from '../../core/time.ts';
 import { describeFinalLeaders, finalLeaders, leaderKinds } from './final-leaders.ts';
 import type { Expectation, ExpectationFold, Run, RunContext, ScenarioNode } from './scenario.ts';
 import { formatExact } from './text.ts';

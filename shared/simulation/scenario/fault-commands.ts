@@ -2,6 +2,9 @@
  * The syntax that all commands for a cluster share, and the arguments of the faults. command-parser.ts adds the
  * requests, which need the list of algorithms. The command line injects a fault without loading that list.
  */
+
+import { didYouMean, findNode, listChoices, matchName, type NamedNode } from '../../core/text/names.ts';
+import { type Duration, parseDuration } from '../../core/time.ts';
 import {
   durationError,
   isFaultDuration,
@@ -14,8 +17,6 @@ import { isNodeCommandName, parseNodeFaultArguments } from '../../runtime/faults
 import { type Profile, profiles } from '../../runtime/faults/profiles.ts';
 import { type ArgsAndOptions, splitOptions, tokenise } from '../../runtime/faults/tokeniser.ts';
 import { isLinkCommandName, type LinkCommandName, type NodeCommandName } from '../../runtime/faults/types.ts';
-import { didYouMean, findNode, listChoices, matchName, type NamedNode } from '../../core/text/names.ts';
-import { type Duration, parseDuration } from '../../core/time.ts';
 import { commandNames, optionsOf } from './command-names.ts';
 import type { Action } from './scenario.ts';
 

@@ -1,6 +1,7 @@
 /** The leaders that the members follow at the end of a run. */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { namesOf, type Run } from './scenario.ts';
 
 /** `finalLeaders` depends only on each node's last event of these kinds. */

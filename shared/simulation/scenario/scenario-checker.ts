@@ -7,10 +7,10 @@
  */
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
-import type { ClockAt } from '../../runtime/oracle.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import type { ClockAt } from '../../runtime/oracle.ts';
 import {
   type CheckResult,
   checkedClusterOf,

@@ -5,20 +5,33 @@
  * which this file checks with the same checkers and expectations.
  */
 
+import type { ElectionSettings } from '../../algorithms/elections/config.ts';
+import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../checkers/clock.ts';
 import { type CheckedCluster, countAsOneElection, RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
-import type { ElectionSettings } from '../../algorithms/elections/config.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import type { LinkRule } from '../../runtime/faults/link-rules.ts';
 import type { FaultAction, LastingLinkFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import type { MutexConfig } from '../../algorithms/locks/config.ts';
-import { type Choice, type ClockAlgorithmName, type NodeConfig, type Role, settingsOf } from '../../runtime/node/node.ts';
+import {
+  type Choice,
+  type ClockAlgorithmName,
+  type NodeConfig,
+  type Role,
+  settingsOf,
+} from '../../runtime/node/node.ts';
 import type { ClockAt } from '../../runtime/oracle.ts';
-import type { NodeId } from '../../core/protocol.ts';
-import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../../core/time.ts';
-import { delaysOf, electionConfigOf, mutexConfigOf, nodeConfig, type Tuning, tuneForDelays } from '../../runtime/tuning.ts';
+import {
+  delaysOf,
+  electionConfigOf,
+  mutexConfigOf,
+  nodeConfig,
+  type Tuning,
+  tuneForDelays,
+} from '../../runtime/tuning.ts';
 import { type Lessons, lessonsFor } from './expected-verdicts.ts';
 
 export interface ScenarioNode {

@@ -3,12 +3,12 @@
  * lines and as commands for a running cluster.
  */
 
+import type { Duration } from '../../core/time.ts';
 import { formatDelay } from '../../runtime/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../runtime/faults/link-fault-text.ts';
 import { formatNodeFault } from '../../runtime/faults/node-fault-text.ts';
 import { isLinkFault } from '../../runtime/faults/types.ts';
 import { switchArguments } from '../../runtime/node/switch-arguments.ts';
-import type { Duration } from '../../core/time.ts';
 import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
 import { type Action, isClusterRequest, type Scenario, type ScenarioNode, type TimelineEntry } from './scenario.ts';
 

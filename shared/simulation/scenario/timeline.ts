@@ -3,13 +3,13 @@
  * timeline, a time comes before the command.
  */
 
+import { matchName } from '../../core/text/names.ts';
+import { type Duration, explainDuration, minus, none, parseDuration, seconds, shortest, sum } from '../../core/time.ts';
 import { type ParsedFault, parseFailure } from '../../runtime/faults/link-fault-text.ts';
 import { type FaultSchedule, planNemesis } from '../../runtime/faults/nemesis.ts';
 import { planProfile } from '../../runtime/faults/profiles.ts';
 import { tokenise } from '../../runtime/faults/tokeniser.ts';
 import { isLinkFault, withoutDuration } from '../../runtime/faults/types.ts';
-import { matchName } from '../../core/text/names.ts';
-import { type Duration, explainDuration, minus, none, parseDuration, seconds, shortest, sum } from '../../core/time.ts';
 import {
   type ClusterCommand,
   type CommandContext,

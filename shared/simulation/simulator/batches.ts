@@ -4,8 +4,8 @@
  * the batches were shared out.
  */
 import { moreSevere, type Verdict } from '../../checkers/verdict.ts';
-import type { MessageCount } from '../../runtime/history.ts';
 import { stream } from '../../core/random.ts';
+import type { MessageCount } from '../../runtime/history.ts';
 import { addCounts, zeroCount } from '../report/tally.ts';
 import { mapSlices, type Sliced } from './slices.ts';
 

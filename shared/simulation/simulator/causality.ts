@@ -6,8 +6,9 @@
  * event of its process, and a receive follows its send (Lamport 1978; Fidge 1988; Mattern 1989). Heartbeats add no
  * edges. Each incarnation of a node is a separate process: `kmc`, `kmc#2`.
  */
-import type { HistoryEvent } from '../../runtime/history.ts';
+
 import type { Incarnation, NodeId } from '../../core/protocol.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { type Names, nameOf } from '../report/transcript.ts';
 
 export type Vector = Readonly<Record<string, number>>;

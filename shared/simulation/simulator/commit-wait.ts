@@ -4,9 +4,9 @@
  * match the real order. Without commit wait, clock skew puts some timestamps in the wrong order.
  */
 import { isPast } from '../../algorithms/clocks/estimation/interval.ts';
-import { commitPollInterval, timeIntervalOf } from '../../runtime/driver/commit.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type ClockTime, elapsed, milliseconds, seconds } from '../../core/time.ts';
+import { commitPollInterval, timeIntervalOf } from '../../runtime/driver/commit.ts';
 import type { Simulator } from './simulator.ts';
 import type { Sliced } from './slices.ts';
 

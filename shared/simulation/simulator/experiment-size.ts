@@ -4,8 +4,8 @@
  */
 import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import { electionDefaults } from '../../algorithms/elections/config.ts';
-import { p90DelayOf } from '../../runtime/faults/delay.ts';
 import { type Duration, seconds } from '../../core/time.ts';
+import { p90DelayOf } from '../../runtime/faults/delay.ts';
 import { type ClockExperiment, periodOf, spanOf } from './measure-clocks.ts';
 import type { ElectionExperiment } from './measure-election.ts';
 import type { MutexExperiment } from './measure-mutex.ts';

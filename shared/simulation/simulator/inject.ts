@@ -3,14 +3,14 @@
  * `services/common/control/local-faults.ts` and by the code that starts and stops the nodes.
  */
 
+import { compareTerms, type NodeId } from '../../core/protocol.ts';
+import { none } from '../../core/time.ts';
+import { commit } from '../../runtime/driver/commit.ts';
 import { groupOf } from '../../runtime/faults/overlap.ts';
 import { scrambleSteps } from '../../runtime/faults/scramble.ts';
 import { type FaultAction, isLinkFault, type NodeFault } from '../../runtime/faults/types.ts';
-import { commit } from '../../runtime/driver/commit.ts';
 import { type Choice, noLeaderToSwitch } from '../../runtime/node/node.ts';
-import { compareTerms, type NodeId } from '../../core/protocol.ts';
 import type { ClusterRequest, LogicalRequest } from '../scenario/scenario.ts';
-import { none } from '../../core/time.ts';
 import type { Simulator } from './simulator.ts';
 
 /** Injects a fault now. The caller must call `expireFaults` at the end of a timed node fault. */

@@ -3,23 +3,32 @@
  * and its message cost. The seed of each run is derived from the experiment's seed.
  */
 
-import { addClockVerdicts, type TalliedVerdicts } from '../../checkers/clock/tally.ts';
-import type { ClockChecker } from '../../checkers/clock.ts';
-import { RunChecker } from '../../checkers/run-checker.ts';
-import type { Verdict } from '../../checkers/verdict.ts';
 import type { Average } from '../../algorithms/clocks/agreement.ts';
 import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { Estimator } from '../../algorithms/clocks/cristian/estimators.ts';
+import { addClockVerdicts, type TalliedVerdicts } from '../../checkers/clock/tally.ts';
+import type { ClockChecker } from '../../checkers/clock.ts';
+import { RunChecker } from '../../checkers/run-checker.ts';
+import type { Verdict } from '../../checkers/verdict.ts';
+import { square } from '../../core/maths.ts';
+import { type NodeId, nodeId } from '../../core/protocol.ts';
+import { between, stream } from '../../core/random.ts';
+import {
+  type Duration,
+  microseconds,
+  milliseconds,
+  type Ppm,
+  ppm,
+  seconds,
+  sum,
+  type TrueTime,
+} from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import type { Lie } from '../../runtime/faults/lies.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { square } from '../../core/maths.ts';
 import { type ClockAlgorithmName, type NodeConfig, node, syncStateOf } from '../../runtime/node/node.ts';
-import { type NodeId, nodeId } from '../../core/protocol.ts';
-import { between, stream } from '../../core/random.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
-import { type Duration, microseconds, milliseconds, type Ppm, ppm, seconds, sum, type TrueTime } from '../../core/time.ts';
 import {
   addMessages,
   type Batch,

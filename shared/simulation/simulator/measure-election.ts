@@ -3,6 +3,16 @@
  * from the start, and the initiators start an election at time zero.
  */
 
+import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
+import {
+  type Algorithm,
+  type ElectionConfig,
+  electionDefaults,
+  fixedLeaderConfig,
+  type Mode,
+} from '../../algorithms/elections/config.ts';
+import { electionKinds } from '../../algorithms/elections/index.ts';
 import type { BrokenAssumption } from '../../checkers/broken-assumptions.ts';
 import {
   checkElectionCounts,
@@ -14,23 +24,13 @@ import {
 import { ElectionChecker, settlingTimeOf } from '../../checkers/election.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
-import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
-import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
-import {
-  type Algorithm,
-  type ElectionConfig,
-  electionDefaults,
-  fixedLeaderConfig,
-  type Mode,
-} from '../../algorithms/elections/config.ts';
-import { electionKinds } from '../../algorithms/elections/index.ts';
+import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../../core/protocol.ts';
+import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../core/time.ts';
 import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
-import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../../core/protocol.ts';
 import { zeroCount } from '../report/tally.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
-import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../core/time.ts';
 import {
   addMessages,
   type Batch,

@@ -4,27 +4,37 @@
  * messages in flight have arrived.
  */
 
+import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
+import { type ElectionConfig, electionDefaults } from '../../algorithms/elections/config.ts';
+import { detectorDefaults } from '../../algorithms/failure-detector/heartbeat.ts';
+import { type MutexConfig, mutexDefaults } from '../../algorithms/locks/config.ts';
+import type { Cost } from '../../algorithms/locks/descriptor.ts';
+import { kindsOf, locks } from '../../algorithms/locks/index.ts';
 import { costOf, quorumSize } from '../../checkers/mutex/cost.ts';
 import type { MutexChecker } from '../../checkers/mutex.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
-import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
-import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
-import { detectorDefaults } from '../../algorithms/failure-detector/heartbeat.ts';
-import { type ElectionConfig, electionDefaults } from '../../algorithms/elections/config.ts';
-import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
-import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { type MutexConfig, mutexDefaults } from '../../algorithms/locks/config.ts';
-import type { Cost } from '../../algorithms/locks/descriptor.ts';
-import { kindsOf, locks } from '../../algorithms/locks/index.ts';
 import { log } from '../../core/maths.ts';
-import { type Node, node } from '../../runtime/node/node.ts';
 import { type NodeId, nodeId, type Protocol } from '../../core/protocol.ts';
 import { stream } from '../../core/random.ts';
+import {
+  type Duration,
+  later,
+  microseconds,
+  milliseconds,
+  none,
+  ppm,
+  seconds,
+  sum,
+  type TrueTime,
+} from '../../core/time.ts';
+import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
+import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
+import { type Node, node } from '../../runtime/node/node.ts';
 import { zeroCount } from '../report/tally.ts';
 import { Waits } from '../report/waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
-import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../../core/time.ts';
 import {
   addMessages,
   type Batch,

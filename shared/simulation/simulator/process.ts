@@ -5,13 +5,6 @@
  * the process, as they do on a real node.
  */
 import { type ClockFault, createOscillator } from '../../algorithms/clocks/oscillator.ts';
-import { ActiveNodeFaults } from '../../runtime/faults/node-faults.ts';
-import type { EventBody } from '../../runtime/history.ts';
-import { Host } from '../../runtime/driver/host.ts';
-import type { Ports } from '../../runtime/driver/ports.ts';
-import type { HostSetup } from '../../runtime/driver/setup.ts';
-import { VirtualClock } from '../../runtime/driver/virtual-clock.ts';
-import type { Node } from '../../runtime/node/node.ts';
 import {
   type ClockReadings,
   type Incarnation,
@@ -34,6 +27,13 @@ import {
   ppm,
   type TrueTime,
 } from '../../core/time.ts';
+import { Host } from '../../runtime/driver/host.ts';
+import type { Ports } from '../../runtime/driver/ports.ts';
+import type { HostSetup } from '../../runtime/driver/setup.ts';
+import { VirtualClock } from '../../runtime/driver/virtual-clock.ts';
+import { ActiveNodeFaults } from '../../runtime/faults/node-faults.ts';
+import type { EventBody } from '../../runtime/history.ts';
+import type { Node } from '../../runtime/node/node.ts';
 
 /**
  * The points at which a process can crash in the middle of a step: before and after it persists its state, and before

@@ -8,15 +8,15 @@ import { defaults as berkeley } from '../../algorithms/clocks/berkeley/berkeley.
 import { defaults as cristian } from '../../algorithms/clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../../algorithms/elections/config.ts';
 import { electionNames, supportsMode } from '../../algorithms/elections/index.ts';
-import type { Delay } from '../../runtime/faults/delay.ts';
-import { type NemesisKind, planNemesis } from '../../runtime/faults/nemesis.ts';
 import { type MutexAlgorithm, mutexDefaults, type Workload } from '../../algorithms/locks/config.ts';
 import { lockNames } from '../../algorithms/locks/index.ts';
-import type { ClockAlgorithmName, Role } from '../../runtime/node/node.ts';
 import { nodeId } from '../../core/protocol.ts';
 import { pick, randomInteger, stream } from '../../core/random.ts';
-import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../core/time.ts';
+import type { Delay } from '../../runtime/faults/delay.ts';
+import { type NemesisKind, planNemesis } from '../../runtime/faults/nemesis.ts';
+import type { ClockAlgorithmName, Role } from '../../runtime/node/node.ts';
+import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 
 /** Settings that are fixed instead of random. */
 export interface RandomClusterOptions {

@@ -1,13 +1,14 @@
 /** Runs a scenario in the simulator, with a user's program in every member. */
+
+import type { Protocol } from '../../core/protocol.ts';
+import { none, type TrueTime } from '../../core/time.ts';
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { type Node, type NodeConfig, node } from '../../runtime/node/node.ts';
 import { type ProgramMember, programMember } from '../../runtime/program/member.ts';
 import { messageIdOf, withoutMessageId } from '../../runtime/program/message-ids.ts';
 import { type Launch, ProgramError } from '../../runtime/program/process.ts';
 import { type Exchange, programLimits } from '../../runtime/program/protocol.ts';
-import type { Protocol } from '../../core/protocol.ts';
 import type { Run, Scenario } from '../scenario/scenario.ts';
-import { none, type TrueTime } from '../../core/time.ts';
 import { createScenarioSimulator, labSheetEpoch } from './run-scenario.ts';
 import { EndlessRunError } from './work-limit.ts';
 

@@ -1,10 +1,12 @@
 /** Runs a scenario in the simulator, in virtual time. */
+
+import type { NodeId, Protocol } from '../../core/protocol.ts';
+import { type Duration, later, none, type TrueTime } from '../../core/time.ts';
 import { isLinkFault, mapFaultNodes, rulesOfFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { type Node, type NodeConfig, node } from '../../runtime/node/node.ts';
 import { workloadOf } from '../../runtime/program/member.ts';
 import { programLimits } from '../../runtime/program/protocol.ts';
-import type { NodeId, Protocol } from '../../core/protocol.ts';
 import {
   baseLinkRulesOf,
   configOf,
@@ -17,7 +19,6 @@ import {
   type TimelineEntry,
   withExpiries,
 } from '../scenario/scenario.ts';
-import { type Duration, later, none, type TrueTime } from '../../core/time.ts';
 import { deliverLogicalRequest, deliverRequest, expireFaults, injectFault } from './inject.ts';
 import { Simulator, type SimulatorSetup } from './simulator.ts';
 

@@ -6,16 +6,16 @@
  * under a second. Tasks for the same instant run in the order in which they were scheduled.
  */
 
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, later, type TrueTime } from '../../core/time.ts';
+import { MessageCounter } from '../../runtime/driver/counts.ts';
+import type { Envelope, Sender } from '../../runtime/driver/ports.ts';
+import { type ScheduledTask, TaskQueue } from '../../runtime/driver/task-queue.ts';
 import type { Lie } from '../../runtime/faults/lies.ts';
 import type { LinkRule } from '../../runtime/faults/link-rules.ts';
 import { Links, type OutcomeOverride } from '../../runtime/faults/links.ts';
 import type { LinkFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { MessageCounter } from '../../runtime/driver/counts.ts';
-import type { Envelope, Sender } from '../../runtime/driver/ports.ts';
-import { type ScheduledTask, TaskQueue } from '../../runtime/driver/task-queue.ts';
-import type { NodeId } from '../../core/protocol.ts';
-import { type Duration, later, type TrueTime } from '../../core/time.ts';
 import { FailPointCrash, Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';
 import { type PlannedWork, WorkLimit } from './work-limit.ts';
 

@@ -1,6 +1,7 @@
 /** Puts the steps of a failing run into the columns of a step diagram. */
-import type { InputLine, ProgramAction, UserMessage } from '../../runtime/program/protocol.ts';
+
 import { formatOffset, microseconds } from '../../core/time.ts';
+import type { InputLine, ProgramAction, UserMessage } from '../../runtime/program/protocol.ts';
 import { formatTimestamp } from './text.ts';
 import type { Failure, TimedExchange } from './types.ts';
 

@@ -2,10 +2,11 @@
  * The step diagram of a failing run, with the types of the user's messages. It ends at the violation. Lengths are in
  * pixels.
  */
+
+import { printable } from '../../core/text/printable.ts';
 import { drawFigure } from '../../simulation/diagram/figure.ts';
 import { textWidth } from '../../simulation/diagram/labels.ts';
 import type { Lane, Layout } from '../../simulation/diagram/types.ts';
-import { printable } from '../../core/text/printable.ts';
 import { columnsOf } from './columns.ts';
 import type { Failure, ShownRun } from './types.ts';
 

@@ -1,9 +1,10 @@
 /** Finds the violation in a run, and turns it into a failure that a student can read. */
+
+import type { TrueTime } from '../../core/time.ts';
 import type { ProgramError } from '../../runtime/program/process.ts';
 import type { ProgramAction } from '../../runtime/program/protocol.ts';
 import { type Wording, withoutQuotes, withQuotes } from '../../runtime/program/wording.ts';
 import type { ProgramRun } from '../../simulation/simulator/run-program.ts';
-import type { TrueTime } from '../../core/time.ts';
 import type { Violation } from './checks/check.ts';
 import { checksOf } from './stages/checks.ts';
 import { nameOf } from './text.ts';

@@ -1,11 +1,12 @@
 /** Makes the scenario of a failure smaller, so that its trace has only what causes the failure. */
+
+import { nodeId } from '../../core/protocol.ts';
+import { milliseconds } from '../../core/time.ts';
 import { shrinkPlan } from '../../runtime/faults/shrink.ts';
 import { isLinkFault, type LinkFault } from '../../runtime/faults/types.ts';
 import type { Launch } from '../../runtime/program/process.ts';
-import { nodeId } from '../../core/protocol.ts';
 import type { Action, Scenario } from '../../simulation/scenario/scenario.ts';
 import { runProgram } from '../../simulation/simulator/run-program.ts';
-import { milliseconds } from '../../core/time.ts';
 import { createFailure, findViolation } from './failure.ts';
 import { createNode, renameNodes } from './stages/stage.ts';
 import { nameOf } from './text.ts';

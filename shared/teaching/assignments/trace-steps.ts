@@ -1,6 +1,7 @@
 /** Chooses the steps that the trace of a failure shows. */
-import type { Scenario } from '../../simulation/scenario/scenario.ts';
+
 import { seconds } from '../../core/time.ts';
+import type { Scenario } from '../../simulation/scenario/scenario.ts';
 import type { Violation } from './checks/check.ts';
 import type { TimedExchange } from './types.ts';
 

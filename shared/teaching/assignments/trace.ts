@@ -1,12 +1,12 @@
 /** Writes the steps that led to a violation as a table, in the program's own message types. */
 
+import { pluralise } from '../../core/text/plural.ts';
+import { formatTable } from '../../core/text/table.ts';
 import { describeLinkFault, describeNodeFault } from '../../runtime/faults/descriptions.ts';
 import { isLinkFault } from '../../runtime/faults/types.ts';
-import { pluralise } from '../../core/text/plural.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../../runtime/program/protocol.ts';
 import { isClusterRequest, isLateStart, type Scenario } from '../../simulation/scenario/scenario.ts';
 import type { Loss } from '../../simulation/simulator/run-program.ts';
-import { formatTable } from '../../core/text/table.ts';
 import type { Violation } from './checks/check.ts';
 import { endOf } from './checks/periods.ts';
 import { nameOf } from './text.ts';

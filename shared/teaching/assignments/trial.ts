@@ -1,6 +1,7 @@
 /** Plays one seed of one stage with a program. */
-import { type Launch, ProgramError } from '../../runtime/program/process.ts';
+
 import { stream } from '../../core/random.ts';
+import { type Launch, ProgramError } from '../../runtime/program/process.ts';
 import type { Scenario } from '../../simulation/scenario/scenario.ts';
 import { type ProgramRun, runProgram } from '../../simulation/simulator/run-program.ts';
 import { compareRuns } from './checks/determinism.ts';

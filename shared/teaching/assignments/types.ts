@@ -2,9 +2,10 @@
  * Assignments, and the results of checking a program against one. The results are plain data, so that they can be
  * posted between workers.
  */
+
+import type { Duration, TrueTime } from '../../core/time.ts';
 import type { Exchange, Workload } from '../../runtime/program/protocol.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
-import type { Duration, TrueTime } from '../../core/time.ts';
 import type { AssignmentInvariant } from './invariants.ts';
 
 /** The built-in assignments. */

@@ -1,9 +1,9 @@
 /** Berkeley's algorithm: the master reads every clock once, takes the mean, and sends each client its adjustment. */
 import { type NodeId, nodeId } from '../../core/protocol.ts';
-import { formatBerkeleySheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
-import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulation/scenario/scenario.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { type Duration, microseconds, minus, none, ppm, seconds } from '../../core/time.ts';
+import { formatBerkeleySheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
+import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulation/scenario/scenario.ts';
 import { type Clock, type Clocks, parseClocks } from './clock-input.ts';
 import { agreeingClocks, explainLimit, type Limit, parseLimit } from './clock-limit.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';

@@ -1,6 +1,7 @@
 /** The Bully election. */
-import { formatBullySheet } from '../../simulation/scenario/catalog/election/sheet.ts';
+
 import { formatTable } from '../../core/text/table.ts';
+import { formatBullySheet } from '../../simulation/scenario/catalog/election/sheet.ts';
 import { deliveriesOf } from './cluster.ts';
 import {
   describeElection,

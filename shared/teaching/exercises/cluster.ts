@@ -1,9 +1,10 @@
 /** The parts of a scenario that all exercises share, and helpers that find events in a run's history. */
+
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, microseconds, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import type { NodeId } from '../../core/protocol.ts';
 import type { Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
-import { type Duration, microseconds, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 
 export const linkDelay = milliseconds(10);
 /** No exercise runs this long. */

@@ -7,14 +7,14 @@
  * exchange is only shown with the question's times.
  */
 
-import { constantDelay } from '../../runtime/faults/delay.ts';
-import type { EventOf } from '../../runtime/history.ts';
-import { formatAll } from '../../core/text/plural.ts';
 import { nodeId } from '../../core/protocol.ts';
-import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
-import type { Run, Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
+import { formatAll } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { type ClockTime, type Duration, half, minus, none, ppm, seconds, sum } from '../../core/time.ts';
+import { constantDelay } from '../../runtime/faults/delay.ts';
+import type { EventOf } from '../../runtime/history.ts';
+import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
+import type { Run, Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
 import { parseQuestion, type Question } from './exchange-input.ts';
 import {

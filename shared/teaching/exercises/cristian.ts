@@ -2,14 +2,15 @@
  * Cristian's algorithm: each client asks a time server once, and sets its clock to the server's time plus half the
  * round trip. Here the simulated network chooses the times; `cristian-question.ts` takes them from the student.
  */
+
+import { type NodeId, nodeId } from '../../core/protocol.ts';
+import { formatTable } from '../../core/text/table.ts';
+import { type Duration, half, magnitude, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
 import type { Run, ScenarioNode } from '../../simulation/scenario/scenario.ts';
 import { formatExact } from '../../simulation/scenario/text.ts';
-import { formatTable } from '../../core/text/table.ts';
-import { type Duration, half, magnitude, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { baseScenario, eventsOf, messageEventsOf, never } from './cluster.ts';
 import { prepareQuestion } from './cristian-question.ts';
 import { questionFlags } from './exchange-input.ts';

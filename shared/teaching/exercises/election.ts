@@ -2,13 +2,13 @@
  * What the two election exercises share: some processes have crashed, and one or more of the others start an election.
  */
 
-import { constantDelay } from '../../runtime/faults/delay.ts';
+import type { NodeId } from '../../core/protocol.ts';
 import { matchName } from '../../core/text/names.ts';
 import { pluralise } from '../../core/text/plural.ts';
-import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, microseconds, milliseconds, seconds, sum } from '../../core/time.ts';
+import { constantDelay } from '../../runtime/faults/delay.ts';
 import { finalLeaders } from '../../simulation/scenario/final-leaders.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
-import { type Duration, microseconds, milliseconds, seconds, sum } from '../../core/time.ts';
 import {
   baseScenario,
   deliveriesOf,

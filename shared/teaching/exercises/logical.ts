@@ -2,12 +2,13 @@
  * Lamport clocks and vector clocks for the events and messages of a question: the timestamp of each event, the total
  * order, and which events happened before which.
  */
-import type { StepDiagram } from '../../simulation/diagram/types.ts';
+
 import { receive as receiveLamport } from '../../algorithms/logical-clocks/lamport.ts';
 import { happenedBefore, receive, tick, type VectorTime } from '../../algorithms/logical-clocks/vector.ts';
-import { formatAll } from '../../core/text/plural.ts';
 import { nodeId } from '../../core/protocol.ts';
+import { formatAll } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
+import type { StepDiagram } from '../../simulation/diagram/types.ts';
 import { InputError } from './input.ts';
 import {
   type LogicalEvent,

@@ -1,15 +1,15 @@
 /** Mutual exclusion: some processes request the critical section at the same time, and take turns. */
 
-import type { EventOf } from '../../runtime/history.ts';
 import { type BuiltInLock, kindsOf, lockNames, locks } from '../../algorithms/locks/index.ts';
-import { didYouMean, listChoices, matchName } from '../../core/text/names.ts';
-import type { Node } from '../../runtime/node/node.ts';
-import { formatAll, pluralise } from '../../core/text/plural.ts';
 import type { NodeId, Protocol } from '../../core/protocol.ts';
-import { formatMutexSheet } from '../../simulation/scenario/catalog/mutex/sheet.ts';
-import type { Run } from '../../simulation/scenario/scenario.ts';
+import { didYouMean, listChoices, matchName } from '../../core/text/names.ts';
+import { formatAll, pluralise } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { milliseconds, seconds, sum } from '../../core/time.ts';
+import type { EventOf } from '../../runtime/history.ts';
+import type { Node } from '../../runtime/node/node.ts';
+import { formatMutexSheet } from '../../simulation/scenario/catalog/mutex/sheet.ts';
+import type { Run } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, deliveriesOf, eventsOf, messageEventsOf, processName, processNode } from './cluster.ts';
 import { formatLength, formatTotal, messageName } from './format.ts';
 import { mismatch } from './input.ts';

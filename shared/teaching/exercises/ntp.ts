@@ -5,9 +5,10 @@
  * NTP's offset is the server's clock minus the client's. That is the adjustment of the client, and the opposite of what
  * Lockstep calls the client's offset.
  */
-import type { StepDiagram } from '../../simulation/diagram/types.ts';
+
 import { formatAll } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
+import type { StepDiagram } from '../../simulation/diagram/types.ts';
 import { formatClock, formatLength, formatOperand, formatTwelveHourClock } from './format.ts';
 import { InputError } from './input.ts';
 import { type NtpQuestion, parseNtpQuestion, type Times } from './ntp-input.ts';

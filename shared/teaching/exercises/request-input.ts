@@ -1,7 +1,7 @@
 /** Parses the processes of the mutual exclusion exercise, and their requests: `1,3`, or `0=8,2=12` with timestamps. */
 import { type BuiltInLock, lockNames, locks } from '../../algorithms/locks/index.ts';
-import { listChoices } from '../../core/text/names.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { listChoices } from '../../core/text/names.ts';
 import { InputError, maxNodes, mismatch, parseInteger, requireDistinct, splitList } from './input.ts';
 import { idRange, mentionsZero, parseId, parseIds, parseNodes, requireKnown } from './process-input.ts';
 import type { Input } from './types.ts';

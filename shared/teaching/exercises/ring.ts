@@ -2,12 +2,13 @@
  * The elections on a ring. In `ring`, a message collects the ids of all running processes. In `chang-roberts`, it
  * carries only the highest id so far.
  */
-import type { EventOf } from '../../runtime/history.ts';
-import { didYouMean, listChoices, matchName } from '../../core/text/names.ts';
+
 import type { NodeId } from '../../core/protocol.ts';
+import { didYouMean, listChoices, matchName } from '../../core/text/names.ts';
+import { formatTable } from '../../core/text/table.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import { formatRingSheet } from '../../simulation/scenario/catalog/election/sheet.ts';
 import type { Run } from '../../simulation/scenario/scenario.ts';
-import { formatTable } from '../../core/text/table.ts';
 import { deliveriesOf } from './cluster.ts';
 import {
   describeElection,

@@ -2,10 +2,11 @@
  * An exercise turns the student's numbers into a scenario, and the run of that scenario into an answer. A calculation is
  * an exercise that needs no run, because its input already has every time and message.
  */
-import type { StepDiagram } from '../../simulation/diagram/types.ts';
+
+import type { NodeId, Protocol } from '../../core/protocol.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Node } from '../../runtime/node/node.ts';
-import type { NodeId, Protocol } from '../../core/protocol.ts';
+import type { StepDiagram } from '../../simulation/diagram/types.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
 
 export type Flag =

@@ -25,11 +25,7 @@ export interface Ban {
 /** Returns the innermost module around a file. */
 const moduleOf = (architecture: Architecture, path: string): string | undefined =>
   Object.keys(architecture)
-    .filter(
-      (module) =>
-        
-        (path === module || (module.endsWith('/') && path.startsWith(module))),
-    )
+    .filter((module) => path === module || (module.endsWith('/') && path.startsWith(module)))
     .sort((a, b) => b.length - a.length)[0];
 
 const typescript = (sources: Sources): readonly (readonly [string, string])[] =>

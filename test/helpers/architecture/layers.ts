@@ -6,22 +6,40 @@ const modules = (names: readonly string[], rules: Architecture[string]): Archite
   Object.fromEntries(names.map((name) => [name, rules]));
 /** Each layer may import itself and those before it. */
 const stack = (layers: readonly (readonly string[])[], rules: Architecture[string]): Architecture =>
-  Object.assign({}, ...layers.map((layer, i) => modules(layer, { ...rules, imports: [...rules.imports, ...layers.slice(0, i + 1).flat()] })));
+  Object.assign(
+    {},
+    ...layers.map((layer, i) =>
+      modules(layer, { ...rules, imports: [...rules.imports, ...layers.slice(0, i + 1).flat()] }),
+    ),
+  );
 
 const core = ['shared/core/'];
-export const algorithms = under('shared/algorithms', 'clocks/', 'elections/', 'locks/', 'logical-clocks/', 'failure-detector/', 'retransmission/', 'ledger/');
+export const algorithms = under(
+  'shared/algorithms',
+  'clocks/',
+  'elections/',
+  'locks/',
+  'logical-clocks/',
+  'failure-detector/',
+  'retransmission/',
+  'ledger/',
+);
 /** The raw clock and the disciplined clock. No algorithm may import the raw one. */
 export const clockModels = under('shared/algorithms/clocks', 'oscillator.ts', 'disciplined.ts');
 const node = under('shared/runtime', 'node/', 'program/');
 const runtime = ['shared/runtime/', 'shared/runtime/driver/', ...node];
 const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/teaching/']];
 
-const pure = (...imports: readonly string[]) => ({ imports: [...core, ...imports], packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue'] });
+const pure = (...imports: readonly string[]) => ({
+  imports: [...core, ...imports],
+  packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue'],
+});
 const family = (...others: readonly string[]) => pure(...under('shared/algorithms', ...others));
 
 /** A service runs algorithms only through a node. */
 const library = [...core, ...clockModels, ...upper.flat()];
-const service = (...imports: readonly string[]) => ({ imports: [...library, ...imports], packages: 'any', mayImportAnyType: true }) as const;
+const service = (...imports: readonly string[]) =>
+  ({ imports: [...library, ...imports], packages: 'any', mayImportAnyType: true }) as const;
 /** The parts of the console that also run in a browser. */
 const monitor = under('services/console', 'monitor/', 'protocol/', 'control/process-control.ts');
 const server = ['services/console/', ...under('services/console/protocol', 'node-frames.ts', 'viewer-frames.ts')];
@@ -35,7 +53,11 @@ export const architecture: Architecture = {
   'shared/algorithms/elections/': family('failure-detector/'),
   'shared/algorithms/locks/': family('retransmission/', 'ledger/'),
   ...modules(node, pure(...node, ...algorithms)),
-  'shared/runtime/driver/': pure(...runtime, ...clockModels, ...under('shared/algorithms', 'clocks/', 'logical-clocks/')),
+  'shared/runtime/driver/': pure(
+    ...runtime,
+    ...clockModels,
+    ...under('shared/algorithms', 'clocks/', 'logical-clocks/'),
+  ),
 
   ...modules(['services/common/', 'services/node/'], service('services/common/')),
   'services/starter/': pure(...library),
@@ -43,11 +65,14 @@ export const architecture: Architecture = {
   ...modules(server, service('services/common/', ...monitor, ...server)),
   'services/lab/': service('services/common/', 'services/starter/', 'services/lab/mutants/', ...monitor, ...server),
   'services/lab/mutants/': service(...algorithms),
-  ...stack(web.map((layer) => [layer]), {
-    imports: [...library, ...monitor, 'shared/algorithms/logical-clocks/', 'services/starter/'],
-    packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'fflate', 'pyodide'],
-    mayImportAnyType: true,
-  }),
+  ...stack(
+    web.map((layer) => [layer]),
+    {
+      imports: [...library, ...monitor, 'shared/algorithms/logical-clocks/', 'services/starter/'],
+      packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'fflate', 'pyodide'],
+      mayImportAnyType: true,
+    },
+  ),
   ...modules(under('services/web', 'vite.config.ts', 'vite-plugins/'), service('services/web/vite-plugins/')),
   'grafana/': service('services/web/styles/', ...algorithms),
 };

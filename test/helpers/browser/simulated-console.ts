@@ -16,19 +16,19 @@ import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { ConsoleEvent, HelloFrame, SetupView } from '../../../services/console/protocol/live-frames.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
+import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
+import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
+import { later, milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
-import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import type { State } from '../../../shared/runtime/node/node.ts';
-import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
+import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
+import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
+import { awaitedBy, structureOf } from '../../../shared/runtime/view.ts';
 import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { injectFault } from '../../../shared/simulation/simulator/inject.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { later, milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
-import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
-import { awaitedBy, structureOf } from '../../../shared/runtime/view.ts';
 
 export const tickMs = 100;
 

@@ -1,16 +1,16 @@
 /** Checks and queries on the history of a cluster of processes or containers. */
 
+import { type Algorithm, electionDefaults, type Mode } from '../../../shared/algorithms/elections/config.ts';
+import { isElectionKind } from '../../../shared/algorithms/elections/index.ts';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { commandTermOf } from '../../../shared/checkers/election/terms.ts';
 import { ElectionChecker } from '../../../shared/checkers/election.ts';
 import { isFailure, observerAssumptions, type Verdict } from '../../../shared/checkers/verdict.ts';
-import { type Algorithm, electionDefaults, type Mode } from '../../../shared/algorithms/elections/config.ts';
-import { isElectionKind } from '../../../shared/algorithms/elections/index.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Assumption } from '../../../shared/core/assumptions.ts';
 import { fullNameOf } from '../../../shared/core/message-names.ts';
 import { compareTerms, incarnation, nodeId, type Term } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 
 export interface ElectionOptions {
   readonly algorithm?: Algorithm;

@@ -1,9 +1,10 @@
 /** The line protocol as a program sees it: conversations with every input and action, and the keys of their inputs. */
+
+import { milliseconds, seconds } from '../../../shared/core/time.ts';
 import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
 import { parseAnswer } from '../../../shared/runtime/program/answer.ts';
 import { programLimits, protocolVersion } from '../../../shared/runtime/program/protocol.ts';
 import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
-import { milliseconds, seconds } from '../../../shared/core/time.ts';
 import { createProgram } from '../../programs/in-process.ts';
 import { Probe } from '../../programs/probe.mjs';
 import { keyPaths } from './key-paths.ts';

@@ -2,19 +2,26 @@
  * A simulated cluster with a clock checker. The checker observes every event, and also checks every error bound at
  * regular intervals, so that it misses no violation between two clock segments or at the end of a run.
  */
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
-import type { Verdict } from '../../../shared/checkers/verdict.ts';
+
 import { defaults as berkeleyDefaults } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { defaults as marzulloDefaults } from '../../../shared/algorithms/clocks/marzullo/marzullo.ts';
+import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
+import { type Duration, later, milliseconds, none, type Ppm, ppm, type TrueTime } from '../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { type ClockAlgorithmName, type Node, type NodeConfig, node, type Role } from '../../../shared/runtime/node/node.ts';
+import {
+  type ClockAlgorithmName,
+  type Node,
+  type NodeConfig,
+  node,
+  type Role,
+} from '../../../shared/runtime/node/node.ts';
 import type { ClockAt } from '../../../shared/runtime/oracle.ts';
-import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { type Duration, later, milliseconds, none, type Ppm, ppm, type TrueTime } from '../../../shared/core/time.ts';
 
 export interface Clock {
   readonly offset?: Duration;

@@ -1,6 +1,7 @@
 /** The base experiment of the measurement tests: one Cristian reading, repeated over many runs. */
-import type { ClockExperiment } from '../../../shared/simulation/simulator/measure-clocks.ts';
+
 import { milliseconds, none, ppm } from '../../../shared/core/time.ts';
+import type { ClockExperiment } from '../../../shared/simulation/simulator/measure-clocks.ts';
 import { lan } from './clock-cluster.ts';
 
 export const oneReading: ClockExperiment = {

@@ -3,12 +3,12 @@
  * delay. A real node holds a message in a timer for its link delay, so messages are late too.
  */
 import { needsExactDelay, needsExactTimer } from '../../../services/node/exact-timers.ts';
-import { maxDelayOf, slowestOf } from '../../../shared/runtime/faults/delay.ts';
 import { randomInteger, stream } from '../../../shared/core/random.ts';
+import { maxDelayOf, slowestOf } from '../../../shared/runtime/faults/delay.ts';
+import { delaysOf } from '../../../shared/runtime/tuning.ts';
 import { checkRun, type Run, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { delaysOf } from '../../../shared/runtime/tuning.ts';
 
 const tickUs = 15_625;
 

@@ -1,18 +1,19 @@
 /** A simulated cluster that elects its leader, with an election checker. */
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
-import { isFailure, type Verdict } from '../../../shared/checkers/verdict.ts';
+
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { type ElectionConfig, electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { electionDescriptorOf, electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { ElectionChecker } from '../../../shared/checkers/election.ts';
+import { isFailure, type Verdict } from '../../../shared/checkers/verdict.ts';
+import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
+import { type Duration, later, milliseconds, none, ppm, type TrueTime } from '../../../shared/core/time.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { type Choice, type ClockAlgorithmName, type Node, node, type Role } from '../../../shared/runtime/node/node.ts';
-import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
 import type { Process } from '../../../shared/simulation/simulator/process.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { type Duration, later, milliseconds, none, ppm, type TrueTime } from '../../../shared/core/time.ts';
 
 export interface Setup {
   readonly seed?: number;

@@ -3,9 +3,9 @@
  * while it plays.
  */
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { release } from '../../../shared/core/release.ts';
 import { writeHistory } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
-import { release } from '../../../shared/core/release.ts';
 import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
 import { checkRun, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';

@@ -6,7 +6,12 @@
 import TinyQueue from 'tinyqueue';
 import { type MutexConfig, mutexDefaults, type Workload } from '../../../shared/algorithms/locks/config.ts';
 import type { MutexEvent } from '../../../shared/algorithms/locks/events.ts';
-import { type MutexProtocol, type MutexState, type MutexTypes, mutex } from '../../../shared/algorithms/locks/mutex-protocol.ts';
+import {
+  type MutexProtocol,
+  type MutexState,
+  type MutexTypes,
+  mutex,
+} from '../../../shared/algorithms/locks/mutex-protocol.ts';
 import {
   type Effect,
   type Input,

@@ -2,11 +2,11 @@
 import type { Average } from '../../../shared/algorithms/clocks/agreement.ts';
 import type { Estimator } from '../../../shared/algorithms/clocks/cristian/estimators.ts';
 import { type Discipline, disciplineNames } from '../../../shared/algorithms/clocks/disciplines/index.ts';
-import type { Delay } from '../../../shared/runtime/faults/delay.ts';
-import { partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { between, pick, type Random, stream } from '../../../shared/core/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../../shared/core/time.ts';
+import type { Delay } from '../../../shared/runtime/faults/delay.ts';
+import { partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
 import { type Clock, ClockCluster } from './clock-cluster.ts';
 
 const span = seconds(24);

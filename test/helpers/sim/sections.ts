@@ -1,13 +1,17 @@
 /** Runs critical sections in a whole simulated cluster, with a mutual exclusion checker. */
 
 import { isFailure, type Verdict } from '../../../shared/checkers/verdict.ts';
+import { milliseconds } from '../../../shared/core/time.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Run, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
-import { type MeasuredMutex, type MutexExperiment, measureMutex } from '../../../shared/simulation/simulator/measure-mutex.ts';
+import {
+  type MeasuredMutex,
+  type MutexExperiment,
+  measureMutex,
+} from '../../../shared/simulation/simulator/measure-mutex.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds } from '../../../shared/core/time.ts';
 
 type Options = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;
 

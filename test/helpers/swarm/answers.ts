@@ -1,14 +1,14 @@
 /** Asks the web UI, `status` and the replay of a saved history the same questions, at one moment of a console. */
 import { expect } from 'vitest';
 import { formatStatus, plain } from '../../../services/lab/terminal/table.ts';
+import { Recording } from '../../../services/web/data/simulation/worker/recording.ts';
 import { describeOutcome } from '../../../services/web/views/overview/election-diagram.ts';
 import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
-import { Recording } from '../../../services/web/data/simulation/worker/recording.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import { isNote } from '../../../shared/runtime/history.ts';
 import { headerOf, inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
-import { isNote } from '../../../shared/runtime/history.ts';
 
 function eventsOf({ history }) {
   const events = [];

@@ -5,11 +5,11 @@
  */
 
 import { Cluster } from '../../../shared/checkers/cluster.ts';
-import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { decodeReason } from '../../../shared/core/reasons.ts';
+import { ppm, seconds } from '../../../shared/core/time.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import type { RandomClusterOptions } from '../../../shared/simulation/simulator/random-cluster.ts';
-import { ppm, seconds } from '../../../shared/core/time.ts';
 
 type Kind = HistoryEvent['kind'];
 const on =

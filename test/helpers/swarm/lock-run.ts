@@ -5,22 +5,31 @@
  * enter again.
  */
 
-import { MutexChecker } from '../../../shared/checkers/mutex.ts';
-import type { Verdict } from '../../../shared/checkers/verdict.ts';
-import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../../../shared/algorithms/elections/config.ts';
-import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
 import { type MutexAlgorithm, mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { type LockMutator, noMutation } from '../../../shared/algorithms/locks/options.ts';
-import { node, type Role } from '../../../shared/runtime/node/node.ts';
+import { MutexChecker } from '../../../shared/checkers/mutex.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { between, type Random, stream } from '../../../shared/core/random.ts';
+import {
+  type Duration,
+  later,
+  milliseconds,
+  none,
+  ppm,
+  seconds,
+  sum,
+  type TrueTime,
+} from '../../../shared/core/time.ts';
+import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import { node, type Role } from '../../../shared/runtime/node/node.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { type Duration, later, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../../../shared/core/time.ts';
 
 export interface LockRunSetup {
   readonly seed: number;

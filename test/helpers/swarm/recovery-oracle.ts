@@ -5,13 +5,14 @@
  * The running nodes that can reach each other form a group. In each group the members follow one leader and run the
  * same algorithms, waiting members enter the critical section, and the clocks agree with the leader's.
  */
+
+import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
-import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { configOf, type Run, type Scenario, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
-import type { TrueTime } from '../../../shared/core/time.ts';
 
 export type Goal = 'leader' | 'algorithms' | 'lock' | 'clocks';
 

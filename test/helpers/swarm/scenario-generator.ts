@@ -7,13 +7,13 @@ import { stringify } from 'yaml';
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
-import { nemesisKinds } from '../../../shared/runtime/faults/nemesis.ts';
-import { profiles } from '../../../shared/runtime/faults/profiles.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { pick, type Random, randomInteger, stream } from '../../../shared/core/random.ts';
+import { nemesisKinds } from '../../../shared/runtime/faults/nemesis.ts';
+import { profiles } from '../../../shared/runtime/faults/profiles.ts';
+import { choices, messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { readScenarioSource } from '../../../shared/simulation/scenario/file/source.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { choices, messageKinds } from '../../../shared/runtime/wire/wire.ts';
 
 export interface RandomFile {
   readonly value: Readonly<Record<string, unknown>>;

@@ -4,9 +4,9 @@ import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { NodeRecord } from '../../../services/console/monitor/node-record.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
-import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
+import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 
 export const cluster = [
   { id: nodeId(1), name: 'kmc', role: 'member' as const },

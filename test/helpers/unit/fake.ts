@@ -1,6 +1,7 @@
 /** Programs that run inside the test, and small scenarios for them. */
-import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+
 import { milliseconds, seconds } from '../../../shared/core/time.ts';
+import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 
 /** `create` is called for each start of a node. It returns a function from an input line to the actions. */
 export function launcher(create) {

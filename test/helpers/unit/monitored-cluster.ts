@@ -5,13 +5,13 @@ import type { ConsoleEvent } from '../../../services/console/protocol/live-frame
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
+import { type MutexAlgorithm, mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
+import { type Incarnation, nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, ppm } from '../../../shared/core/time.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { type MutexAlgorithm, mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { node } from '../../../shared/runtime/node/node.ts';
-import { type Incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { milliseconds, ppm } from '../../../shared/core/time.ts';
 import { isUnexplainedViolation } from '../verdicts.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import { MutexChecker, type MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
-import type { EventBody, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { type FencingToken, incarnation, nodeId, type Term } from '../../../shared/core/protocol.ts';
 import { microseconds, type TrueTime } from '../../../shared/core/time.ts';
+import type { EventBody, HistoryEvent } from '../../../shared/runtime/history.ts';
 
 type Message = Extract<EventBody, { kind: 'message.sent' }>['message'];
 

@@ -1,6 +1,7 @@
 /** Runs an exercise in the simulator, for tests. */
-import { exercises } from '../../../shared/teaching/exercises/index.ts';
+
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { exercises } from '../../../shared/teaching/exercises/index.ts';
 
 export function solve(name, input = {}) {
   const task = exercises[name].prepare(input, false);

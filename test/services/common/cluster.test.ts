@@ -1,12 +1,6 @@
 /** Parsing of CLUSTER, which reports all errors together. */
 import { describe, expect, it } from 'vitest';
-import {
-  fingerprint,
-  membersOf,
-  needsConnection,
-  type Peer,
-  parseCluster,
-} from '../../../services/common/cluster.ts';
+import { fingerprint, membersOf, needsConnection, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 
 const valid = '1=kmc@kmc:4100,2=mit@127.0.0.1:4102, 101=mobile:device@[::1]:4100,103=ledger:ledger@ledger:4100';
 const cluster = (text: string): readonly Peer[] => {

@@ -4,11 +4,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createMeters } from '../../../services/common/metrics.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
-import { metricSamplesOf } from '../../../shared/runtime/metrics/samples.ts';
 import { type Exporter, metrics } from '../../../shared/runtime/metrics/metrics.ts';
+import { metricSamplesOf } from '../../../shared/runtime/metrics/samples.ts';
 
 const event = (fields: object): HistoryEvent =>
   ({

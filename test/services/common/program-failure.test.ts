@@ -1,10 +1,6 @@
 /** The failure of a program as a live node reports it. */
 import { expect, it } from 'vitest';
-import {
-  formatProgramFailures,
-  maxFailureLength,
-  toProgramFailure,
-} from '../../../services/common/program-failure.ts';
+import { formatProgramFailures, maxFailureLength, toProgramFailure } from '../../../services/common/program-failure.ts';
 import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
 

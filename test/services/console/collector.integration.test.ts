@@ -12,8 +12,8 @@ import { loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp } from '../../../services/console/server/http.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
-import { startTcpProxy } from '../../helpers/integration/tcp-proxy.ts';
 import { sendRequest } from '../../helpers/integration/console/web-client.ts';
+import { startTcpProxy } from '../../helpers/integration/tcp-proxy.ts';
 
 const key = Buffer.alloc(32, 1);
 

@@ -5,10 +5,10 @@
 import { afterEach, expect, it } from 'vitest';
 import { recordProcessFault } from '../../../services/console/control/process-control.ts';
 import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
-import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
-import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
+import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../shared/core/random.ts';
+import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { compareAnswers } from '../../helpers/swarm/answers.ts';
 import { amount, swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';

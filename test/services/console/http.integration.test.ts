@@ -2,9 +2,9 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startNodes } from '../../helpers/unit/fake-nodes.ts';
 import { startTestConsole, type TestConsole } from '../../helpers/integration/console/test-console.ts';
 import { sendRequest } from '../../helpers/integration/console/web-client.ts';
+import { startNodes } from '../../helpers/unit/fake-nodes.ts';
 
 let served: TestConsole;
 beforeAll(async () => {

@@ -1,8 +1,8 @@
 /** The live stream over real sockets: which viewers are admitted, what they receive, and when they are disconnected. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type FakeNode, startNodes } from '../../helpers/unit/fake-nodes.ts';
 import { startTestConsole, type TestConsole } from '../../helpers/integration/console/test-console.ts';
 import { openViewer, refusalStatus, type Viewer } from '../../helpers/integration/console/web-client.ts';
+import { type FakeNode, startNodes } from '../../helpers/unit/fake-nodes.ts';
 
 let served: TestConsole;
 let fakeNodes: Readonly<Record<string, FakeNode>>;

@@ -7,17 +7,25 @@
 import { describe, expect, it } from 'vitest';
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
-import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults, type Mode } from '../../../shared/algorithms/elections/config.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { type ClockAlgorithmName, node } from '../../../shared/runtime/node/node.ts';
+import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { between, type Random, stream } from '../../../shared/core/random.ts';
+import {
+  type Duration,
+  later,
+  microseconds,
+  milliseconds,
+  ppm,
+  seconds,
+  type TrueTime,
+} from '../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type ClockAlgorithmName, node } from '../../../shared/runtime/node/node.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { type Duration, later, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../../shared/core/time.ts';
 import { links } from '../../helpers/sim/election-cluster.ts';
 import { isReplay, swarm } from '../../helpers/swarm/swarm.ts';
 

@@ -1,9 +1,9 @@
 /** The web UI, the live stream and commands behind each common kind of reverse proxy. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startNodes } from '../../helpers/unit/fake-nodes.ts';
 import { type ProxyOptions, proxyTo } from '../../helpers/integration/console/proxy.ts';
 import { startTestConsole } from '../../helpers/integration/console/test-console.ts';
 import { openViewer, refusalStatus, sendRequest } from '../../helpers/integration/console/web-client.ts';
+import { startNodes } from '../../helpers/unit/fake-nodes.ts';
 
 const name = 'lab.example';
 /** The result of ALLOWED_HOSTS=lab.example and PUBLIC_URL=https://lab.example/user/ada/lab/. */

@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { startTimesync, type TimesyncPackage } from '../../../services/lab/bench/timesync.ts';
-import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
 import { milliseconds } from '../../../shared/core/time.ts';
+import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
 
 /** A busy machine only lengthens round trips, so each client uses its shortest one. */
 const fakeTimesync: TimesyncPackage = {

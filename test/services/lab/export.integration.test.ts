@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { up } from '../../helpers/integration/lab/command-line.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
-import { up } from '../../helpers/integration/lab/command-line.ts';
 
 it('replay finds no bug in the export of a cluster that was switched and lost a node', async () => {
   const cluster = await up(['--nodes', '3', '--clock', 'cristian'], {

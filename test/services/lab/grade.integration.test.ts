@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { assignments } from '../../../shared/teaching/assignments/index.ts';
+import { isRunning } from '../../helpers/integration/is-running.ts';
 import { readTree } from '../../programs/messy-class.ts';
 import { createWorkspace } from '../../programs/workspace.ts';
 import { zip } from '../../programs/zip.ts';
-import { isRunning } from '../../helpers/integration/is-running.ts';
 
 const solution = readFileSync(new URL('../../programs/solutions/cristian.mjs', import.meta.url), 'utf8').replace(
   /'[./\w]*\/lockstep.mjs'/,

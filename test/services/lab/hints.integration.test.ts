@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createProgramLauncher } from '../../../services/common/program/launcher.ts';
 import { runTrial } from '../../../shared/teaching/assignments/index.ts';
+import { temporaryFolder } from '../../helpers/run-command.ts';
 import { writeFiles } from '../../programs/messy-class.ts';
 import { hasPython } from '../../programs/released.ts';
 import { python } from '../../programs/solutions.ts';
 import { answerMs } from '../../programs/submissions.ts';
 import { trialOf } from '../../programs/trials.ts';
-import { temporaryFolder } from '../../helpers/run-command.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 

@@ -1,9 +1,9 @@
 /** Mutual exclusion scenarios on real processes, with the same checkers as in the simulator. */
 import { expect, it, vi } from 'vitest';
 import { runInRealTime } from '../../../services/lab/runner/real-time.ts';
+import { type Duration, seconds } from '../../../shared/core/time.ts';
 import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, seconds } from '../../../shared/core/time.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);

@@ -6,9 +6,9 @@ import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findCluster } from '../../../services/lab/client/find.ts';
 import { runLab } from '../../../services/lab/program.ts';
 import { findNode } from '../../../shared/core/text/names.ts';
+import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { commandNames } from '../../../shared/simulation/scenario/command-names.ts';
 import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
-import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 
 // No command may reach a real cluster.
 beforeAll(() => expect(findCluster(undefined).name).toBe('fake'));

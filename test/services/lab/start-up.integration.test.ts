@@ -41,7 +41,8 @@ function record(line: string, variables = {}) {
 
 const slowPackages = /node_modules\/(?!commander\/|pure-rand\/)/;
 const slowInternals = /undici|^NativeModule crypto$/;
-const algorithms = /^shared\/(?:algorithms\/(?:clocks|elections|locks|failure-detector)|runtime\/(?:node|driver|wire)|simulation\/simulator)\b/;
+const algorithms =
+  /^shared\/(?:algorithms\/(?:clocks|elections|locks|failure-detector)|runtime\/(?:node|driver|wire)|simulation\/simulator)\b/;
 const commands = /^services\/lab\/commands\/\w+\//;
 
 it.each<[line: string, output: string, forbidden: RegExp[], maxFiles: number, variables?: object]>([

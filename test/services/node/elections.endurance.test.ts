@@ -6,8 +6,8 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { ElectionView, StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchHistory, sendCommand } from '../../../services/lab/client/console-client.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { compareTerms, type Term } from '../../../shared/core/protocol.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import {
   commandsOf,
   type ElectionOptions,

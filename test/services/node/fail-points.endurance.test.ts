@@ -9,7 +9,9 @@ import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
 
-const preloaded = { NODE_OPTIONS: `--import=${fileURLToPath(new URL('../../helpers/endurance/fail-point.ts', import.meta.url))}` };
+const preloaded = {
+  NODE_OPTIONS: `--import=${fileURLToPath(new URL('../../helpers/endurance/fail-point.ts', import.meta.url))}`,
+};
 const work = { MUTEX_THINK_MS: '100', MUTEX_HOLD_MS: '1:10', LOG_LEVEL: 'warn' };
 
 it('no invariant is violated if the ledger or a candidate is killed before or after a write', async () => {

@@ -4,7 +4,12 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
 import { sendRequest } from '../../helpers/integration/console/web-client.ts';
 import { authenticate, connect, identityOf, type TestClient } from '../../helpers/integration/node/clients.ts';
-import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from '../../helpers/integration/node/local-cluster.ts';
+import {
+  createLocalCluster,
+  type LocalCluster,
+  until,
+  waitUntilSynchronised,
+} from '../../helpers/integration/node/local-cluster.ts';
 
 // The test acts as node 1. Node 2 receives the invalid input, and node 3 is the leader.
 const victim = 2;

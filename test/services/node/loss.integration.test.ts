@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
-import { type Child, createLocalCluster, type LocalCluster, type State, until } from '../../helpers/integration/node/local-cluster.ts';
+import {
+  type Child,
+  createLocalCluster,
+  type LocalCluster,
+  type State,
+  until,
+} from '../../helpers/integration/node/local-cluster.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

@@ -15,7 +15,9 @@ import { until } from '../../helpers/integration/node/local-cluster.ts';
 it('the ledger accepts writes again after a restart with fewer members, and the console reports no bug', async () => {
   const volumes = mkdtempSync(join(tmpdir(), 'lockstep-volumes-'));
   onTestFinished(() => rmSync(volumes, { recursive: true, force: true }));
-  cpSync(new URL('../../fixtures/released/86be207/volumes-after-switch', import.meta.url), volumes, { recursive: true });
+  cpSync(new URL('../../fixtures/released/86be207/volumes-after-switch', import.meta.url), volumes, {
+    recursive: true,
+  });
   const stored = (name: string) => JSON.parse(readFileSync(join(stateDirIn(volumes, name), 'node.json'), 'utf8'));
   const before = stored('ledger').register;
   expect(before).toMatchObject({ value: 154, generation: 4, highest: { term: { number: 10, node: 5 } } });

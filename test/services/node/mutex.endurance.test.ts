@@ -5,9 +5,9 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { fetchHistory, sendCommand } from '../../../services/lab/client/console-client.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { compareTokens, type FencingToken } from '../../../shared/core/protocol.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { type TestCluster, up, withSharedCluster } from '../../helpers/integration/lab/command-line.ts';
 import { prepareHistory } from '../../helpers/prepare-history.ts';

@@ -6,7 +6,12 @@ import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { privateFolder } from '../../../services/lab/client/run-file.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
-import { createLocalCluster, type Env, type LocalCluster, until } from '../../helpers/integration/node/local-cluster.ts';
+import {
+  createLocalCluster,
+  type Env,
+  type LocalCluster,
+  until,
+} from '../../helpers/integration/node/local-cluster.ts';
 
 const root = join(import.meta.dirname, '../../..');
 

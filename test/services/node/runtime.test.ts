@@ -6,13 +6,13 @@ import type { OutgoingFrame } from '../../../services/node/mesh/outbox.ts';
 import { NodeRuntime } from '../../../services/node/runtime.ts';
 import { createOscillator } from '../../../shared/algorithms/clocks/oscillator.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
-import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { MessageCounter } from '../../../shared/runtime/driver/counts.ts';
-import { VirtualClock } from '../../../shared/runtime/driver/virtual-clock.ts';
-import { node } from '../../../shared/runtime/node/node.ts';
 import { incarnation, type NodeId, nodeId, type PersistentState } from '../../../shared/core/protocol.ts';
 import { microseconds, milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
+import { MessageCounter } from '../../../shared/runtime/driver/counts.ts';
+import { VirtualClock } from '../../../shared/runtime/driver/virtual-clock.ts';
+import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { node } from '../../../shared/runtime/node/node.ts';
 import { nodeConfig } from '../../../shared/runtime/tuning.ts';
 
 let runtime: NodeRuntime;

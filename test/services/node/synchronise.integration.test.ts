@@ -5,7 +5,12 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { ppm } from '../../../shared/core/time.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
-import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from '../../helpers/integration/node/local-cluster.ts';
+import {
+  createLocalCluster,
+  type LocalCluster,
+  until,
+  waitUntilSynchronised,
+} from '../../helpers/integration/node/local-cluster.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

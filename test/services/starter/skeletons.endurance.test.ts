@@ -10,9 +10,9 @@ import { createProgramLauncher } from '../../../services/common/program/launcher
 import { languages, skeletonOf } from '../../../services/starter/kit.ts';
 import { assignments, runTrial, trialsOf } from '../../../shared/teaching/assignments/index.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
+import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 import { python } from '../../programs/solutions.ts';
 import { answerMs } from '../../programs/submissions.ts';
-import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
 const invariants = {
   clock: 'clock.precision',

@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { lecturersFolder } from '../../programs/lecturers-folder.ts';
-import { temporaryFolder } from '../../helpers/run-command.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { bullyInJavaScript, codeViewOf } from '../../helpers/browser/code-view.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
+import { temporaryFolder } from '../../helpers/run-command.ts';
+import { lecturersFolder } from '../../programs/lecturers-folder.ts';
 
 function writeFolder(files: Readonly<Record<string, string>>): string {
   const folder = temporaryFolder();

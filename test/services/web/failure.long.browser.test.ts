@@ -2,8 +2,8 @@
 import { get } from 'node:http';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
-import { createWorkspace, silentBully, suggestedCommand } from '../../programs/workspace.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { createWorkspace, silentBully, suggestedCommand } from '../../programs/workspace.ts';
 
 async function readUrl(server) {
   for await (const line of createInterface(server.stdout)) if (line.startsWith('http://')) return line;

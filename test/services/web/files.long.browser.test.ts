@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
-import { recordsOf, releasedPath as released } from '../../helpers/interface/records.ts';
-import { parseHistory } from '../../helpers/released-history.ts';
-import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { codeViewOf } from '../../helpers/browser/code-view.ts';
 import { startLab } from '../../helpers/browser/lab.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
+import { recordsOf, releasedPath as released } from '../../helpers/interface/records.ts';
+import { parseHistory } from '../../helpers/released-history.ts';
+import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
 const longTimeout = { timeout: 60_000 };
 

@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import type { Route } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { spawnLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
-import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 
 const longTimeout = { timeout: 60_000 };
 

@@ -1,8 +1,8 @@
 /** The static site opens a scenario file, shows its mistakes, and shares its run. */
 import { expect, it, onTestFinished } from 'vitest';
-import { lockstep } from '../../helpers/run-command.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
+import { lockstep } from '../../helpers/run-command.ts';
 
 it('opens a printed scenario, and opens the same run from its URL', async () => {
   const [site, browser] = await Promise.all([serveSite(), startChromium()]);

@@ -3,13 +3,13 @@
  * that was paused earlier while idle.
  */
 import { expect, it } from 'vitest';
-import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
+import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import { checkRun, type Scenario, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const exactClock = { offset: milliseconds(0), drift: ppm(0) };

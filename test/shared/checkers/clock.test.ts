@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
-import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/core/time.ts';
 
 const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 type Fields = Partial<Record<keyof ClockSegment, unknown>>;

@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { berkeley, defaults } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { mutants } from '../../../shared/algorithms/clocks/berkeley/mutants.ts';
 import { alterSentMessages, mutateSteps } from '../../../shared/algorithms/clocks/mutant.ts';
+import { ppm, seconds } from '../../../shared/core/time.ts';
 import { headerOf, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
 import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
 import { outlier } from '../../../shared/simulation/scenario/catalog/clock/averaging.ts';
 import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { ppm, seconds } from '../../../shared/core/time.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 

@@ -6,9 +6,9 @@ import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
 import { ElectionChecker } from '../../../shared/checkers/election.ts';
 import { MutexChecker } from '../../../shared/checkers/mutex.ts';
+import { ppm } from '../../../shared/core/time.ts';
 import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { ppm } from '../../../shared/core/time.ts';
 
 const createCheckers = (dispatcher?: Dispatcher) => [
   new ClockChecker({ rho: ppm(200) }, dispatcher),

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { findBugs } from '../../../services/lab/mutants/mutant.ts';
 import { type Mutation, mutateEffects, mutateInputs, mutateMessages } from '../../../services/lab/mutants/mutations.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
+import { microseconds, seconds, type TrueTime } from '../../../shared/core/time.ts';
 import { checkerOf, checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { microseconds, seconds, type TrueTime } from '../../../shared/core/time.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 
 const withLedger = { a: {}, b: {}, c: {}, ledger: { role: 'ledger' } };

@@ -1,9 +1,9 @@
 /** Tests which events break an assumption, for how long, and when a cluster is calm. */
 import { describe, expect, it } from 'vitest';
+import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
 import { ElectionChecker } from '../../../shared/checkers/election.ts';
 import { Observer } from '../../../shared/checkers/observer.ts';
-import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { seconds } from '../../../shared/core/time.ts';
 import { MutexHistory } from '../../helpers/unit/mutex-history.ts';
 

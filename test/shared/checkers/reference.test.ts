@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { invariantDescriptions } from '../../../services/web/text/invariants.ts';
+import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { clockAssumptions, detectorAssumptions } from '../../../shared/checkers/invariant-assumptions.ts';
 import { invariants } from '../../../shared/checkers/invariants.ts';
-import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { assumptions } from '../../../shared/core/assumptions.ts';
 
 const page = readFileSync('docs/reference/invariants.md', 'utf8');

@@ -1,10 +1,10 @@
 /** Settings that cannot work together are named with their values. The defaults never conflict. */
 import { expect, it } from 'vitest';
-import { findSettingsConflicts } from '../../../shared/checkers/settings.ts';
 import { electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { findSettingsConflicts } from '../../../shared/checkers/settings.ts';
+import { delaysOf } from '../../../shared/runtime/tuning.ts';
 import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
 import { configOf } from '../../../shared/simulation/scenario/scenario.ts';
-import { delaysOf } from '../../../shared/runtime/tuning.ts';
 
 function conflictsOf(fields: object): readonly string[] {
   const read = readScenario({ lockstep: 2, name: 'settings', nodes: 3, ...fields });

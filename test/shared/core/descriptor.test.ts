@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { clockAlgorithms } from '../../../shared/algorithms/clocks/index.ts';
 import { clockSchemas } from '../../../shared/algorithms/clocks/messages.ts';
-import { heartbeatShapes } from '../../../shared/algorithms/failure-detector/messages.ts';
 import { elections } from '../../../shared/algorithms/elections/index.ts';
 import { electionShapes } from '../../../shared/algorithms/elections/messages.ts';
+import { heartbeatShapes } from '../../../shared/algorithms/failure-detector/messages.ts';
 import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { lockMessages } from '../../../shared/algorithms/locks/messages.ts';
 import { kindFor, type Purpose } from '../../../shared/core/descriptor.ts';

@@ -1,7 +1,5 @@
 /** The names of a program's messages, and their use in counts, link faults and exports. */
 import { describe, expect, it } from 'vitest';
-import { parseLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
-import { MessageCounter } from '../../../shared/runtime/driver/counts.ts';
 import {
   displayNameOf,
   fullNameOf,
@@ -9,6 +7,8 @@ import {
   programFamilyOf,
   selectsMessage,
 } from '../../../shared/core/message-names.ts';
+import { MessageCounter } from '../../../shared/runtime/driver/counts.ts';
+import { parseLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { describeEvent } from '../../../shared/simulation/report/transcript.ts';
 
 describe('the name of a message', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type ClockSegment, clockAt, errorAt, isWithinBound, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { type Duration, microseconds, ppm, type TrueTime } from '../../../shared/core/time.ts';
+import { type ClockSegment, clockAt, errorAt, isWithinBound, pendingAt } from '../../../shared/runtime/oracle.ts';
 
 const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 const us = microseconds;

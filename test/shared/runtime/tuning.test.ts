@@ -1,15 +1,15 @@
 /** Very slow links, as over a satellite. Timeouts grow with the delay, unless they are configured. */
 import { expect, it } from 'vitest';
 import { protocolConfig } from '../../../services/common/config/protocol-config.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/core/time.ts';
 import { constantDelay, p90DelayOf, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import { errorAt } from '../../../shared/runtime/oracle.ts';
-import { nodeId } from '../../../shared/core/protocol.ts';
+import { delaysOf, electionConfigOf, tuneForDelays } from '../../../shared/runtime/tuning.ts';
 import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
 import { checkRun, configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { toScenarioFile } from '../../../shared/simulation/scenario/text.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/core/time.ts';
-import { delaysOf, electionConfigOf, tuneForDelays } from '../../../shared/runtime/tuning.ts';
 import { randomScenario } from '../../helpers/swarm/scenario-generator.ts';
 
 const slow: Scenario = {

@@ -7,12 +7,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { milliseconds } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { type ClockSegment, errorAt } from '../../../shared/runtime/oracle.ts';
 import { defaultNodes } from '../../../shared/simulation/scenario/default-cluster.ts';
 import type * as Reader from '../../../shared/simulation/scenario/file/reader.ts';
 import type * as Runner from '../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds } from '../../../shared/core/time.ts';
 
 const checkout = process.argv[2] ?? resolve(import.meta.dirname, '../../..');
 /** Releases before 0.5.0 have other folders. */

@@ -61,7 +61,18 @@ export const parts: readonly Part[] = [
     name: 'hours',
     description: `${hours} simulated cluster-hours with random faults, on all cores`,
     load: 'computes',
-    commands: [['test:swarm', '--hours', hours, '--budget', '0s', 'test/shared/runtime/faults/nemesis.swarm.test.ts', '-t', 'cluster-hours']],
+    commands: [
+      [
+        'test:swarm',
+        '--hours',
+        hours,
+        '--budget',
+        '0s',
+        'test/shared/runtime/faults/nemesis.swarm.test.ts',
+        '-t',
+        'cluster-hours',
+      ],
+    ],
   },
   {
     name: 'mutation',
@@ -133,10 +144,7 @@ export const parts: readonly Part[] = [
     load: 'waits',
     needs: ['chrony'],
     commands: [
-      [
-        'test:endurance',
-        ...testsIn('endurance', [histories, programs, installed, ...assignments, ...simulations]),
-      ],
+      ['test:endurance', ...testsIn('endurance', [histories, programs, installed, ...assignments, ...simulations])],
     ],
   },
   {

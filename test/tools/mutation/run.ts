@@ -28,7 +28,8 @@ import { areas, drawSample, findStale, type Mutation, readMutations } from './li
 const root = join(import.meta.dirname, '../../..');
 /** The suites that start no cluster of processes. */
 const suites = ['unit', 'golden', 'sim', 'slow'];
-const under = (folder: string, ...names: readonly string[]): readonly string[] => names.map((name) => `test/${folder}/${name}`);
+const under = (folder: string, ...names: readonly string[]): readonly string[] =>
+  names.map((name) => `test/${folder}/${name}`);
 const modelCheck = 'test/shared/simulation/model-check/';
 /** The closest tests of each area, as path filters for vitest. */
 const close: Readonly<Record<string, readonly string[]>> = {
@@ -36,7 +37,10 @@ const close: Readonly<Record<string, readonly string[]>> = {
   clocks: under('shared', 'algorithms/clocks/', 'runtime/driver/virtual-clock'),
   elections: [...under('shared', 'algorithms/failure-detector/', 'algorithms/elections/', 'runtime/node/'), modelCheck],
   locks: [...under('shared/algorithms', 'locks/', 'retransmission/', 'ledger/'), modelCheck],
-  cluster: [...under('shared/algorithms', 'retransmission/', 'failure-detector/', 'logical-clocks/'), 'test/shared/runtime/'],
+  cluster: [
+    ...under('shared/algorithms', 'retransmission/', 'failure-detector/', 'logical-clocks/'),
+    'test/shared/runtime/',
+  ],
   services: ['test/shared/core/backoff', ...under('services', 'common/', 'node/', 'console/', 'lab/')],
 };
 

@@ -6,8 +6,8 @@
 
 import type { Command } from 'commander';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { shownStatusOf } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { type Duration, formatUnsigned } from '../../../../shared/core/time.ts';
+import { shownStatusOf } from '../../../../shared/runtime/sentences/sync-status.ts';
 import type { ElectionView, StateView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';

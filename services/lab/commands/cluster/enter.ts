@@ -3,10 +3,10 @@
  * outcome.
  */
 import type { Command } from 'commander';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { describeToken, formatToken } from '../../../../shared/core/protocol.ts';
-import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { formatUnsigned, parseDuration, seconds } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';

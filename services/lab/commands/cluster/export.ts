@@ -1,5 +1,7 @@
 /** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { Duration } from '../../../../shared/core/time.ts';
+import { type HistoryEvent, isNote } from '../../../../shared/runtime/history.ts';
 import {
   type Excerpt,
   type ExportedNode,
@@ -14,11 +16,14 @@ import {
   exportFormats,
 } from '../../../../shared/simulation/exports/formats.ts';
 import { MessageFilter } from '../../../../shared/simulation/exports/message-filter.ts';
-import { type HistoryHeader, headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
-import { type HistoryEvent, isNote } from '../../../../shared/runtime/history.ts';
+import {
+  type HistoryHeader,
+  headerOf,
+  inTimeOrder,
+  writeHistorySpan,
+} from '../../../../shared/simulation/formats/history.ts';
 import { nodesIn } from '../../../../shared/simulation/replay/guess.ts';
 import { checkedEntries } from '../../../../shared/simulation/replay/inferred-events.ts';
-import type { Duration } from '../../../../shared/core/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';

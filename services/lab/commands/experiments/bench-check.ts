@@ -4,8 +4,8 @@
  */
 
 import { Argument, type Command } from 'commander';
-import { assignmentNames } from '../../../../shared/teaching/assignments/types.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
+import { assignmentNames } from '../../../../shared/teaching/assignments/types.ts';
 import { type CheckMeasurement, describeInterpreter, measureCheck } from '../../bench/check.ts';
 import type { BenchObserver } from '../../bench/subject.ts';
 import { exitCodes, Failure } from '../../failure.ts';

@@ -2,9 +2,9 @@
 
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
-import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { chronyVersion } from '../../bench/chronyd.ts';
 import {

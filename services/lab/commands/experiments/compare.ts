@@ -2,17 +2,17 @@
 
 import { type Command, Option } from 'commander';
 import type { Algorithm } from '../../../../shared/algorithms/elections/config.ts';
+import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { type Duration, formatDuration, milliseconds, minus, ppm, seconds } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { type NemesisKind, nemesisKinds, planNemesis } from '../../../../shared/runtime/faults/nemesis.ts';
-import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
 import { familyOfMessage } from '../../../../shared/runtime/node/catalogue.ts';
-import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { nodeId } from '../../../../shared/core/protocol.ts';
+import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import type { Figures } from '../../../../shared/simulation/report/figures.ts';
 import { formatComparison } from '../../../../shared/simulation/report/side-by-side.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, formatDuration, milliseconds, minus, ppm, seconds } from '../../../../shared/core/time.ts';
-import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { exitCodes, usageFailure } from '../../failure.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { runLongTask } from '../../long-task.ts';

@@ -6,6 +6,11 @@
 import { extname } from 'node:path';
 import { Argument, type Command, Option } from 'commander';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { listChoices } from '../../../../shared/core/text/names.ts';
+import { formatTable } from '../../../../shared/core/text/table.ts';
+import { isTimeUnit } from '../../../../shared/core/time.ts';
+import { type Run, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { columnFlags } from '../../../../shared/teaching/exercises/exchange-input.ts';
 import {
   type CalculationName,
@@ -18,11 +23,6 @@ import {
 import { InputError, refuseLongRuns } from '../../../../shared/teaching/exercises/input.ts';
 import { writeReport } from '../../../../shared/teaching/exercises/report.ts';
 import type { Flag, Input, Solution, Task } from '../../../../shared/teaching/exercises/types.ts';
-import { listChoices } from '../../../../shared/core/text/names.ts';
-import { type Run, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
-import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { formatTable } from '../../../../shared/core/text/table.ts';
-import { isTimeUnit } from '../../../../shared/core/time.ts';
 import { version } from '../../../common/package.ts';
 import { addProgramOptions, describeReport, type ProgramFlags, programOf } from '../../exercise/options.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';

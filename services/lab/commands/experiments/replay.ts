@@ -1,9 +1,9 @@
 /** `lockstep replay` checks a recorded history again, and `lockstep diff` compares two histories. */
 import { type Command, Option } from 'commander';
+import type { Duration } from '../../../../shared/core/time.ts';
 import { type Figures, FiguresFold } from '../../../../shared/simulation/report/figures.ts';
 import { formatComparison } from '../../../../shared/simulation/report/side-by-side.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import type { Duration } from '../../../../shared/core/time.ts';
 import { exitCodes, usageFailure } from '../../failure.ts';
 import { parseDurationOption } from '../../options.ts';
 import { printLines } from '../../output.ts';

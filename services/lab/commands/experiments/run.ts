@@ -1,9 +1,9 @@
 /** `lockstep run`: runs a scenario in one of the runtimes and checks it. The exit code reports the result. */
 
 import { Argument, type Command, Option } from 'commander';
+import { elapsed } from '../../../../shared/core/time.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { elapsed } from '../../../../shared/core/time.ts';
 import { withSmallHeap } from '../../../common/engine.ts';
 import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../failure.ts';
 import { runLongTask } from '../../long-task.ts';

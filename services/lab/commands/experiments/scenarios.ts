@@ -2,10 +2,10 @@
  * `lockstep scenarios`: lists the built-in scenarios, starting with those of the lab sheet, or prints one as a file.
  */
 import { Argument, type Command } from 'commander';
+import { formatTable } from '../../../../shared/core/text/table.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
-import { formatTable } from '../../../../shared/core/text/table.ts';
 import { adaptCommands } from '../../invocation.ts';
 import { oneOf } from '../../options.ts';
 

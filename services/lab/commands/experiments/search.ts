@@ -9,18 +9,23 @@ import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
 import type { BuiltInLock } from '../../../../shared/algorithms/locks/index.ts';
+import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { milliseconds } from '../../../../shared/core/time.ts';
+import { locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
+import { choices, isVariant, whichIsSafe } from '../../../../shared/runtime/wire/wire.ts';
 import { searchElection } from '../../../../shared/simulation/model-check/elections.ts';
 import type { Search, SearchResult } from '../../../../shared/simulation/model-check/explore.ts';
-import { canModelCheck, type LockBounds, quorumsOf, searchLock } from '../../../../shared/simulation/model-check/locks.ts';
+import {
+  canModelCheck,
+  type LockBounds,
+  quorumsOf,
+  searchLock,
+} from '../../../../shared/simulation/model-check/locks.ts';
 import { searchRegister } from '../../../../shared/simulation/model-check/register.ts';
 import type { Timeline } from '../../../../shared/simulation/model-check/replay.ts';
 import { reproduce } from '../../../../shared/simulation/model-check/reproduce.ts';
-import { locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
-import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { milliseconds } from '../../../../shared/core/time.ts';
-import { choices, isVariant, whichIsSafe } from '../../../../shared/runtime/wire/wire.ts';
 import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
 import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';

@@ -3,11 +3,14 @@
  * chooses which members have crashed and which members start the election.
  */
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
-import { constantDelay, type Delay } from '../../../../shared/runtime/faults/delay.ts';
-import { estimateElectionSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
-import { combineElectionBatches, type MeasuredElection } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { type Duration, milliseconds } from '../../../../shared/core/time.ts';
+import { constantDelay, type Delay } from '../../../../shared/runtime/faults/delay.ts';
 import { isVariant, whichIsSafe } from '../../../../shared/runtime/wire/wire.ts';
+import { estimateElectionSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
+import {
+  combineElectionBatches,
+  type MeasuredElection,
+} from '../../../../shared/simulation/simulator/measure-election.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 

@@ -3,12 +3,16 @@
  * with the theory.
  */
 
-import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../../shared/algorithms/locks/config.ts';
+import { type Duration, milliseconds } from '../../../../shared/core/time.ts';
+import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import { estimateMutexSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
-import { combineMutexBatches, type MeasuredMutex, type TimeSummary } from '../../../../shared/simulation/simulator/measure-mutex.ts';
-import { type Duration, milliseconds } from '../../../../shared/core/time.ts';
+import {
+  combineMutexBatches,
+  type MeasuredMutex,
+  type TimeSummary,
+} from '../../../../shared/simulation/simulator/measure-mutex.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 

@@ -3,13 +3,13 @@
 import { type Command, Option } from 'commander';
 import type { Average } from '../../../../shared/algorithms/clocks/agreement.ts';
 import type { Estimator } from '../../../../shared/algorithms/clocks/cristian/estimators.ts';
+import { type Duration, formatDuration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import type { ClockAlgorithmName } from '../../../../shared/runtime/node/node.ts';
+import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { estimateClockSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
 import { combineClockBatches, type MeasuredClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
-import { type Duration, formatDuration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
-import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import {
   integerIn,

@@ -3,10 +3,10 @@
  */
 
 import type { Command } from 'commander';
+import { programPartsOf } from '../../../../shared/core/program.ts';
 import { describeLinkFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { formatLinkFaultArguments } from '../../../../shared/runtime/faults/link-fault-text.ts';
 import type { LinkCommandName, LinkFault } from '../../../../shared/runtime/faults/types.ts';
-import { programPartsOf } from '../../../../shared/core/program.ts';
 import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';

@@ -4,11 +4,11 @@
  */
 
 import { Argument, type Command, Option } from 'commander';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { describeLinkFault, describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { nemesisKinds } from '../../../../shared/runtime/faults/nemesis.ts';
 import { profiles } from '../../../../shared/runtime/faults/profiles.ts';
 import { isLinkFault } from '../../../../shared/runtime/faults/types.ts';
-import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { FaultPlan } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { isClusterRequest, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
 import { defaultPlanDuration, planFaults } from '../../../../shared/simulation/scenario/timeline.ts';

@@ -4,10 +4,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
-import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
 import { listChoices } from '../../../../shared/core/text/names.ts';
 import type { Duration } from '../../../../shared/core/time.ts';
+import { describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
+import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
 import type { ProcessCommandName } from '../../../console/control/process-control.ts';
 import { fetchState, sendCommand } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';

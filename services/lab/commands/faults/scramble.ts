@@ -3,8 +3,8 @@
  * again.
  */
 import type { Command } from 'commander';
-import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { formatDuration } from '../../../../shared/core/time.ts';
+import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { firstRoundExplainer } from '../../../common/first-round.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';

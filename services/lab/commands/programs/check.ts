@@ -1,6 +1,8 @@
 /** `lockstep check`: checks a user's program against an assignment, stage by stage, and explains the first failure. */
 
 import { type Command, Option } from 'commander';
+import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
+import { printable } from '../../../../shared/core/text/printable.ts';
 import {
   type Assignment,
   assignmentNames,
@@ -8,8 +10,6 @@ import {
   type Failure,
   type Stage,
 } from '../../../../shared/teaching/assignments/types.ts';
-import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
-import { printable } from '../../../../shared/core/text/printable.ts';
 import { commandFromWords, formatCommand } from '../../../common/program/command.ts';
 import { programOf } from '../../../starter/kit.ts';
 import { type OpenedAssignment, openAssignment, openPackaged, readStarterFile } from '../../check/assignment.ts';

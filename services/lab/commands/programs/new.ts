@@ -6,10 +6,10 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { type Command, Option } from 'commander';
-import { mainFileName } from '../../../../shared/teaching/assignments/folder/fields.ts';
-import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
+import { mainFileName } from '../../../../shared/teaching/assignments/folder/fields.ts';
+import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
 import { formatCommand, quoteArgument } from '../../../common/program/command.ts';
 import { type Language, languages, libraryOf, programOf, taskOf } from '../../../starter/kit.ts';
 import { type OpenedAssignment, openAssignment, readStarterFile } from '../../check/assignment.ts';

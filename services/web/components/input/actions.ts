@@ -6,12 +6,12 @@
 import { showNotice } from '../../data/control/notices.ts';
 import { replayOf } from '../../data/playback/replay.ts';
 import { xOf, zoomViewport } from '../../data/playback/viewport.ts';
-import { shownBetween } from '../spacetime/scene.ts';
 import { requestRepaint } from '../../data/state/animation.ts';
 import { fitDiagram, releaseScale } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';
 import { diagram, openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
+import { shownBetween } from '../spacetime/scene.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();

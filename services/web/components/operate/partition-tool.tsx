@@ -7,9 +7,9 @@ import { useRef } from 'preact/hooks';
 import { partitionCommand } from '../../data/control/commands.ts';
 import { isOperating, openDialog, requestCommand } from '../../data/control/operator.ts';
 import { countLinksBetween } from '../../data/control/sides.ts';
-import { interpretStroke, type Stroke, type StrokeCut } from './stroke.ts';
 import { store } from '../../data/state/model.ts';
 import type { Layout, Point } from '../network-graph/layout.ts';
+import { interpretStroke, type Stroke, type StrokeCut } from './stroke.ts';
 
 export function PartitionTool({ layout: { positions, radius } }: { readonly layout: Layout }) {
   const stroke = useSignal<Stroke | undefined>(undefined);

@@ -1,8 +1,8 @@
 /** Buttons that inject a fault into a single message. The simulation runs again with that one change. */
 import { simulatorApi } from '../../data/connection/api.ts';
 import type { Message } from '../../data/history/messages.ts';
-import { selectMessage } from '../input/message-selection.ts';
 import { allNodes } from '../../data/state/model.ts';
+import { selectMessage } from '../input/message-selection.ts';
 
 const faultLabels = { drop: 'Drop it', delay: 'Delay it', duplicate: 'Duplicate it' } as const;
 

@@ -2,13 +2,13 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { stepToEvent } from '../input/actions.ts';
 import { speeds } from '../../data/playback/playback.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { everyFrame } from '../../data/state/animation.ts';
 import { isLecture, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import * as format from '../../text/format.ts';
 import { keyNames } from '../../text/platform.ts';
+import { stepToEvent } from '../input/actions.ts';
 import { Choice } from '../widgets/choice.tsx';
 
 /** Formats a speed as `1/50`, `1` or `10`. */

@@ -10,13 +10,21 @@ import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect 
 import { useEffect, useRef } from 'preact/hooks';
 import type { Cone } from '../../data/analysis/cone.ts';
 import type { Message } from '../../data/history/messages.ts';
-import { zoomToLastElection } from '../input/actions.ts';
-import { useFocus } from '../input/focus.ts';
-import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../input/message-selection.ts';
-import { defaultUsPerPx, followPlayhead, instantAt, type TimeSpan, zoomViewport } from '../../data/playback/viewport.ts';
-import { DiagramCanvas, type Layers } from '../spacetime/canvas.ts';
+import {
+  defaultUsPerPx,
+  followPlayhead,
+  instantAt,
+  type TimeSpan,
+  zoomViewport,
+} from '../../data/playback/viewport.ts';
 import { everyFrame, requestRepaint } from '../../data/state/animation.ts';
-import { currentFocus, fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../data/state/diagram-span.ts';
+import {
+  currentFocus,
+  fittedSpan,
+  isDiagramFitted,
+  releaseScale,
+  rescaleViewport,
+} from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';
 import {
   allNodes,
@@ -29,6 +37,10 @@ import {
 import { isSimulated } from '../../data/state/simulated.ts';
 import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
+import { zoomToLastElection } from '../input/actions.ts';
+import { useFocus } from '../input/focus.ts';
+import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../input/message-selection.ts';
+import { DiagramCanvas, type Layers } from '../spacetime/canvas.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
 import { SelectedMessageFields } from '../widgets/message-fields.tsx';
 import { MessageFilter } from '../widgets/message-filter.tsx';

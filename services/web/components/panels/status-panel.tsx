@@ -1,12 +1,12 @@
 /** The cluster's status in one sentence, its latest changes, which can be replayed slowly, and its algorithms. */
 
 import { notableEntries, type StatusLine as StatusSummary, statusLineOf } from '../../data/analysis/status-line.ts';
-import { replaySlowly } from '../input/actions.ts';
 import { showsClocks } from '../../data/state/display.ts';
 import { store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
 import { describeSetup } from '../../text/algorithms.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
+import { replaySlowly } from '../input/actions.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 const maxChanges = 3;

@@ -5,7 +5,6 @@
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { shownBetween } from '../spacetime/scene.ts';
 import { everyFrame, isThrottled } from '../../data/state/animation.ts';
 import { fittedSpan } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';
@@ -15,6 +14,7 @@ import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { flightAt } from '../network-graph/flight.ts';
 import type { Layout } from '../network-graph/layout.ts';
 import { type DrawnMessage, maxDrawnMessages, messagePathOf, paintFlights } from '../network-graph/paint.ts';
+import { shownBetween } from '../spacetime/scene.ts';
 
 /** At this playback speed or slower, messages get labels. */
 const maxLabelledSpeed = 0.05;

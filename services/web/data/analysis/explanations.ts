@@ -9,11 +9,11 @@
 
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, SetupView } from '../../../console/protocol/live-frames.ts';
-import type { Message } from '../history/messages.ts';
 import { findAlgorithm, messageNameOf } from '../../text/algorithms.ts';
 import { averageNameOf } from '../../text/arithmetic.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
+import type { Message } from '../history/messages.ts';
 
 export interface EventContext {
   readonly nameOf: (id: unknown) => string;

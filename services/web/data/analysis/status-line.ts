@@ -7,10 +7,10 @@
 import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import type { LogEntry } from '../history/log.ts';
 import { describeFault } from '../../text/faults.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { describeUnexplained } from '../../text/problems.ts';
+import type { LogEntry } from '../history/log.ts';
 import {
   describeAbsent,
   findDeadlock,

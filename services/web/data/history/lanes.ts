@@ -6,9 +6,9 @@
  * are missing: a killed node emits no events, and a viewer that connects late has missed the election.
  */
 
-import { isNote } from '../../../../shared/runtime/history.ts';
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
 import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
+import { isNote } from '../../../../shared/runtime/history.ts';
 import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { describeFault } from '../../text/faults.ts';
 import { formatShortToken, formatTermNumber } from '../../text/format.ts';

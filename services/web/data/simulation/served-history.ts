@@ -2,9 +2,10 @@
  * Opens the history that `lockstep replay --web` serves. The query of the URL may name a time span to show, and a
  * family of messages, such as `election`.
  */
+
+import { families } from '../../styles/message-style.ts';
 import { fitDiagram } from '../state/diagram-span.ts';
 import { store, view } from '../state/model.ts';
-import { families } from '../../styles/message-style.ts';
 import { labErrors } from './errors.ts';
 import { openFile } from './source.ts';
 

@@ -197,8 +197,9 @@ function showError(error: string): void {
 }
 
 /** The reader imports every event schema, so it is loaded on demand. */
-export const loadHistoryReader = (): Promise<typeof import('../../../../shared/simulation/formats/history-reader.ts')> =>
-  import('../../../../shared/simulation/formats/history-reader.ts');
+export const loadHistoryReader = (): Promise<
+  typeof import('../../../../shared/simulation/formats/history-reader.ts')
+> => import('../../../../shared/simulation/formats/history-reader.ts');
 
 /** Plays a recorded history. It accepts no commands. */
 function playRecording(name: string, file: HistoryFile): void {

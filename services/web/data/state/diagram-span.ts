@@ -3,6 +3,7 @@
  * true time. The diagram stays fitted while the playhead (the displayed instant) is inside that span.
  */
 import { signal } from '@preact/signals';
+import type { Family } from '../../styles/message-style.ts';
 import {
   defaultUsPerPx,
   fitViewport,
@@ -12,7 +13,6 @@ import {
   xOf,
   zoomViewport,
 } from '../playback/viewport.ts';
-import type { Family } from '../../styles/message-style.ts';
 
 export const fittedSpan = signal<TimeSpan | undefined>(undefined);
 /** The message filter that belongs to the span, if any. */

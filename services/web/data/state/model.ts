@@ -1,10 +1,10 @@
 /** The web UI's store, and the state that it takes from the browser and the URL. */
 
 import { batch, computed, effect, signal } from '@preact/signals';
+import { assignHues, ledgerHue } from '../../styles/hues.ts';
 import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
-import { assignHues, ledgerHue } from '../../styles/hues.ts';
 import { onNavigation, pushFragment, replaceFragment } from './navigation.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';

@@ -8,6 +8,9 @@
 
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ConsoleEvent, HelloFrame, ServerFrame, StateView } from '../../../console/protocol/live-frames.ts';
+import { setCatalogue } from '../../text/algorithms.ts';
+import { type Change, changesBetween } from '../../text/changes.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
 import { Curves } from '../history/curves.ts';
 import { Events } from '../history/events.ts';
 import { HighlightHistory } from '../history/highlights.ts';
@@ -20,9 +23,6 @@ import { shareStructure } from '../history/structural-sharing.ts';
 import { Switches } from '../history/switches.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
-import { setCatalogue } from '../../text/algorithms.ts';
-import { type Change, changesBetween } from '../../text/changes.ts';
-import { toLogSentence } from '../../text/event-sentences.ts';
 
 export type Connection =
   | { readonly is: 'connecting' | 'live' | 'refused' }

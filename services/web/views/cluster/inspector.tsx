@@ -1,6 +1,7 @@
 /** The details of the selected node: its clock, its leader and its lock state. */
 import type { ComponentChildren } from 'preact';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import { quorumOf } from '../../components/network-graph/structure.ts';
 import { RecentEvents } from '../../components/panels/recent-events.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { TooltipText } from '../../components/widgets/term.tsx';
@@ -17,7 +18,6 @@ import {
 } from '../../text/format.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';
 import { definitions } from '../../text/terms.ts';
-import { quorumOf } from '../../components/network-graph/structure.ts';
 
 export function Inspector() {
   const selected = store.selected.value;

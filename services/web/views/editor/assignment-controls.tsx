@@ -1,10 +1,10 @@
 /** The controls that choose an assignment, open one from its files, and share it by URL. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { groupDigits, maxAssignmentUrlLength } from '../../../../shared/simulation/formats/limits.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { Menu } from '../../components/widgets/menu.tsx';
+import { groupDigits, maxAssignmentUrlLength } from '../../../../shared/simulation/formats/limits.ts';
 import { copyText } from '../../components/input/clipboard.ts';
+import { Menu } from '../../components/widgets/menu.tsx';
 import { maxUrlLength } from '../../data/simulation/experiment/shared-run.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import type { ChosenFiles } from './assignment/chosen-files.ts';

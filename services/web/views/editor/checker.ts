@@ -3,9 +3,9 @@
  * code.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
-import type { Failure, Trial } from '../../../../shared/teaching/assignments/types.ts';
 import type { Position } from '../../../../shared/runtime/program/process.ts';
 import { programLimits } from '../../../../shared/runtime/program/protocol.ts';
+import type { Failure, Trial } from '../../../../shared/teaching/assignments/types.ts';
 import type { CheckRequest, FromProgramWorker, PassedRun } from './worker/messages.ts';
 
 export type Status =

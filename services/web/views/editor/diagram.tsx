@@ -1,10 +1,16 @@
 /** The diagram of a run in the Code view. */
 import { useMemo } from 'preact/hooks';
-import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
-import { diagramKey, fontSize, heightOf, lanesOf, layOutFailure } from '../../../../shared/teaching/assignments/diagram.ts';
-import type { Failure, ShownRun } from '../../../../shared/teaching/assignments/types.ts';
-import type { Lane } from '../../../../shared/simulation/diagram/types.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
+import type { Lane } from '../../../../shared/simulation/diagram/types.ts';
+import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
+import {
+  diagramKey,
+  fontSize,
+  heightOf,
+  lanesOf,
+  layOutFailure,
+} from '../../../../shared/teaching/assignments/diagram.ts';
+import type { Failure, ShownRun } from '../../../../shared/teaching/assignments/types.ts';
 import { StepDrawing } from '../../components/widgets/step-diagram.tsx';
 
 const maxColumns = 120;

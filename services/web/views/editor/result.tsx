@@ -1,7 +1,7 @@
 /** The progress and the result of a check: the stages, one sentence, and a run to look at. */
 import type { ComponentChildren } from 'preact';
-import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
 import type { Position } from '../../../../shared/runtime/program/process.ts';
+import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { pythonCommand } from '../../text/platform.ts';

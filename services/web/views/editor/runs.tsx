@@ -1,13 +1,13 @@
 /** Shows a run of the user's program: the one that failed, or one of each stage if all have passed. */
 import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
+import { release } from '../../../../shared/core/release.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
+import { writeHistory } from '../../../../shared/simulation/formats/history.ts';
+import { scenarioRunRecord } from '../../../../shared/simulation/formats/run-record.ts';
 import { diagramSpan } from '../../../../shared/teaching/assignments/diagram-span.ts';
 import { shorten } from '../../../../shared/teaching/assignments/trace.ts';
 import type { Failure, ShownRun, Trial } from '../../../../shared/teaching/assignments/types.ts';
-import { writeHistory } from '../../../../shared/simulation/formats/history.ts';
-import { scenarioRunRecord } from '../../../../shared/simulation/formats/run-record.ts';
-import { release } from '../../../../shared/core/release.ts';
-import type { TrueTime } from '../../../../shared/core/time.ts';
 import { download } from '../../components/input/download.ts';
 import { fitDiagram } from '../../data/state/diagram-span.ts';
 import { openView, store } from '../../data/state/model.ts';

@@ -1,21 +1,21 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { leadersOf } from '../../data/analysis/activity.ts';
-import { findLeaderProblem } from '../../data/analysis/conditions.ts';
+import { replaySlowly } from '../../components/input/actions.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { Term } from '../../components/widgets/term.tsx';
+import { leadersOf } from '../../data/analysis/activity.ts';
+import { findLeaderProblem } from '../../data/analysis/conditions.ts';
 import { killCommand } from '../../data/control/commands.ts';
-import { replaySlowly } from '../../components/input/actions.ts';
+import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { useInstant } from '../../data/state/use-playhead.ts';
+import { messageNameOf, withMessageNames } from '../../text/algorithms.ts';
+import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
 import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { PartView } from '../part-view/part-view.tsx';
-import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
-import { useInstant } from '../../data/state/use-playhead.ts';
-import { messageNameOf, withMessageNames } from '../../text/algorithms.ts';
-import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
 import './elections.css';
 
 const maxElections = 10;

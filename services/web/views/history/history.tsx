@@ -5,16 +5,16 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
-import { explainEvent } from '../../data/analysis/explanations.ts';
+import { selectMessage } from '../../components/input/message-selection.ts';
 import { explainWithCause } from '../../components/panels/recent-events.tsx';
 import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
-import { selectMessage } from '../../components/input/message-selection.ts';
+import { explainEvent } from '../../data/analysis/explanations.ts';
+import type { Message } from '../../data/history/messages.ts';
+import { type Row, rowsOf } from '../../data/history/rows.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
-import type { Message } from '../../data/history/messages.ts';
-import { type Row, rowsOf } from '../../data/history/rows.ts';
 import { SaveHistory } from './save-history.tsx';
 
 const rowHeights = { phone: 44, desktop: 26 };

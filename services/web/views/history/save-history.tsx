@@ -3,6 +3,7 @@
  * the web UI does.
  */
 import { useSignal } from '@preact/signals';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import type { ExportResult } from '../../../../shared/simulation/exports/excerpt.ts';
 import {
   type ExportFormat,
@@ -12,11 +13,10 @@ import {
 } from '../../../../shared/simulation/exports/formats.ts';
 import { plotWidth, type SvgStyle } from '../../../../shared/simulation/exports/svg.ts';
 import { writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { Menu } from '../../components/widgets/menu.tsx';
-import { fetchHistorySpan } from '../../data/connection/api.ts';
 import { download } from '../../components/input/download.ts';
 import { axisTicksOf } from '../../components/spacetime/axis.ts';
+import { Menu } from '../../components/widgets/menu.tsx';
+import { fetchHistorySpan } from '../../data/connection/api.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { colour } from '../../styles/colours.ts';

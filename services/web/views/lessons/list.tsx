@@ -4,10 +4,10 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
-import { keyNames } from '../../text/platform.ts';
 import { lessons } from '../../lessons/index.ts';
 import { type Lesson, obstacleOf } from '../../lessons/lesson.ts';
 import { isLessonListOpen } from '../../lessons/progress.ts';
+import { keyNames } from '../../text/platform.ts';
 
 const topics = { clock: 'Clocks', election: 'Elections', lock: 'Mutual exclusion' } as const;
 

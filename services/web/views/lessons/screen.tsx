@@ -3,20 +3,20 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { download } from '../../components/input/download.ts';
+import { useFocus } from '../../components/input/focus.ts';
 import { Notices } from '../../components/operate/notices.tsx';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { operatorCapabilities } from '../../data/control/operator.ts';
-import { download } from '../../components/input/download.ts';
-import { useFocus } from '../../components/input/focus.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { lessonName, store } from '../../data/state/model.ts';
 import { isSimulated, isStaticSite } from '../../data/state/simulated.ts';
-import { inLockstepFolder } from '../../text/commands.ts';
-import { keyNames } from '../../text/platform.ts';
 import { type Lesson, obstacleOf, type Part, type Step } from '../../lessons/lesson.ts';
 import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart } from '../../lessons/player.ts';
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
+import { inLockstepFolder } from '../../text/commands.ts';
+import { keyNames } from '../../text/platform.ts';
 import { SimulationLink } from './list.tsx';
 
 export function LessonScreen() {

@@ -3,13 +3,13 @@
  * Times are in microseconds.
  */
 
-import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import { programFamilyOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import type { Message } from '../../data/history/messages.ts';
-import { arrowsOf } from '../../lessons/pictures.ts';
 import type { Store } from '../../data/state/store.ts';
+import { arrowsOf } from '../../lessons/pictures.ts';
 import { familyOf } from '../../styles/message-style.ts';
 import { messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
 import { formatShortDuration } from '../../text/format.ts';

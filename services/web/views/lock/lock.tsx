@@ -1,20 +1,20 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
 import { useEffect, useMemo } from 'preact/hooks';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { usesTopology } from '../../components/network-graph/structure.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { Explained, Term } from '../../components/widgets/term.tsx';
 import { enterCommand } from '../../data/control/commands.ts';
+import { clocks, nameOf, store } from '../../data/state/model.ts';
+import { useInstant } from '../../data/state/use-playhead.ts';
+import { describeRule, findAlgorithm } from '../../text/algorithms.ts';
+import { formatCount } from '../../text/format.ts';
 import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import { steadyUs, useSteady } from '../part-view/use-steady.ts';
-import { clocks, nameOf, store } from '../../data/state/model.ts';
-import { useInstant } from '../../data/state/use-playhead.ts';
-import { describeRule, findAlgorithm } from '../../text/algorithms.ts';
-import { formatCount } from '../../text/format.ts';
-import { usesTopology } from '../../components/network-graph/structure.ts';
 import { describeEntry, describeRecovery, entryDiagramOf, knowsMessagesOf, messagesOf } from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
 import {

@@ -1,8 +1,8 @@
 /** The Overview's picture of the clocks: one line for each clock's error. Lengths are in pixels. */
 
-import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { type ChangeView, type ConvergenceView, spreadOf } from '../../../console/protocol/highlights.ts';
 import { niceStep } from '../../components/spacetime/scale.ts';
 import { type Size, useSize } from '../../components/widgets/use-size.ts';

@@ -3,10 +3,10 @@
  * user's program too.
  */
 
-import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
-import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../console/protocol/highlights.ts';
 import { describeWinners } from '../../../console/protocol/leaders.ts';
 import { findAlgorithm, messageNameOf, purposeOf } from '../../text/algorithms.ts';

@@ -3,8 +3,8 @@
  */
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import { overlapsOf } from '../../data/analysis/overlaps.ts';
 import { NodeId } from '../../components/widgets/node-id.tsx';
+import { overlapsOf } from '../../data/analysis/overlaps.ts';
 import type { Bar, BarKind } from '../../data/history/lanes.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';

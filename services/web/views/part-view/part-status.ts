@@ -4,10 +4,10 @@ import { type Problem, problemsOf, type Severity, worstOf } from '../../../../sh
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import type { Part } from '../../data/history/log.ts';
-import { sidesOf } from '../overview/leader-layout.ts';
 import { withMessageNames } from '../../text/algorithms.ts';
 import { describeFault } from '../../text/faults.ts';
 import { describeUnexplained } from '../../text/problems.ts';
+import { sidesOf } from '../overview/leader-layout.ts';
 
 const parts: Readonly<Record<Part, { readonly name: string; readonly rules: RegExp }>> = {
   clock: { name: 'the clocks', rules: /^(?:clock|berkeley)\./ },

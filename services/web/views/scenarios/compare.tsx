@@ -8,8 +8,8 @@
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { comparisonRowsOf } from '../../../../shared/simulation/report/side-by-side.ts';
-import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { useFocus } from '../../components/input/focus.ts';
+import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import type { Experiment } from '../../data/simulation/experiment/experiment.ts';
 import type { RunResult } from '../../data/simulation/experiment/result.ts';
 import { encodeSharedRun } from '../../data/simulation/experiment/shared-run.ts';

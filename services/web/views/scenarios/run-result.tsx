@@ -5,12 +5,17 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { splitByStanding } from '../../../../shared/checkers/standing.ts';
+import { copyText } from '../../components/input/clipboard.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
-import { copyText } from '../../components/input/clipboard.ts';
 import { recording, runProgress } from '../../data/playback/run-progress.ts';
 import { comparisons } from '../../data/simulation/experiment/presets.ts';
-import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../../data/simulation/experiment/shared-run.ts';
+import {
+  encodeSharedRun,
+  maxUrlLength,
+  provenanceOf,
+  writeSavedRun,
+} from '../../data/simulation/experiment/shared-run.ts';
 import { comparison, experiment, openRun, runResult } from '../../data/simulation/source.ts';
 import { currentUrlState, runText } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';

@@ -3,8 +3,8 @@
  * here: it has a line for each node, and during a partition the lock's events push the partition itself out of it.
  */
 import { notedState } from '../../../../shared/core/node-state.ts';
-import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { Term } from '../../../../shared/core/protocol.ts';
+import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';

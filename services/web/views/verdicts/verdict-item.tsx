@@ -4,12 +4,12 @@ import type { Problem } from '../../../../shared/checkers/standing.ts';
 import type { Evidence, Judgement, Verdict } from '../../../../shared/checkers/verdict.ts';
 import { assumptions } from '../../../../shared/core/assumptions.ts';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
-import { formatAge } from '../overview/picture.tsx';
 import { nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { titleOf, withMessageNames } from '../../text/algorithms.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
+import { formatAge } from '../overview/picture.tsx';
 import { violationTitleOf } from './titles.ts';
 
 /** A checker's clause as a sentence. It gets no capital letter, because it often starts with the name of a node. */

@@ -9,9 +9,10 @@
  * `discipline: offset` runs these steps as they stand. The other disciplines also correct the rates of the clocks
  * (`fitted/`). The code in `safeguards/` adds error bounds, and handles faults and changes of leader.
  */
-import { withEntry } from '../../../core/sets.ts';
+
 import type { Adjustment, Effect, NodeId, Protocol, Reading, Step } from '../../../core/protocol.ts';
 import { chainTransition, peers, unchanged } from '../../../core/protocol.ts';
+import { withEntry } from '../../../core/sets.ts';
 import type { Duration, RawTime } from '../../../core/time.ts';
 import { elapsed, half, maxDriftOver, microseconds, minus, ppm, shortest, sum } from '../../../core/time.ts';
 import { planCorrection, withFrequency } from '../correction.ts';

@@ -9,7 +9,14 @@
  * `discipline: offset` runs these steps as they stand. The other disciplines also correct the rate of the clock
  * (`fitted/`). The code in `safeguards/` keeps the error bound, and handles faults and changes of leader.
  */
-import { chainTransition, type NodeId, type Protocol, type Reading, type Step, unchanged } from '../../../core/protocol.ts';
+import {
+  chainTransition,
+  type NodeId,
+  type Protocol,
+  type Reading,
+  type Step,
+  unchanged,
+} from '../../../core/protocol.ts';
 import { type Duration, minus, type Ppm, type RawTime } from '../../../core/time.ts';
 import { beyondPanicLimit, planCorrection, withFrequency } from '../correction.ts';
 import { type ClockHandlers, createClockProtocol, handleSilenceTimer } from '../handlers.ts';

@@ -3,7 +3,17 @@
  * refusing.
  */
 import { peers, type Reading, type Step } from '../../../core/protocol.ts';
-import { type Duration, half, longest, maxDriftOver, minus, type Ppm, ppm, type RawTime, sum } from '../../../core/time.ts';
+import {
+  type Duration,
+  half,
+  longest,
+  maxDriftOver,
+  minus,
+  type Ppm,
+  ppm,
+  type RawTime,
+  sum,
+} from '../../../core/time.ts';
 import { beyondPanicLimit, planCorrection } from '../correction.ts';
 import {
   acceptSample,

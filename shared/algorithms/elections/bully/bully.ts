@@ -6,8 +6,8 @@
  * would not be enough: COORDINATOR can overtake an ELECTION message, which would then restart the election.
  */
 
-import { encodeReason, type Reason } from '../../../core/reasons.ts';
 import { compareTerms, type NodeId, type Term } from '../../../core/protocol.ts';
+import { encodeReason, type Reason } from '../../../core/reasons.ts';
 import type { Algorithm, ElectionAction, Move, View } from '../algorithm.ts';
 import type { BullyTimeouts, Message } from './messages.ts';
 

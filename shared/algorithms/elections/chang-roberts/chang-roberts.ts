@@ -6,9 +6,10 @@
  * That is enough on FIFO links. On other links a late ELECTION could restart a finished election, so elections are
  * numbered and messages of a finished election are discarded.
  */
-import { ownTerm } from '../../failure-detector/leadership.ts';
+
 import { encodeReason, type Reason } from '../../../core/reasons.ts';
 import type { Duration } from '../../../core/time.ts';
+import { ownTerm } from '../../failure-detector/leadership.ts';
 import type { View } from '../algorithm.ts';
 import type { HopsTimeout, RingAlgorithm, RingMove } from '../on-ring.ts';
 import type { Message } from './messages.ts';

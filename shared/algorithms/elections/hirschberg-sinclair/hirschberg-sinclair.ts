@@ -7,10 +7,11 @@
  * becomes leader, and ELECTED travels around once. At most about n / 2^k candidates survive phase k, so O(n log n)
  * messages are enough.
  */
-import { ownTerm } from '../../failure-detector/leadership.ts';
-import { encodeReason, type Reason } from '../../../core/reasons.ts';
+
 import type { NodeId } from '../../../core/protocol.ts';
+import { encodeReason, type Reason } from '../../../core/reasons.ts';
 import type { Duration } from '../../../core/time.ts';
+import { ownTerm } from '../../failure-detector/leadership.ts';
 import type { View } from '../algorithm.ts';
 import type { HopsTimeout, RingAlgorithm, RingMove } from '../on-ring.ts';
 import type { Message, Probe } from './messages.ts';

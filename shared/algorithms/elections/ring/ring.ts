@@ -6,10 +6,11 @@
  * Each node raises the election number above every term that it knows, so the winner's term is newer than any term that
  * these nodes followed before.
  */
-import { isStale } from '../../failure-detector/leadership.ts';
-import { encodeReason } from '../../../core/reasons.ts';
+
 import type { NodeId, Term } from '../../../core/protocol.ts';
+import { encodeReason } from '../../../core/reasons.ts';
 import type { Duration } from '../../../core/time.ts';
+import { isStale } from '../../failure-detector/leadership.ts';
 import type { View } from '../algorithm.ts';
 import type { RingAlgorithm, RingMove } from '../on-ring.ts';
 import type { Message, RingElectionMessage } from './messages.ts';

@@ -2,9 +2,10 @@
  * Adapts plain Bully to the state of safe Bully (Bully with majority votes). The steps of plain Bully never read the
  * votes.
  */
-import { isLeader } from '../../failure-detector/leadership.ts';
+
 import type { NodeId, Reading } from '../../../core/protocol.ts';
 import { elapsed, type MonoTime, sum } from '../../../core/time.ts';
+import { isLeader } from '../../failure-detector/leadership.ts';
 import type { Algorithm, Move } from '../algorithm.ts';
 import type { Bully } from '../bully/bully.ts';
 import type { ElectionOptions } from '../options.ts';

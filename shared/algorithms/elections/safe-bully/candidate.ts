@@ -3,9 +3,10 @@
  * a grant: for the length of one lease, the voter votes for no other node. The candidate waits if grants to another
  * node are still valid.
  */
-import { isLeader, observeTerm, ownTerm, stepDown } from '../../failure-detector/leadership.ts';
+
 import { type NodeId, peers, type Reading, type Term } from '../../../core/protocol.ts';
 import { elapsed, later, type MonoTime, microseconds, shortest } from '../../../core/time.ts';
+import { isLeader, observeTerm, ownTerm, stepDown } from '../../failure-detector/leadership.ts';
 import type { ElectionOptions } from '../options.ts';
 import { andThen, isSameTerm, noEffects } from '../variant.ts';
 import { resetToIdle } from './adapter.ts';

@@ -1,8 +1,9 @@
 /**
  * The descriptor of safe Bully, whose winner needs the votes of a majority: publication, assumptions and message cost.
  */
-import { detectorTimeout } from '../../failure-detector/heartbeat.ts';
+
 import { type Duration, longest, sum } from '../../../core/time.ts';
+import { detectorTimeout } from '../../failure-detector/heartbeat.ts';
 import { bully as createAlgorithm } from '../bully/bully.ts';
 import { cost, timeoutsOf } from '../bully/cost.ts';
 import { purposes } from '../bully/purposes.ts';

@@ -2,10 +2,11 @@
  * The leader's lease in Bully with majority votes. A vote is valid for a limited time, and is called a grant. The lease
  * lasts as long as a majority of grants are valid. A voter renews its grant by acknowledging a heartbeat.
  */
-import { isLeader, stepDown } from '../../failure-detector/leadership.ts';
-import type { HeartbeatAck } from '../../failure-detector/messages.ts';
+
 import type { NodeId, Reading } from '../../../core/protocol.ts';
 import { elapsed, longest, microseconds } from '../../../core/time.ts';
+import { isLeader, stepDown } from '../../failure-detector/leadership.ts';
+import type { HeartbeatAck } from '../../failure-detector/messages.ts';
 import type { ElectionOptions } from '../options.ts';
 import { isSameTerm, noEffects } from '../variant.ts';
 import { resetToIdle } from './adapter.ts';

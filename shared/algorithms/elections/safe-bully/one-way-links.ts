@@ -6,9 +6,10 @@
  * initiator waits for an OK for at most the length of a lease. Neither rule affects safety, which depends only on the
  * votes.
  */
-import type { Leadership } from '../../failure-detector/leadership.ts';
+
 import type { Reading } from '../../../core/protocol.ts';
 import { elapsed } from '../../../core/time.ts';
+import type { Leadership } from '../../failure-detector/leadership.ts';
 import type { Algorithm, Move } from '../algorithm.ts';
 import type { ElectionOptions } from '../options.ts';
 import type { Context, SafeBully } from './types.ts';

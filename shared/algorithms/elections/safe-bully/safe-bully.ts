@@ -9,8 +9,9 @@
  * The minority side of a partition elects no leader, and a paused leader checks its lease before it does anything else.
  * The extra cost is N - 1 PROPOSE messages and one ACCEPT from each live peer. The plain Bully algorithm is unchanged.
  */
-import { acceptLeader } from '../../failure-detector/leadership.ts';
+
 import type { Reading } from '../../../core/protocol.ts';
+import { acceptLeader } from '../../failure-detector/leadership.ts';
 import type { Algorithm, Move } from '../algorithm.ts';
 import type { Bully } from '../bully/bully.ts';
 import type { ElectionOptions } from '../options.ts';

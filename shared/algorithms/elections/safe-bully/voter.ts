@@ -3,11 +3,11 @@
  * grant is a vote that stays valid for the length of one lease.
  */
 
+import type { NodeId, Reading, Term } from '../../../core/protocol.ts';
+import { encodeReason } from '../../../core/reasons.ts';
+import { elapsed, sum } from '../../../core/time.ts';
 import { isLeader, isStale, observeTerm, raiseHighest, stepDown } from '../../failure-detector/leadership.ts';
 import type { Heartbeat } from '../../failure-detector/messages.ts';
-import { encodeReason } from '../../../core/reasons.ts';
-import type { NodeId, Reading, Term } from '../../../core/protocol.ts';
-import { elapsed, sum } from '../../../core/time.ts';
 import type { ElectionOptions } from '../options.ts';
 import { isSameTerm, noEffects } from '../variant.ts';
 import type { Context, SafeBullyStep } from './types.ts';

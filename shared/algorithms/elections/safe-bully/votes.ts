@@ -11,11 +11,21 @@
  * of this voter's grants are still valid.
  */
 
-import { detectorTimeout } from '../../failure-detector/heartbeat.ts';
+import { compareTerms, type NodeId, type PersistentState, type Reading, type Term } from '../../../core/protocol.ts';
 import type { Reason } from '../../../core/reasons.ts';
 import { withEntry } from '../../../core/sets.ts';
-import { compareTerms, type NodeId, type PersistentState, type Reading, type Term } from '../../../core/protocol.ts';
-import { type Duration, elapsed, later, longest, type MonoTime, maxDriftOver, minus, none, ppm } from '../../../core/time.ts';
+import {
+  type Duration,
+  elapsed,
+  later,
+  longest,
+  type MonoTime,
+  maxDriftOver,
+  minus,
+  none,
+  ppm,
+} from '../../../core/time.ts';
+import { detectorTimeout } from '../../failure-detector/heartbeat.ts';
 import type { ElectionOptions } from '../options.ts';
 
 export interface Votes {

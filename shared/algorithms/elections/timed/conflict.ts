@@ -3,9 +3,10 @@
  * A node that learns of a newer leader sends CONFLICT to its own leader. Its own leader broadcasts RESOLVE. When a
  * rival leader answers, the sender of RESOLVE takes a term above the rival's and sends QUIT to the rival.
  */
-import { isLeader, isNewer, ownTerm } from '../../failure-detector/leadership.ts';
+
 import type { NodeId } from '../../../core/protocol.ts';
 import type { Duration } from '../../../core/time.ts';
+import { isLeader, isNewer, ownTerm } from '../../failure-detector/leadership.ts';
 import type { ElectionAction, Move, View } from '../algorithm.ts';
 import type { Message } from './messages.ts';
 import type { State, Timed } from './types.ts';

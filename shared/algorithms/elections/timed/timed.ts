@@ -7,9 +7,10 @@
  * all nodes at about the same time, and the random wait follows. A leader learns its followers from heartbeats, not
  * from ACCEPT.
  */
-import { isLeader, isStale } from '../../failure-detector/leadership.ts';
-import { encodeReason } from '../../../core/reasons.ts';
+
 import type { NodeId } from '../../../core/protocol.ts';
+import { encodeReason } from '../../../core/reasons.ts';
+import { isLeader, isStale } from '../../failure-detector/leadership.ts';
 import type { Algorithm, ElectionAction, Move } from '../algorithm.ts';
 import { broadcast, handleRival, resolveConflict } from './conflict.ts';
 import type { State, Timed, TimedTimeouts } from './types.ts';

@@ -1,7 +1,7 @@
 /** The state and timeouts of the election of the BSD time daemon, `timed`. */
 
-import type { Reason } from '../../../core/reasons.ts';
 import type { NodeId } from '../../../core/protocol.ts';
+import type { Reason } from '../../../core/reasons.ts';
 import type { Duration } from '../../../core/time.ts';
 import type { View } from '../algorithm.ts';
 import type { Message } from './messages.ts';

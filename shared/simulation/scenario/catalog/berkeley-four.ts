@@ -1,9 +1,9 @@
 /** The lab sheet's third program: a master and four named slaves, KMC, MIT, TAPMI and SOLS. */
 import { defaults } from '../../../algorithms/clocks/berkeley/berkeley.ts';
 import { noPeerAnswered } from '../../../algorithms/clocks/berkeley/types.ts';
-import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import { nodeId } from '../../../core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../core/time.ts';
+import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../scenario.ts';
 import { countEvents, endsSynchronised, startsUnsynchronised } from './expectations.ts';
 import { formatBerkeleySheet } from './lab-sheet.ts';

@@ -1,7 +1,8 @@
 /** The lab sheet's fourth program: two devices, MOBILE and LAPTOP, ask a time server for its time. */
-import { uniformDelay } from '../../../runtime/faults/delay.ts';
+
 import { nodeId } from '../../../core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../core/time.ts';
+import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import type { Scenario } from '../scenario.ts';
 import { countEvents, endsSynchronised, startsUnsynchronised } from './expectations.ts';
 import { formatCristianSheet } from './lab-sheet.ts';

@@ -1,7 +1,8 @@
 /** Expectations and helpers that the clock scenarios share. */
+
+import { formatBound, formatOffset, milliseconds } from '../../../core/time.ts';
 import type { HistoryEvent } from '../../../runtime/history.ts';
 import { type ClockAt, errorAt, pendingAt } from '../../../runtime/oracle.ts';
-import { formatBound, formatOffset, milliseconds } from '../../../core/time.ts';
 import { type Expectation, finalClocks, type Run } from '../scenario.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** The `nodes` field of a scenario file: a count, a list or a mapping. */
 import { z } from 'zod';
-import type { Role } from '../../../runtime/node/node.ts';
 import { nodeId } from '../../../core/protocol.ts';
 import { none, ppm } from '../../../core/time.ts';
+import type { Role } from '../../../runtime/node/node.ts';
 import type { ScenarioNode } from '../scenario.ts';
 import {
   anyForm,

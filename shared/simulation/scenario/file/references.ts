@@ -4,8 +4,8 @@
  */
 
 import type { QuorumChoice } from '../../../algorithms/locks/maekawa/quorums.ts';
-import { didYouMean, findNode, listChoices, matchName } from '../../../core/text/names.ts';
 import { type NodeId, nodeId } from '../../../core/protocol.ts';
+import { didYouMean, findNode, listChoices, matchName } from '../../../core/text/names.ts';
 import type { ScenarioNode } from '../scenario.ts';
 import { mismatch, type Path } from './values.ts';
 

@@ -4,9 +4,9 @@
  * only.
  */
 import { z } from 'zod';
-import { constantDelay, type Delay, delayExamples, maxDelayOf, parseDelay } from '../../../runtime/faults/delay.ts';
 import { didYouMean, foldName, listChoices, matchName } from '../../../core/text/names.ts';
 import { type Duration, explainDuration, none, type Ppm, parseDuration, ppm, seconds } from '../../../core/time.ts';
+import { constantDelay, type Delay, delayExamples, maxDelayOf, parseDelay } from '../../../runtime/faults/delay.ts';
 
 /** The keys and indices that lead to a value in the file. */
 export type Path = readonly (string | number)[];

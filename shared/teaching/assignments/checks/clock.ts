@@ -1,9 +1,10 @@
 /** Checks the clocks of a run against true time. */
+
+import { milliseconds, seconds, type TrueTime } from '../../../core/time.ts';
 import type { EventOf } from '../../../runtime/history.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
-import { milliseconds, seconds, type TrueTime } from '../../../core/time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { Check, Observed, Violation } from './check.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';

@@ -2,10 +2,11 @@
  * Checks the leaders that a program names. Each quiet period (one in which no fault starts or ends, and the links work)
  * is checked separately, so that a later election cannot hide a failed election.
  */
+
+import { milliseconds, seconds } from '../../../core/time.ts';
 import { maxDelayOf } from '../../../runtime/faults/delay.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Scenario } from '../../../simulation/scenario/scenario.ts';
-import { milliseconds, seconds } from '../../../core/time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';

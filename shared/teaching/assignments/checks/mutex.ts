@@ -1,7 +1,7 @@
 /** Checks the entries into the critical section. */
 import { pluralise } from '../../../core/text/plural.ts';
-import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { seconds } from '../../../core/time.ts';
+import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type Check, sendsOf } from './check.ts';
 import { endOf } from './periods.ts';

@@ -1,6 +1,7 @@
 /** The schema of `assignment.yaml`. docs/reference/assignment.schema.json is generated from it. */
 import { z } from 'zod';
 import { didYouMean, foldName, listChoices, matchName } from '../../../core/text/names.ts';
+import { parseDuration, seconds } from '../../../core/time.ts';
 import { workloads } from '../../../runtime/program/protocol.ts';
 import {
   anyForm,
@@ -13,7 +14,6 @@ import {
   onOrOff,
   scalar,
 } from '../../../simulation/scenario/file/values.ts';
-import { parseDuration, seconds } from '../../../core/time.ts';
 import { evaluateFormula, formulaSyntax } from '../formula.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { assignmentLimits } from '../limits.ts';

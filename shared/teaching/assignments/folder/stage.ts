@@ -1,7 +1,15 @@
 /** Reads one stage of an assignment file, and checks its fields against each other. */
 import { listChoices } from '../../../core/text/names.ts';
 import type { Workload } from '../../../runtime/program/protocol.ts';
-import { foldKey, isMapping, type Mistake, mismatch, type Path, quote, withField } from '../../../simulation/scenario/file/values.ts';
+import {
+  foldKey,
+  isMapping,
+  type Mistake,
+  mismatch,
+  type Path,
+  quote,
+  withField,
+} from '../../../simulation/scenario/file/values.ts';
 import { convergenceTime } from '../checks/clock.ts';
 import { electionTime, findInterruptedElect } from '../checks/election.ts';
 import { waitLimit } from '../checks/mutex.ts';

@@ -1,9 +1,9 @@
 /** The stages of the clock assignments. */
 
-import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import { type Random, randomInteger } from '../../../core/random.ts';
-import type { ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { microseconds, milliseconds, none, seconds, sum } from '../../../core/time.ts';
+import { uniformDelay } from '../../../runtime/faults/delay.ts';
+import type { ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { type ClockTarget, checkBound, checkPrecision, checkValidity, convergenceTime } from '../checks/clock.ts';
 import { checkRoundTrip } from '../checks/clock-algorithm.ts';
 import { crash, createNode, type DrawContext, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';

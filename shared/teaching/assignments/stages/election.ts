@@ -3,10 +3,10 @@
  * Bully must survive a crash during an election; the ring algorithms assume that there is none.
  */
 
-import { constantDelay } from '../../../runtime/faults/delay.ts';
 import { pick, type Random, randomInteger } from '../../../core/random.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } from '../../../core/time.ts';
+import { constantDelay } from '../../../runtime/faults/delay.ts';
+import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import type { Check } from '../checks/check.ts';
 import {
   checkAgreement,

@@ -2,10 +2,11 @@
  * The stages of the logical clocks. Events are timeline entries, so that they can be removed when a failing scenario is
  * made smaller.
  */
-import { uniformDelay } from '../../../runtime/faults/delay.ts';
+
 import type { Random } from '../../../core/random.ts';
-import type { LogicalRequest, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { microseconds, milliseconds, none, seconds } from '../../../core/time.ts';
+import { uniformDelay } from '../../../runtime/faults/delay.ts';
+import type { LogicalRequest, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import type { Check } from '../checks/check.ts';
 import { lamportChecks, vectorChecks } from '../checks/logical.ts';
 import { nameOf } from '../text.ts';

@@ -3,10 +3,11 @@
  * scenario is made smaller. A run has many requests, because starting the programs takes longer than running their
  * steps.
  */
-import { constantDelay, uniformDelay } from '../../../runtime/faults/delay.ts';
+
 import { pick, type Random } from '../../../core/random.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
+import { constantDelay, uniformDelay } from '../../../runtime/faults/delay.ts';
+import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import type { Check } from '../checks/check.ts';
 import { checkEntryCost, checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
 import {

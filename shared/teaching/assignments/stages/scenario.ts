@@ -2,8 +2,10 @@
  * Reads the scenario of a lecturer's stage, whose variables have their values. The result has the form that the checks
  * and the shrinking of a failure rely on: the nodes are n1, n2 and so on, and each fault states its own duration.
  */
-import { isLinkFault, linkCommandNames } from '../../../runtime/faults/types.ts';
+
 import { listChoices, matchName } from '../../../core/text/names.ts';
+import { type Duration, microseconds, seconds, sum } from '../../../core/time.ts';
+import { isLinkFault, linkCommandNames } from '../../../runtime/faults/types.ts';
 import type { Workload } from '../../../runtime/program/protocol.ts';
 import { defaultNames } from '../../../simulation/scenario/file/nodes.ts';
 import { readScenario } from '../../../simulation/scenario/file/reader.ts';
@@ -18,7 +20,6 @@ import {
 } from '../../../simulation/scenario/scenario.ts';
 import { fileVersion, formatExact } from '../../../simulation/scenario/text.ts';
 import { parseTimelineLine } from '../../../simulation/scenario/timeline.ts';
-import { type Duration, microseconds, seconds, sum } from '../../../core/time.ts';
 import { convergenceTime } from '../checks/clock.ts';
 import { electionTime } from '../checks/election.ts';
 import { recoveryTime, waitLimit } from '../checks/mutex.ts';

@@ -1,12 +1,13 @@
 /** Draws the scenario of a seed from a lecturer's scenario, whose variables it replaces with values. */
-import { constantDelay } from '../../../runtime/faults/delay.ts';
-import { didYouMean, findNode, listChoices } from '../../../core/text/names.ts';
-import type { Workload } from '../../../runtime/program/protocol.ts';
+
 import { pick, type Random, randomInteger, stream } from '../../../core/random.ts';
+import { didYouMean, findNode, listChoices } from '../../../core/text/names.ts';
+import { microseconds, milliseconds, parseDuration, seconds } from '../../../core/time.ts';
+import { constantDelay } from '../../../runtime/faults/delay.ts';
+import type { Workload } from '../../../runtime/program/protocol.ts';
 import { isMapping, type Mistake, type Path, quote, withField } from '../../../simulation/scenario/file/values.ts';
 import type { ScenarioNode } from '../../../simulation/scenario/scenario.ts';
 import { formatExact } from '../../../simulation/scenario/text.ts';
-import { microseconds, milliseconds, parseDuration, seconds } from '../../../core/time.ts';
 import { choicesOf } from '../checks/election.ts';
 import { runningAt } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';

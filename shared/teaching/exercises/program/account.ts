@@ -2,17 +2,18 @@
  * Describes the run of a student's program: what it printed, its steps, its diagram and its result. No part of it comes
  * from Lockstep's own algorithm.
  */
-import { endSentence } from '../../assignments/failure.ts';
-import { describeMessage, shorten } from '../../assignments/trace.ts';
-import type { HistoryEvent } from '../../../runtime/history.ts';
+
+import type { NodeId } from '../../../core/protocol.ts';
 import { pluralise } from '../../../core/text/plural.ts';
 import { printable, printableLines } from '../../../core/text/printable.ts';
-import type { ProgramError } from '../../../runtime/program/process.ts';
-import type { ProgramAction } from '../../../runtime/program/protocol.ts';
-import type { NodeId } from '../../../core/protocol.ts';
-import type { ProgramRun, ProgramStep } from '../../../simulation/simulator/run-program.ts';
 import { formatTable } from '../../../core/text/table.ts';
 import { none } from '../../../core/time.ts';
+import type { HistoryEvent } from '../../../runtime/history.ts';
+import type { ProgramError } from '../../../runtime/program/process.ts';
+import type { ProgramAction } from '../../../runtime/program/protocol.ts';
+import type { ProgramRun, ProgramStep } from '../../../simulation/simulator/run-program.ts';
+import { endSentence } from '../../assignments/failure.ts';
+import { describeMessage, shorten } from '../../assignments/trace.ts';
 import { formatLength, formatSigned } from '../format.ts';
 import type { Diagram, Mark, Message } from '../types.ts';
 import { judgeSteps, type Outcome } from './outcome.ts';

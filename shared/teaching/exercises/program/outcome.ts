@@ -1,7 +1,7 @@
 /** Judges what a student's program did with an exercise's input. Every figure comes from the program's own steps. */
 import { pluralise } from '../../../core/text/plural.ts';
-import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
 import { formatTable } from '../../../core/text/table.ts';
+import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
 import { formatClock, formatLength, formatSigned } from '../format.ts';
 import type { ClockGoal, ProgramTask } from './task.ts';
 

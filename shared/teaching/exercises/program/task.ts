@@ -3,15 +3,15 @@
  * that it keeps the promises of the assignment for which the program was written.
  */
 
+import { type NodeId, nodeId } from '../../../core/protocol.ts';
+import { type Duration, microseconds, none, sum } from '../../../core/time.ts';
+import type { Workload } from '../../../runtime/program/protocol.ts';
+import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import { labSheetEpoch, runScenario } from '../../../simulation/simulator/run-scenario.ts';
 import { convergenceTime } from '../../assignments/checks/clock.ts';
 import { electionTime } from '../../assignments/checks/election.ts';
 import { waitLimit } from '../../assignments/checks/mutex.ts';
 import type { AssignmentName } from '../../assignments/types.ts';
-import type { Workload } from '../../../runtime/program/protocol.ts';
-import { type NodeId, nodeId } from '../../../core/protocol.ts';
-import type { Scenario } from '../../../simulation/scenario/scenario.ts';
-import { labSheetEpoch, runScenario } from '../../../simulation/simulator/run-scenario.ts';
-import { type Duration, microseconds, none, sum } from '../../../core/time.ts';
 import { parseClocks } from '../clock-input.ts';
 import { never } from '../cluster.ts';
 import { dayUs } from '../format.ts';

@@ -12,10 +12,10 @@ import { watchState } from '../../../../services/lab/terminal/watch.ts';
 import { connectLive, type Socket } from '../../../../services/web/data/connection/live.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
 import { ppm } from '../../../../shared/core/time.ts';
-import { startNodes } from '../../../helpers/unit/fake-nodes.ts';
 import { startTestConsole } from '../../../helpers/integration/console/test-console.ts';
 import { createLocalCluster, key, type LocalCluster, until } from '../../../helpers/integration/node/local-cluster.ts';
 import { startTcpProxy, type TcpProxy } from '../../../helpers/integration/tcp-proxy.ts';
+import { startNodes } from '../../../helpers/unit/fake-nodes.ts';
 
 const PING_MS = '40';
 const cleanUps: (() => unknown)[] = [];

@@ -5,13 +5,13 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { hasSignals } from '../../../../services/common/platform.ts';
 import { createProgramLauncher } from '../../../../services/common/program/launcher.ts';
 import { createPool } from '../../../../services/lab/check/pool.ts';
+import { isRunning } from '../../../helpers/integration/is-running.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { python } from '../../../programs/solutions.ts';
 import { answerMs } from '../../../programs/submissions.ts';
 import { trialOf } from '../../../programs/trials.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
-import { isRunning } from '../../../helpers/integration/is-running.ts';
 
 /** The program answers each line with its value. */
 function openLauncher() {

@@ -7,10 +7,10 @@ import { EventMerger } from '../../../../services/console/monitor/event-merger.t
 import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { createNodeRecord, recordHello } from '../../../../services/console/monitor/node-record.ts';
 import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
+import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../../shared/runtime/tuning.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { clockAssumptionsOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../../shared/runtime/tuning.ts';
 import { isFailureBeyondGaps } from '../../../helpers/verdicts.ts';
 
 const { scenario, errors } = readScenario({

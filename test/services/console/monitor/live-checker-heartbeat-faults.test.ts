@@ -1,8 +1,8 @@
 /** A lasting suspicion of a running member is a bug only if nothing kept its heartbeats from arriving. */
 import { expect, it } from 'vitest';
 import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
-import { isUnexplainedViolation } from '../../../helpers/verdicts.ts';
 import { createMonitor, fakeNodeOf } from '../../../helpers/unit/fake-nodes.ts';
+import { isUnexplainedViolation } from '../../../helpers/verdicts.ts';
 
 /** kmc and master suspect mit from 5 s on. `disturb` runs at 4 s. */
 function verdictAfter(

@@ -1,7 +1,7 @@
 /** The monitor keeps its knowledge of the cluster when the lock is switched. */
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { MonitoredCluster } from '../../../helpers/unit/monitored-cluster.ts';
 
 const checkedEntries = (cluster: MonitoredCluster): number =>

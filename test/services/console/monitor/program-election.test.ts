@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { toElectionView } from '../../../../services/console/monitor/last-election.ts';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
-import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { seconds } from '../../../../shared/core/time.ts';
 import { electionConfigOf } from '../../../../shared/runtime/tuning.ts';
+import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { bully, launcher, scenarioOf } from '../../../helpers/unit/fake.ts';
 
 it("counts each of the program's types, and expects no particular number", () => {

@@ -13,8 +13,8 @@ import { ppm } from '../../../../shared/core/time.ts';
 import { events } from '../../../../shared/runtime/wire/events.ts';
 import { arbitrary } from '../../../helpers/fuzz/arbitrary.ts';
 import { places, put } from '../../../helpers/fuzz/places.ts';
-import { isFailureBeyondGaps } from '../../../helpers/verdicts.ts';
 import { cluster, startNodes } from '../../../helpers/unit/fake-nodes.ts';
+import { isFailureBeyondGaps } from '../../../helpers/verdicts.ts';
 
 const kmc: FrameSender = {
   node: 1,

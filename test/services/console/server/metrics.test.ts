@@ -4,8 +4,8 @@ import { LiveChecker } from '../../../../services/console/monitor/live-checker.t
 import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
-import { shownClockStates } from '../../../../shared/runtime/metrics/metrics.ts';
 import { ppm } from '../../../../shared/core/time.ts';
+import { shownClockStates } from '../../../../shared/runtime/metrics/metrics.ts';
 import { cluster, startNodes } from '../../../helpers/unit/fake-nodes.ts';
 
 function setUp() {

@@ -5,8 +5,8 @@ import { agreementChanges, findSuccessor } from '../../../../services/lab/bench/
 import { parseStatus, updateLeaderReport } from '../../../../services/lab/bench/etcd-status.ts';
 import { summariseSections } from '../../../../services/lab/bench/mutex.ts';
 import { compareWithEtcd, formatFailoverTable, summariseTimes } from '../../../../services/lab/bench/summary.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import type { Incarnation, NodeId, Term } from '../../../../shared/core/protocol.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 
 const term = (number: number, node: number): Term => ({ number, node: node as NodeId, incarnation: 1 as Incarnation });
 const members = (...ids: number[]): ReadonlySet<NodeId> => new Set(ids as NodeId[]);

@@ -1,8 +1,8 @@
 /** The accuracy that `lockstep bench clock` computes from clock segments, for an example with a known result. */
 import { expect, it } from 'vitest';
 import { measureAccuracy } from '../../../../services/lab/bench/clock.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 
 const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 const segment = (

@@ -5,6 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import {
   importCanvasFeedback,
   importCanvasGrades,
@@ -12,7 +13,6 @@ import {
   importMoodleGrades,
 } from '../../../programs/importers.ts';
 import { zip } from '../../../programs/zip.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
 
 /** `shares` has the names of the export's files, and the part of the points that each one's submission gets. */
 async function fill(shares, exported, column?, replace = false) {

@@ -7,9 +7,9 @@ import { expect, test } from 'vitest';
 import { openZip } from '../../../../services/lab/grade/entries.ts';
 import { findWantedFile, listNamedFolders } from '../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { zip } from '../../../programs/zip.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
 
 const wanted = 'ring.py';
 /** Each file of a student names its owner, so a row shows whose files it has. */

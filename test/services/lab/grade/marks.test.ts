@@ -6,9 +6,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { importMoodleFeedback, readCsv } from '../../../programs/importers.ts';
 import { zip } from '../../../programs/zip.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
 
 const names = [
   'Ana Gil',

@@ -22,6 +22,7 @@ import {
 } from '../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
 import { hasSymbolicLinks } from '../../../helpers/platform.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import {
   createClass,
   type Files,
@@ -34,7 +35,6 @@ import {
   zipFiles,
 } from '../../../programs/messy-class.ts';
 import { zip, zipRecords } from '../../../programs/zip.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
 
 const python: Commands = { command: ['python3', 'bully.py'] };
 const programOf = (student: number): string => `from lockstep import run\nrun(${student})\n`;

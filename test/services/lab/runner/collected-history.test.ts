@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { commonSpan } from '../../../../services/lab/runner/collected-history.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { guessScenario } from '../../../../shared/simulation/replay/guess.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';

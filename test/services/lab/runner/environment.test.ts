@@ -11,12 +11,12 @@ import { readConfig } from '../../../../services/common/config/node-config.ts';
 import { parseNodeCommand } from '../../../../services/common/control/commands.ts';
 import { processCommands } from '../../../../services/console/control/process-control.ts';
 import { nodesEnvironment, simulatorOnlySettings } from '../../../../services/lab/runner/environment.ts';
-import { mapFaultNodes, rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import type { NodeId } from '../../../../shared/core/protocol.ts';
+import { milliseconds } from '../../../../shared/core/time.ts';
+import { mapFaultNodes, rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { baseLinkRulesOf, configOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../../shared/simulation/scenario/text.ts';
-import { milliseconds } from '../../../../shared/core/time.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -7,10 +7,10 @@ import { withHistoryStream } from '../../../../services/lab/runner/history-strea
 import { startPlayback } from '../../../../services/lab/runner/play.ts';
 import { checkStream, planStream } from '../../../../services/lab/runner/replay-stream.ts';
 import { loadScenario } from '../../../../services/lab/runner/scenario-argument.ts';
+import { isNote } from '../../../../shared/runtime/history.ts';
 import { writeHistory } from '../../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
 import { scenarioRunRecord } from '../../../../shared/simulation/formats/run-record.ts';
-import { isNote } from '../../../../shared/runtime/history.ts';
 import { checkReplay, replayOf } from '../../../../shared/simulation/replay/replay.ts';
 import { figuresOf } from '../../../../shared/simulation/report/figures.ts';
 import { checkRun, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';

@@ -4,9 +4,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { History } from '../../../../services/node/control/history.ts';
 import { Watchers } from '../../../../services/node/control/watchers.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { MessageCounter } from '../../../../shared/runtime/driver/counts.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
+import { MessageCounter } from '../../../../shared/runtime/driver/counts.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { FakeSocket } from '../../../helpers/unit/fake-socket.ts';
 
 let history: History;

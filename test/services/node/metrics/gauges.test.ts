@@ -4,9 +4,9 @@ import { setClockGauges } from '../../../../services/node/metrics/gauges.ts';
 import type { LocalSnapshot } from '../../../../services/node/runtime.ts';
 import type { DriftSample } from '../../../../shared/algorithms/clocks/estimation/drift.ts';
 import { initialSyncState, type SyncState } from '../../../../shared/algorithms/clocks/sync-state.ts';
-import type { MetricName } from '../../../../shared/runtime/metrics/metrics.ts';
 import { incarnation, nodeId } from '../../../../shared/core/protocol.ts';
 import { microseconds, ppm, type RawTime, seconds } from '../../../../shared/core/time.ts';
+import type { MetricName } from '../../../../shared/runtime/metrics/metrics.ts';
 
 function gauges({
   line = {},

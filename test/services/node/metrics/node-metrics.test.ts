@@ -5,11 +5,11 @@ import type { LocalSnapshot } from '../../../../services/node/runtime.ts';
 import { applyClockFault, createOscillator, wander } from '../../../../shared/algorithms/clocks/oscillator.ts';
 import { initialSyncState, type SyncState } from '../../../../shared/algorithms/clocks/sync-state.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { microseconds, ppm, type TrueTime } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 
 const peer = (id: number, name: string, role: 'member' | 'device' | 'ledger' = 'member') => ({
   id: nodeId(id),

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
 import { discussions } from '../../../../services/web/lessons/discussions.ts';
 import { lessons } from '../../../../services/web/lessons/index.ts';
 import { obstacleOf } from '../../../../services/web/lessons/lesson.ts';
 import { writeSheet } from '../../../../services/web/lessons/sheet.ts';
-import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
 import { happenedBefore } from '../../../../shared/algorithms/logical-clocks/vector.ts';
 import { answersOf, inTab, live, play } from '../../../helpers/sim/lesson-play.ts';
 

@@ -4,6 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { spreadOf } from '../../../../services/console/protocol/highlights.ts';
+import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../../services/web/data/state/store.ts';
 import { clockCurvesOf, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
 import {
   describeOutcome,
@@ -16,12 +20,8 @@ import {
 import { describeChange, layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
-import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
-import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
-import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
-import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 
 /** The page's store after it has received the run up to `untilS`. */

@@ -4,11 +4,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { eventsForViewers } from '../../../../services/console/monitor/viewer-data.ts';
+import { sceneOf } from '../../../../services/web/components/spacetime/scene.ts';
 import { leadersOf, shownActivityOf } from '../../../../services/web/data/analysis/activity.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { sceneOf } from '../../../../services/web/components/spacetime/scene.ts';
 import { createStore, type Store } from '../../../../services/web/data/state/store.ts';
 import { families, familyOf } from '../../../../services/web/styles/message-style.ts';
 import { between, pick, stream } from '../../../../shared/core/random.ts';

@@ -1,10 +1,10 @@
 /** The Overview's line about the verdicts follows the present, and never takes back a claim about the past. */
 import { expect, it } from 'vitest';
-import { verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
+import { verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 
 /** The line after each step of the run. */
 function linesOf(edits, untilS) {

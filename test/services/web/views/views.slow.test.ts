@@ -1,5 +1,9 @@
 /** What the Clocks and Lock views show of simulated runs. */
 import { describe, expect, it } from 'vitest';
+import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../../services/web/data/state/store.ts';
 import { findCorrection } from '../../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';
 import {
@@ -12,12 +16,8 @@ import {
 import { entriesUpTo, presentScene, recentScene } from '../../../../services/web/views/lock/scene.ts';
 import { describeScene, lockProblemOf } from '../../../../services/web/views/lock/sentences.ts';
 import { describeFaults, partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
-import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
-import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
-import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
-import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');
 

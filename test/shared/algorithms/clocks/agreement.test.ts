@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Average, averageOffsets, averages, largestSubset, median } from '../../../../shared/algorithms/clocks/agreement.ts';
+import {
+  type Average,
+  averageOffsets,
+  averages,
+  largestSubset,
+  median,
+} from '../../../../shared/algorithms/clocks/agreement.ts';
 import { type Duration, microseconds, milliseconds } from '../../../../shared/core/time.ts';
 
 const gamma = milliseconds(20);

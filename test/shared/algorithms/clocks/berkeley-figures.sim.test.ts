@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Average } from '../../../../shared/algorithms/clocks/agreement.ts';
-import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
 import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { ClockCluster, delayed } from '../../../helpers/sim/clock-cluster.ts';
 
 const minutes = (n: number) => seconds(60 * n);

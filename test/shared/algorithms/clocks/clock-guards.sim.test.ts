@@ -3,8 +3,8 @@
  * have no delay, so every observed effect comes from the clocks.
  */
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import type { ClockFault } from '../../../../shared/algorithms/clocks/oscillator.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import { ClockCluster, type Setup } from '../../../helpers/sim/clock-cluster.ts';

@@ -1,16 +1,16 @@
 /** Random clusters whose clock settings are not the defaults, and clusters that start slowly and in any order. */
 
 import { expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { averages } from '../../../../shared/algorithms/clocks/agreement.ts';
 import { disciplineNames } from '../../../../shared/algorithms/clocks/disciplines/index.ts';
-import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, pick, stream } from '../../../../shared/core/random.ts';
+import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { checkRun, finalClocks } from '../../../../shared/simulation/scenario/scenario.ts';
 import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import { bugsIn } from '../../../helpers/swarm/hours.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 

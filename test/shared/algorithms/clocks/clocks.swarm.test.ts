@@ -7,9 +7,9 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { Role } from '../../../../shared/runtime/node/node.ts';
-import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import { ClockCluster, delayed } from '../../../helpers/sim/clock-cluster.ts';
 import { runRandomClocks } from '../../../helpers/sim/random-clocks.ts';
 import { isReplay, swarm } from '../../../helpers/swarm/swarm.ts';

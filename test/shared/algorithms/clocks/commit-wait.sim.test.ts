@@ -2,15 +2,15 @@
  * Commit wait: timestamps reflect the order of transactions across nodes, at the cost of waiting twice the error bound.
  */
 import { describe, expect, it } from 'vitest';
-import { node } from '../../../../shared/runtime/node/node.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { node } from '../../../../shared/runtime/node/node.ts';
+import { nodeConfig } from '../../../../shared/runtime/tuning.ts';
 import { convergence } from '../../../../shared/simulation/scenario/catalog/clock/averaging.ts';
 import { baseLinkRulesOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { type CommitWaitFigures, measureCommitWait } from '../../../../shared/simulation/simulator/commit-wait.ts';
 import { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
 import { runToEnd } from '../../../../shared/simulation/simulator/slices.ts';
-import { milliseconds, seconds } from '../../../../shared/core/time.ts';
-import { nodeConfig } from '../../../../shared/runtime/tuning.ts';
 
 /** Synchronises five nodes, applies `disturb`, and runs 2,000 transactions on the nodes in turn. */
 function runTransactions(wait: boolean, disturb?: (sim: Simulator) => void): CommitWaitFigures {

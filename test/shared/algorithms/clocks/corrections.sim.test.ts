@@ -1,11 +1,11 @@
 /** Limits on clock corrections, and the broken assumptions that explain a wrong error bound. */
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import type { ClockFault } from '../../../../shared/algorithms/clocks/oscillator.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import type { Node } from '../../../../shared/runtime/node/node.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId, type Protocol } from '../../../../shared/core/protocol.ts';
 import { type Duration, milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import type { Node } from '../../../../shared/runtime/node/node.ts';
 import { ClockCluster, type Setup } from '../../../helpers/sim/clock-cluster.ts';
 
 /** Slews at twice the speed of time, to finish sooner. */

@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { SegmentEvent } from '../../../../shared/checkers/clock/bound.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import type { NodeId } from '../../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { type ClockAt, clockAt, isWithinBound } from '../../../../shared/runtime/oracle.ts';
-import type { NodeId } from '../../../../shared/core/protocol.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import type { TrueTime } from '../../../../shared/core/time.ts';
 
 const members = {
   kmc: { offset: '480ms', drift: '80ppm' },

@@ -7,9 +7,9 @@ import { protocolConfig } from '../../../../services/common/config/protocol-conf
 import { firstRoundExplainer } from '../../../../services/common/first-round.ts';
 import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { errorAt } from '../../../../shared/runtime/oracle.ts';
 import { headerOf, writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
 import { scenarioConfigOf } from '../../../../shared/simulation/formats/run-record.ts';
-import { errorAt } from '../../../../shared/runtime/oracle.ts';
 import { checkReplay, replayOf } from '../../../../shared/simulation/replay/replay.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';

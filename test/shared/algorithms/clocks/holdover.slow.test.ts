@@ -1,7 +1,7 @@
 /** A change of leader must not disturb clocks that agree, and a leader must not stay apart from its group. */
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { median } from '../../../../shared/algorithms/clocks/agreement.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { errorAt } from '../../../../shared/runtime/oracle.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';

@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../../shared/checkers/clock.ts';
 import type { VerdictKind } from '../../../../shared/checkers/verdict.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../../../../shared/core/time.ts';
 
 const { history } = runScenario(scenarios.find(({ name }) => name === 'convergence') ?? expect.fail());
 const leader = history.findLast((event) => event.kind === 'clock.line')?.leader ?? expect.fail();

@@ -1,9 +1,9 @@
 /** If the clocks of a group diverge without a clock fault, the next leader synchronises them again. */
 import { describe, expect, it } from 'vitest';
-import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { ElectionCluster, links } from '../../../helpers/sim/election-cluster.ts';
 
 describe('a group converges again', () => {

@@ -1,9 +1,9 @@
 /** A Berkeley group is synchronised after any member restarts, with every kind of average. */
 import { describe, expect, it } from 'vitest';
 import { averages, minClocksFor } from '../../../../shared/algorithms/clocks/agreement.ts';
-import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { ClockCluster, delayed } from '../../../helpers/sim/clock-cluster.ts';
 
 /** The median and the trimmed mean need at least three clocks. */

@@ -3,9 +3,13 @@
  * initiator. The message cost must match the closed form, and the highest live node must win.
  */
 import { describe, expect, it } from 'vitest';
-import { constantDelay, type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { type ElectionExperiment, type MeasuredElection, measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { microseconds, milliseconds } from '../../../../shared/core/time.ts';
+import { constantDelay, type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import {
+  type ElectionExperiment,
+  type MeasuredElection,
+  measureElection,
+} from '../../../../shared/simulation/simulator/measure-election.ts';
 import { algorithms } from '../../../helpers/sim/election-cluster.ts';
 import { amount } from '../../../helpers/swarm/swarm.ts';
 

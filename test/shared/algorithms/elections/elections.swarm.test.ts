@@ -6,16 +6,16 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { ClockChecker } from '../../../../shared/checkers/clock.ts';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
-import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
-import type { ClockAlgorithmName, MemberState } from '../../../../shared/runtime/node/node.ts';
+import { ClockChecker } from '../../../../shared/checkers/clock.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { between, pick, type Random, stream } from '../../../../shared/core/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
+import type { ClockAlgorithmName, MemberState } from '../../../../shared/runtime/node/node.ts';
 import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
 import { isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
 

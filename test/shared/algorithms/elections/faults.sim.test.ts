@@ -1,9 +1,9 @@
 /** Elections under common faults: the leader is killed, paused or cut off, and returns. */
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '../../../../shared/algorithms/elections/config.ts';
-import { partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { compareTerms, type NodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { algorithms, ElectionCluster, links } from '../../../helpers/sim/election-cluster.ts';
 
 const modes: readonly Mode[] = ['classic', 'safe'];

@@ -1,13 +1,13 @@
 /** Elections end with a leader when several start at once, and when a high node can send but not receive. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
 
 it.each([

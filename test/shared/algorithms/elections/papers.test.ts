@@ -1,12 +1,12 @@
 /** The elections of the lab sheet and the textbooks: their message cost and their winner. */
 import { describe, expect, it } from 'vitest';
-import { expectedCountsOf, totalDelivered } from '../../../../shared/checkers/election/counts.ts';
 import type { Algorithm } from '../../../../shared/algorithms/elections/config.ts';
+import { expectedCountsOf, totalDelivered } from '../../../../shared/checkers/election/counts.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import { milliseconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { nodeId } from '../../../../shared/core/protocol.ts';
 import { type ElectionExperiment, measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
-import { milliseconds } from '../../../../shared/core/time.ts';
 
 const ids = (n: number): readonly number[] => Array.from({ length: n }, (_, i) => i + 1);
 

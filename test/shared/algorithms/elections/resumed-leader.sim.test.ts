@@ -3,12 +3,12 @@
  */
 import { expect, it } from 'vitest';
 import { autoElectionScenario, typicalScenario } from '../../../../services/lab/mutants/clusters.ts';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
 
 it.each(lockNames)('a resumed leader continues to serve the lock %s', (algorithm) => {
   const pauses = [6, 9, 12].flatMap(

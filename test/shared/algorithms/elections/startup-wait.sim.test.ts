@@ -1,8 +1,8 @@
 /** The wait of real members for each other, run in the simulator and judged by the checkers of a live cluster. */
 import { expect, it } from 'vitest';
 import { StartupWait } from '../../../../services/node/startup-wait.ts';
-import { RunChecker } from '../../../../shared/checkers/run-checker.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { RunChecker } from '../../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';

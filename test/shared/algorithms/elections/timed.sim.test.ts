@@ -3,8 +3,8 @@
  * a partition, one quits.
  */
 import { describe, expect, it } from 'vitest';
-import { partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { seconds } from '../../../../shared/core/time.ts';
+import { partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { ElectionCluster, links } from '../../../helpers/sim/election-cluster.ts';
 
 const cluster = (seed: number): ElectionCluster =>

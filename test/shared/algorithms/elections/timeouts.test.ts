@@ -4,10 +4,10 @@
  */
 import { expect, it } from 'vitest';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
+import { seconds } from '../../../../shared/core/time.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { checkRun, type Run } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { seconds } from '../../../../shared/core/time.ts';
 
 const variants = [...electionNames.map((name) => [name, 'classic'] as const), ['bully', 'safe'] as const];
 

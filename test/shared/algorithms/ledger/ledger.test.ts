@@ -2,8 +2,8 @@
  * The fenced register that critical sections write to: which writes it accepts or refuses, and what survives a crash.
  */
 import { describe, expect, it } from 'vitest';
-import type { FencingToken } from '../../../../shared/core/protocol.ts';
 import { type LedgerTypes, ledger, type Write } from '../../../../shared/algorithms/ledger/ledger.ts';
+import type { FencingToken } from '../../../../shared/core/protocol.ts';
 import { Bench, member, one, reading, term, three, two } from '../../../helpers/unit/bench.ts';
 
 const token = (count: number, number = 1): FencingToken => ({ term: term(three, 1, number), count });

@@ -4,12 +4,10 @@
  * console.
  */
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { initialStamp } from '../../../../shared/algorithms/logical-clocks/stamp.ts';
-import type { MemberState, Node } from '../../../../shared/runtime/node/node.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import {
   compareTokens,
   incarnation,
@@ -19,11 +17,13 @@ import {
   type Register,
 } from '../../../../shared/core/protocol.ts';
 import { pick, type Random, stream } from '../../../../shared/core/random.ts';
-import { checkerOf, type Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { type ClockTime, milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import type { MemberState, Node } from '../../../../shared/runtime/node/node.ts';
 import { readEvent } from '../../../../shared/runtime/wire/events.ts';
 import { type Frame, findImplausibility } from '../../../../shared/runtime/wire/wire.ts';
+import { checkerOf, type Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 const ledger = nodeId(103);
 const wallUs = Date.UTC(2026, 11) * 1_000;

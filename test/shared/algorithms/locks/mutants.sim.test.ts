@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
-import { FaultyLockRun, type LockRunSetup } from '../../../helpers/swarm/lock-run.ts';
 import { withFirstMutant } from '../../../helpers/sim/lock-mutants.ts';
+import { FaultyLockRun, type LockRunSetup } from '../../../helpers/swarm/lock-run.ts';
 
 const elections = [
   ['bully', 'classic'],

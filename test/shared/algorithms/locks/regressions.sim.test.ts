@@ -3,14 +3,14 @@
  * long critical sections, and a few partitions, crashes or pauses at critical moments.
  */
 import { expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import type { Algorithm } from '../../../../shared/algorithms/elections/config.ts';
-import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { checkerOf, type Scenario, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
 
 interface RegressionCase {
   readonly lock: MutexAlgorithm;

@@ -1,11 +1,11 @@
 /** The nine locks in whole clusters: mutual exclusion, message cost, and the effects of pauses and crashes. */
 
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { measureSections, runAndCheck } from '../../../helpers/sim/sections.ts';
 import { amount, swarm } from '../../../helpers/swarm/swarm.ts';
 

@@ -3,7 +3,14 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compare, type HybridTime, maxHybridLead, origin, receive, tick } from '../../../../shared/algorithms/logical-clocks/hybrid.ts';
+import {
+  compare,
+  type HybridTime,
+  maxHybridLead,
+  origin,
+  receive,
+  tick,
+} from '../../../../shared/algorithms/logical-clocks/hybrid.ts';
 import { type ClockTime, elapsed } from '../../../../shared/core/time.ts';
 
 const at = (us: number): ClockTime => us as ClockTime;

@@ -4,13 +4,13 @@
  * budget, every tenth event is compared with all others).
  */
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { compare } from '../../../../shared/algorithms/logical-clocks/hybrid.ts';
 import * as vector from '../../../../shared/algorithms/logical-clocks/vector.ts';
-import { type ClockSegment, errorAt } from '../../../../shared/runtime/oracle.ts';
 import type { NodeId } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import { type ClockSegment, errorAt } from '../../../../shared/runtime/oracle.ts';
 import { ClockCluster, lan } from '../../../helpers/sim/clock-cluster.ts';
 import { amount } from '../../../helpers/swarm/swarm.ts';
 

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { checkElectionCounts } from '../../../../shared/checkers/election/counts.ts';
 import type { FinishedElection } from '../../../../shared/checkers/election/tracker.ts';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { encodeReason } from '../../../../shared/core/reasons.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { encodeReason } from '../../../../shared/core/reasons.ts';
 import { milliseconds, type TrueTime } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { term } from '../../../helpers/unit/mutex-history.ts';
 
 const at = (ms: number): TrueTime => (ms * 1_000) as TrueTime;

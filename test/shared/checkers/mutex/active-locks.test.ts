@@ -3,9 +3,9 @@
  * before.
  */
 import { describe, expect, it } from 'vitest';
+import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
 import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { type Duration, seconds } from '../../../../shared/core/time.ts';
 import { MutexHistory, term, token } from '../../../helpers/unit/mutex-history.ts';

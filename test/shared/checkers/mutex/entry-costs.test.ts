@@ -4,8 +4,8 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { MutexHistory } from '../../../helpers/unit/mutex-history.ts';
 
 const lock = { algorithm: 'ricart-agrawala' } as const;

@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
-import type { EventBody } from '../../../../shared/runtime/history.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import type { EventBody } from '../../../../shared/runtime/history.ts';
 import { MutexHistory, term, token } from '../../../helpers/unit/mutex-history.ts';
 
 type Fault = readonly [node: number, body: EventBody];

@@ -1,5 +1,4 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Driver, type DriverContext } from '../../../../shared/runtime/driver/driver.ts';
 import type { Stamp } from '../../../../shared/algorithms/logical-clocks/stamp.ts';
 import {
   type ClockReadings,
@@ -10,7 +9,15 @@ import {
   type Protocol,
   type Reading,
 } from '../../../../shared/core/protocol.ts';
-import { type ClockTime, type MonoTime, milliseconds, ppm, type RawTime, seconds } from '../../../../shared/core/time.ts';
+import {
+  type ClockTime,
+  type MonoTime,
+  milliseconds,
+  ppm,
+  type RawTime,
+  seconds,
+} from '../../../../shared/core/time.ts';
+import { Driver, type DriverContext } from '../../../../shared/runtime/driver/driver.ts';
 
 /** A protocol whose effects are given by its commands. */
 interface Puppet {

@@ -2,17 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { createOscillator, wander } from '../../../../shared/algorithms/clocks/oscillator.ts';
 import { initialSyncState, type SyncState } from '../../../../shared/algorithms/clocks/sync-state.ts';
-import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
-import type { LinkRule } from '../../../../shared/runtime/faults/link-rules.ts';
-import { Links } from '../../../../shared/runtime/faults/links.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { MessageCounter } from '../../../../shared/runtime/driver/counts.ts';
-import { Host } from '../../../../shared/runtime/driver/host.ts';
-import type { Envelope } from '../../../../shared/runtime/driver/ports.ts';
-import { TaskQueue } from '../../../../shared/runtime/driver/task-queue.ts';
-import { VirtualClock } from '../../../../shared/runtime/driver/virtual-clock.ts';
-import type { Node } from '../../../../shared/runtime/node/node.ts';
-import { errorAt } from '../../../../shared/runtime/oracle.ts';
 import {
   type Effect,
   type Input,
@@ -23,6 +12,17 @@ import {
 } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { microseconds, milliseconds, ppm, type RawTime, type TrueTime } from '../../../../shared/core/time.ts';
+import { MessageCounter } from '../../../../shared/runtime/driver/counts.ts';
+import { Host } from '../../../../shared/runtime/driver/host.ts';
+import type { Envelope } from '../../../../shared/runtime/driver/ports.ts';
+import { TaskQueue } from '../../../../shared/runtime/driver/task-queue.ts';
+import { VirtualClock } from '../../../../shared/runtime/driver/virtual-clock.ts';
+import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
+import type { LinkRule } from '../../../../shared/runtime/faults/link-rules.ts';
+import { Links } from '../../../../shared/runtime/faults/links.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import type { Node } from '../../../../shared/runtime/node/node.ts';
+import { errorAt } from '../../../../shared/runtime/oracle.ts';
 
 const at = (us: number): TrueTime => us as TrueTime;
 const beat = { kind: 'message', from: nodeId(2), message: { kind: 'ledger.accepted' } } as unknown as Input<Node>;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TaskQueue } from '../../../../shared/runtime/driver/task-queue.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
+import { TaskQueue } from '../../../../shared/runtime/driver/task-queue.ts';
 
 describe('the task queue', () => {
   const task = fc.record({ at: fc.integer({ min: 0, max: 5 }), kind: fc.constantFrom('timer', 'message', 'first') });

@@ -2,11 +2,18 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createOscillator, wander } from '../../../../shared/algorithms/clocks/oscillator.ts';
 import { initialSyncState } from '../../../../shared/algorithms/clocks/sync-state.ts';
-import { VirtualClock } from '../../../../shared/runtime/driver/virtual-clock.ts';
-import { type ClockSegment, errorAt } from '../../../../shared/runtime/oracle.ts';
 import type { Adjustment, ClockReadings } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
-import { type MonoTime, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../../../shared/core/time.ts';
+import {
+  type MonoTime,
+  microseconds,
+  milliseconds,
+  ppm,
+  seconds,
+  type TrueTime,
+} from '../../../../shared/core/time.ts';
+import { VirtualClock } from '../../../../shared/runtime/driver/virtual-clock.ts';
+import { type ClockSegment, errorAt } from '../../../../shared/runtime/oracle.ts';
 
 const at = (us: number): TrueTime => us as TrueTime;
 const readingAt = (clock: VirtualClock, t: TrueTime): ClockReadings => clock.reading(t, 0 as MonoTime, 0.5);

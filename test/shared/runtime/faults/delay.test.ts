@@ -1,8 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { constantDelay, type Delay, parseDelay, sampleDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { microseconds, milliseconds } from '../../../../shared/core/time.ts';
+import {
+  constantDelay,
+  type Delay,
+  parseDelay,
+  sampleDelay,
+  uniformDelay,
+} from '../../../../shared/runtime/faults/delay.ts';
 
 const ms = milliseconds;
 

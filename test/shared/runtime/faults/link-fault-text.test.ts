@@ -1,13 +1,21 @@
 /** Link faults: how they are parsed and described, what they do, and when they end. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { constantDelay, type Delay } from '../../../../shared/runtime/faults/delay.ts';
-import { describeLinkFault } from '../../../../shared/runtime/faults/descriptions.ts';
-import { formatLinkFaultArguments, parseLinkFaultArguments } from '../../../../shared/runtime/faults/link-fault-text.ts';
-import { Links } from '../../../../shared/runtime/faults/links.ts';
-import { type LinkCommandName, type LinkFault, mapFaultNodes, rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { type Duration, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
+import { constantDelay, type Delay } from '../../../../shared/runtime/faults/delay.ts';
+import { describeLinkFault } from '../../../../shared/runtime/faults/descriptions.ts';
+import {
+  formatLinkFaultArguments,
+  parseLinkFaultArguments,
+} from '../../../../shared/runtime/faults/link-fault-text.ts';
+import { Links } from '../../../../shared/runtime/faults/links.ts';
+import {
+  type LinkCommandName,
+  type LinkFault,
+  mapFaultNodes,
+  rulesOfFault,
+} from '../../../../shared/runtime/faults/types.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols'];
 const known = {

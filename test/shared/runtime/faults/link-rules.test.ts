@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { applyLinkRules, type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { applyLinkRules, type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
 
 const one = nodeId(1);
 const two = nodeId(2);

@@ -1,11 +1,11 @@
 /** The effect of link faults on messages: a single chosen message, bursts, holds and broken connections. */
 import { describe, expect, it } from 'vitest';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
 import { linkFaultRecordOf } from '../../../../shared/runtime/faults/link-event.ts';
 import { parseLinkFaultArguments } from '../../../../shared/runtime/faults/link-fault-text.ts';
 import { Links } from '../../../../shared/runtime/faults/links.ts';
 import { mapFaultNodes } from '../../../../shared/runtime/faults/types.ts';
-import { nodeId } from '../../../../shared/core/protocol.ts';
-import type { TrueTime } from '../../../../shared/core/time.ts';
 
 const names = { node: (text: string) => (/^[1-4]$/.test(text) ? text : undefined) };
 const read = (line: string) => {

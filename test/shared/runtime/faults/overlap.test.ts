@@ -1,13 +1,13 @@
 /** Every pair of overlapping faults, in both orders. */
 import { expect, it } from 'vitest';
 import { scheduleSteps } from '../../../../services/lab/runner/schedule.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import { milliseconds, type TrueTime } from '../../../../shared/core/time.ts';
 import { Links } from '../../../../shared/runtime/faults/links.ts';
 import { mapFaultNodes } from '../../../../shared/runtime/faults/types.ts';
-import { nodeId } from '../../../../shared/core/protocol.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { createScenarioSimulator, runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, type TrueTime } from '../../../../shared/core/time.ts';
 
 function read(timeline: readonly string[]): Scenario {
   const found = readScenario({ lockstep: 1, name: 'overlap', nodes: 2, span: '2s', timeline });

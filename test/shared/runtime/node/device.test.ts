@@ -4,9 +4,9 @@ import { defaults as berkeley } from '../../../../shared/algorithms/clocks/berke
 import { defaults as cristian } from '../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import type { Reply } from '../../../../shared/algorithms/clocks/cristian/messages.ts';
 import { electionDefaults as election } from '../../../../shared/algorithms/elections/config.ts';
-import { node } from '../../../../shared/runtime/node/node.ts';
 import { incarnation, nodeId } from '../../../../shared/core/protocol.ts';
 import { type ClockTime, none, ppm, type RawTime } from '../../../../shared/core/time.ts';
+import { node } from '../../../../shared/runtime/node/node.ts';
 import { Bench, member, term, three, two } from '../../../helpers/unit/bench.ts';
 
 it('ignores a reply that was sent under an earlier setup than the current one', () => {

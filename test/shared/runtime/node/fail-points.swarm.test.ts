@@ -5,16 +5,16 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
+import { later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
 import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { failPoints } from '../../../../shared/simulation/simulator/process.ts';
 import { type RandomClusterOptions, randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
 import { isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
 
 const killedAt = seconds(5);

@@ -16,14 +16,14 @@ import {
   mutateState,
   updateMemberState,
 } from '../../../../services/lab/mutants/mutations.ts';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { MutexConfig } from '../../../../shared/algorithms/locks/config.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { manualMutex, mutexNodes, requestsAt } from '../../../../shared/simulation/scenario/catalog/mutex/cluster.ts';
 import { checkRun, type Scenario, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
 interface Hazard {

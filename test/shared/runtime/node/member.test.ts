@@ -10,9 +10,9 @@ import { defaults as cristian } from '../../../../shared/algorithms/clocks/crist
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
-import { type Choice, type Node, type NodeConfig, node, type Role } from '../../../../shared/runtime/node/node.ts';
 import { type Input, nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, type RawTime } from '../../../../shared/core/time.ts';
+import { type Choice, type Node, type NodeConfig, node, type Role } from '../../../../shared/runtime/node/node.ts';
 import { messages } from '../../../../shared/runtime/wire/messages.ts';
 import { arbitrary } from '../../../helpers/fuzz/arbitrary.ts';
 import { Bench, member, reading, term } from '../../../helpers/unit/bench.ts';

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
-import { type MemberState, type Node, node } from '../../../../shared/runtime/node/node.ts';
 import type { NodeId, Term } from '../../../../shared/core/protocol.ts';
 import type { MonoTime } from '../../../../shared/core/time.ts';
+import { type MemberState, type Node, node } from '../../../../shared/runtime/node/node.ts';
 import { Bench, member, one, term, three, two } from '../../../helpers/unit/bench.ts';
 
 /** Node `three`, the highest of `members`. There is no election, so it is the leader from the start. */

@@ -6,15 +6,15 @@
 import { expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { initialStamp } from '../../../../shared/algorithms/logical-clocks/stamp.ts';
-import { type Node, toRecordedMessage } from '../../../../shared/runtime/node/node.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { pick, stream } from '../../../../shared/core/random.ts';
+import { type ClockTime, milliseconds, type RawTime, seconds } from '../../../../shared/core/time.ts';
+import { type Node, toRecordedMessage } from '../../../../shared/runtime/node/node.ts';
+import { findImplausibility } from '../../../../shared/runtime/wire/wire.ts';
 import { mutexNodes } from '../../../../shared/simulation/scenario/catalog/mutex/cluster.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
-import { type ClockTime, milliseconds, type RawTime, seconds } from '../../../../shared/core/time.ts';
-import { findImplausibility } from '../../../../shared/runtime/wire/wire.ts';
 import { Traitor } from '../../../helpers/fuzz/traitor.ts';
 import { algorithms } from '../../../helpers/sim/election-cluster.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';

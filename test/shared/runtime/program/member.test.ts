@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { seconds } from '../../../../shared/core/time.ts';
+import { messages } from '../../../../shared/runtime/wire/messages.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { seconds } from '../../../../shared/core/time.ts';
-import { messages } from '../../../../shared/runtime/wire/messages.ts';
 import { bully, cristian, launcher, ricartAgrawala, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';
 
 const inputsOf = ({ steps }, node) => steps.filter((step) => step.node === node).map(({ input }) => input);

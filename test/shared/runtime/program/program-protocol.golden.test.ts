@@ -13,9 +13,10 @@ import {
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 // Release 0.4.0 added the workload `logical`.
-const conversations = ['../../../golden/program-protocol/1.txt', '../../../fixtures/released/690dceca/program-protocol-1.txt'].flatMap(
-  (path) => parseConversations(read(path)),
-);
+const conversations = [
+  '../../../golden/program-protocol/1.txt',
+  '../../../fixtures/released/690dceca/program-protocol-1.txt',
+].flatMap((path) => parseConversations(read(path)));
 const limits = {
   answerMs: 2_000,
   initFactor: 5,
@@ -29,7 +30,9 @@ const limits = {
 const record = { ...describeProtocol(conversations), version: 1, limits };
 
 it('has the record that release 0.2.0 wrote', () => {
-  expect(read('../../../golden/program-protocol/1.txt')).toBe(read('../../../fixtures/released/6ff4177/program-protocol-1.txt'));
+  expect(read('../../../golden/program-protocol/1.txt')).toBe(
+    read('../../../fixtures/released/6ff4177/program-protocol-1.txt'),
+  );
 });
 
 it('still sends every recorded input, and accepts every recorded action', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { seconds } from '../../../../shared/core/time.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { seconds } from '../../../../shared/core/time.ts';
 import { berkeley, bully, launcher, scenarioOf } from '../../../helpers/unit/fake.ts';
 
 const verdictOf = (invariant, scenario, create) =>

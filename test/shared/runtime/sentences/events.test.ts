@@ -1,13 +1,13 @@
 /** One sentence serves every tense and number of subjects, and the events of every release. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
 import { decodeReason } from '../../../../shared/core/reasons.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { nodeId } from '../../../../shared/core/protocol.ts';
+import { formatOffset, formatSpan } from '../../../../shared/core/time.ts';
 import { sentenceOf } from '../../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../../shared/runtime/sentences/grammar.ts';
-import { formatOffset, formatSpan } from '../../../../shared/core/time.ts';
+import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
 
 const nameOf = (id: number): string => `p${id}`;
 const style: Style = {

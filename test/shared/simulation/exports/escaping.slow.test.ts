@@ -4,8 +4,8 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { exportFormats } from '../../../../shared/simulation/exports/formats.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
+import { exportFormats } from '../../../../shared/simulation/exports/formats.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';

@@ -1,9 +1,9 @@
 /** The ShiViz export: its line expression, ShiViz's rules for vector clocks, and the order of events. */
 import { describe, expect, it } from 'vitest';
-import { formatShivizLog } from '../../../../shared/simulation/exports/shiviz.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import * as vector from '../../../../shared/algorithms/logical-clocks/vector.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import { formatShivizLog } from '../../../../shared/simulation/exports/shiviz.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { namesOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';

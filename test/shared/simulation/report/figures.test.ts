@@ -1,5 +1,6 @@
 /** The figures that are used to compare runs. */
 import { expect, it } from 'vitest';
+import { milliseconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { figuresOf } from '../../../../shared/simulation/report/figures.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
@@ -7,7 +8,6 @@ import { readScenario } from '../../../../shared/simulation/scenario/file/reader
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { measureMutex } from '../../../../shared/simulation/simulator/measure-mutex.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds } from '../../../../shared/core/time.ts';
 
 const runNamed = (name: string) => {
   const run = runScenario(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name));

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { writeFailureFiles } from '../../../../services/lab/check/failure-files.ts';
 import { readScenarioFile } from '../../../../services/lab/runner/scenario-source.ts';
-import { assignments, runTrial, shrinkFailure } from '../../../../shared/teaching/assignments/index.ts';
-import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
 import { ProgramError } from '../../../../shared/runtime/program/process.ts';
+import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
+import { assignments, runTrial, shrinkFailure } from '../../../../shared/teaching/assignments/index.ts';
 import { trialOf } from '../../../programs/trials.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-failures-'));

@@ -3,11 +3,11 @@
  * exact delays.
  */
 import { expect, it } from 'vitest';
+import { milliseconds, sum } from '../../../../shared/core/time.ts';
 import { maxDelayOf, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun, type Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, sum } from '../../../../shared/core/time.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
 const jitter = milliseconds(2);

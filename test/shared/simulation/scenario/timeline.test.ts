@@ -1,12 +1,12 @@
 /** The command parser, as timelines use it. */
 import { describe, expect, it } from 'vitest';
+import { seconds } from '../../../../shared/core/time.ts';
 import { planNemesis } from '../../../../shared/runtime/faults/nemesis.ts';
+import { messageKinds } from '../../../../shared/runtime/wire/wire.ts';
 import { commandNames } from '../../../../shared/simulation/scenario/command-names.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { commandOf } from '../../../../shared/simulation/scenario/text.ts';
 import { parseLinkLine, parseTimelineLine } from '../../../../shared/simulation/scenario/timeline.ts';
-import { seconds } from '../../../../shared/core/time.ts';
-import { messageKinds } from '../../../../shared/runtime/wire/wire.ts';
 
 const nodes = ['kmc', 'mit', 'sols', 'P4', 'h', 'mobile'].map((name, i) => ({
   id: i + 1,

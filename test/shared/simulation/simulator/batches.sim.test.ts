@@ -3,8 +3,14 @@
  * result.
  */
 import { describe, expect, it } from 'vitest';
+import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { type Batch, type Repeated, splitIntoBatches, wholeBatchOf } from '../../../../shared/simulation/simulator/batches.ts';
+import {
+  type Batch,
+  type Repeated,
+  splitIntoBatches,
+  wholeBatchOf,
+} from '../../../../shared/simulation/simulator/batches.ts';
 import {
   type ClockExperiment,
   canSplitClockRuns,
@@ -25,7 +31,6 @@ import {
   runMutexBatch,
 } from '../../../../shared/simulation/simulator/measure-mutex.ts';
 import { runToEnd, type Sliced } from '../../../../shared/simulation/simulator/slices.ts';
-import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
 
 const common = { nodes: 4, delay: uniformDelay(milliseconds(5), milliseconds(25)), loss: 0, runs: 5, seed: 3 };
 const clocks: ClockExperiment = {

@@ -1,10 +1,10 @@
 /** The digest of a shared run follows what happened, not how it is worded. */
 import { expect, it } from 'vitest';
+import { text } from '../../../../shared/runtime/wire/event-schema.ts';
+import { events } from '../../../../shared/runtime/wire/events.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { digestOf, proseFields } from '../../../../shared/simulation/simulator/digest.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { text } from '../../../../shared/runtime/wire/event-schema.ts';
-import { events } from '../../../../shared/runtime/wire/events.ts';
 
 const history = runScenario(scenarios.find(({ name }) => name === 'coordinator-killed')).history;
 const digest = digestOf(history);

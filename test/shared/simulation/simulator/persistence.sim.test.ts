@@ -7,10 +7,10 @@ import { defaults as berkeley } from '../../../../shared/algorithms/clocks/berke
 import { defaults as cristian } from '../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults, type Mode } from '../../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
-import { type Node, node, type Role } from '../../../../shared/runtime/node/node.ts';
 import { type Effect, nodeId, type Protocol } from '../../../../shared/core/protocol.ts';
-import { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
 import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
+import { type Node, node, type Role } from '../../../../shared/runtime/node/node.ts';
+import { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
 
 const ledger = nodeId(103);
 /** The session handshake. It only identifies the sender, and depends on no persisted state. */

@@ -4,16 +4,16 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { causalStepsOf, happenedBefore } from '../../../../shared/teaching/assignments/checks/causality.ts';
-import { assignments, runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { milliseconds } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { milliseconds } from '../../../../shared/core/time.ts';
-import { failuresOf } from '../../../programs/submissions.ts';
-import { trialOf } from '../../../programs/trials.ts';
+import { causalStepsOf, happenedBefore } from '../../../../shared/teaching/assignments/checks/causality.ts';
+import { assignments, runTrial } from '../../../../shared/teaching/assignments/index.ts';
 import { bully, cristian, launcher, ricartAgrawala, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';
 import { changRoberts, edited, follow, variants } from '../../../helpers/unit/variants.ts';
 import { partlyCaught, silentPrograms, wrongAlgorithms } from '../../../helpers/unit/wrong-algorithms.ts';
+import { failuresOf } from '../../../programs/submissions.ts';
+import { trialOf } from '../../../programs/trials.ts';
 
 it.each(wrongAlgorithms)('%s: a program that %s gets less than half of the points', (name, _, create, invariant) => {
   const failures = failuresOf(name, launcher(create));

@@ -7,9 +7,9 @@ import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createProgramLauncher } from '../../../../services/common/program/launcher.ts';
 import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
-import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 import { bugs, writeBug } from '../../../programs/bugs.ts';
 import { answerMs, failuresOf, launchSubmission, subtleBugs, wrongSubmissions } from '../../../programs/submissions.ts';
+import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const chosenSeeds = process.env.FIRST_SEEDS?.split(',').map(Number);
 const firstSeeds = chosenSeeds ?? shareOfDay([1, 68, 1_000, 271_828_182, 3_141_592_654]);

@@ -9,8 +9,8 @@ import { builtInFolderOf } from '../../../../shared/teaching/assignments/catalog
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { exampleNames } from '../../../../shared/teaching/assignments/types.ts';
-import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 import { exampleBugs, launchInProcess } from '../../../programs/examples.ts';
+import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const seeds = Number(process.env.EXAMPLE_SEEDS ?? 20);
 const allFirstSeeds = Array.from({ length: 10 }, (_, i) => 1 + 1_001 * i);

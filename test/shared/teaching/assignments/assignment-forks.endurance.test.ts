@@ -4,12 +4,12 @@ import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { createPool } from '../../../../services/lab/check/pool.ts';
 import { checkStages } from '../../../../services/lab/check/stages.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { applyEdits, bugs } from '../../../programs/bugs.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { python, solutions } from '../../../programs/solutions.ts';
 import { answerMs, correctSubmissions, subtleBugs, wrongSubmissions } from '../../../programs/submissions.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
 
 const files = [
   ...Object.entries(solutions).flatMap(([assignment, all]) => all.map(({ name }) => [assignment, name])),

@@ -3,10 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createProgramLauncher } from '../../../../services/common/program/launcher.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { launchLogical, logicalVariants } from '../../../programs/logical.ts';
 import { toSolution } from '../../../programs/solutions.ts';
 import { failuresOf } from '../../../programs/submissions.ts';
-import { temporaryFolder } from '../../../helpers/run-command.ts';
 
 const variants = Object.entries(logicalVariants).flatMap(([name, all]) =>
   Object.entries(all).map((variant) => [name, ...variant]),

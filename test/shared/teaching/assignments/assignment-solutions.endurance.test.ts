@@ -8,15 +8,15 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { createPool } from '../../../../services/lab/check/pool.ts';
-import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
-import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
+import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { launcher } from '../../../helpers/unit/fake.ts';
+import { variants } from '../../../helpers/unit/variants.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { copySolution, releasedSolutions } from '../../../programs/released.ts';
 import { solutions } from '../../../programs/solutions.ts';
 import { answerMs, correctSubmissions, hasJava, prepareSubmission } from '../../../programs/submissions.ts';
-import { variants } from '../../../helpers/unit/variants.ts';
-import { launcher } from '../../../helpers/unit/fake.ts';
+import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const firstSeeds = process.env.SEEDS === undefined ? undefined : Number(process.env.SEEDS);
 if (firstSeeds !== undefined && (!Number.isInteger(firstSeeds) || firstSeeds < 1))

@@ -3,13 +3,13 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { applyEdits, bugs } from '../../../programs/bugs.ts';
-import { trialOf } from '../../../programs/trials.ts';
+import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { berkeley, bully, cristian, launcher, ricartAgrawala, send, timer } from '../../../helpers/unit/fake.ts';
 import { centralLock, changRoberts, edited, follow, lowestWins, variants } from '../../../helpers/unit/variants.ts';
+import { applyEdits, bugs } from '../../../programs/bugs.ts';
+import { trialOf } from '../../../programs/trials.ts';
 
 const failureOf = (assignment, stage, create, seed = 1, repeat = false) =>
   runTrial(trialOf(assignment, stage, seed, repeat), launcher(create)).failure;

@@ -4,12 +4,12 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { jsonSchemaOf } from '../../../../shared/simulation/scenario/file/json-schema.ts';
 import { assignmentFileSchema } from '../../../../shared/teaching/assignments/folder/fields.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { assignmentLimits } from '../../../../shared/teaching/assignments/limits.ts';
 import { builtInStages } from '../../../../shared/teaching/assignments/stages/built-in.ts';
 import { checksByInvariant } from '../../../../shared/teaching/assignments/stages/checks.ts';
-import { jsonSchemaOf } from '../../../../shared/simulation/scenario/file/json-schema.ts';
 
 const docs = (name) => new URL(`../../../../docs/${name}`, import.meta.url);
 const read = (name) => readFileSync(docs(name), 'utf8');

@@ -1,14 +1,14 @@
 /** Reading an assignment folder: its mistakes, the students' copy, and the scenarios that its stages draw. */
 import { describe, expect, it } from 'vitest';
+import { stream } from '../../../../shared/core/random.ts';
+import { readScenarioSource } from '../../../../shared/simulation/scenario/file/source.ts';
+import { writeScenario } from '../../../../shared/simulation/scenario/file/writer.ts';
+import { formatTimelineLine } from '../../../../shared/simulation/scenario/text.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
 import { evaluateFormula } from '../../../../shared/teaching/assignments/formula.ts';
 import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { drawFromTemplate } from '../../../../shared/teaching/assignments/stages/template.ts';
-import { stream } from '../../../../shared/core/random.ts';
-import { readScenarioSource } from '../../../../shared/simulation/scenario/file/source.ts';
-import { writeScenario } from '../../../../shared/simulation/scenario/file/writer.ts';
-import { formatTimelineLine } from '../../../../shared/simulation/scenario/text.ts';
 import { bully, launcher, send, timer } from '../../../helpers/unit/fake.ts';
 
 const head = (workload = 'election') => `lockstep-assignment: 1\nname: lab\nworkload: ${workload}\n`;

@@ -1,16 +1,16 @@
 /** The assignments `lamport-clock` and `vector-clock`. The endurance suite plays more seeds, and the Python programs. */
 import { expect, it } from 'vitest';
 import { simulatorOnlySettings } from '../../../../services/lab/runner/environment.ts';
-import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
-import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
-import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
+import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
+import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
+import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { launcher, scenarioOf, send } from '../../../helpers/unit/fake.ts';
 import { guesses, launchLogical, logicalBugs, logicalVariants } from '../../../programs/logical.ts';
 import { failuresOf } from '../../../programs/submissions.ts';
 import { trialOf } from '../../../programs/trials.ts';
-import { launcher, scenarioOf, send } from '../../../helpers/unit/fake.ts';
 
 it.each(logicalBugs)('%s: a program that %s fails first in %s', (name, _, stage, says, ...edits) => {
   const [{ trial, invariant, message, hint }] = failuresOf(name, launchLogical(name, edits));

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
-import { launchInProcess } from '../../../programs/examples.ts';
 import { berkeley, bully, cristian, launcher, ricartAgrawala, send } from '../../../helpers/unit/fake.ts';
 import { centralLock, changRoberts, edited, follow } from '../../../helpers/unit/variants.ts';
 import { silentPrograms } from '../../../helpers/unit/wrong-algorithms.ts';
+import { launchInProcess } from '../../../programs/examples.ts';
 
 function read(workload, stage, version = 2) {
   const winner = workload === 'election' ? 'winner: highest\n' : '';

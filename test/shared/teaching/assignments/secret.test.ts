@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
-import { trialOf } from '../../../programs/trials.ts';
 import { bully, cristian, launcher, send, timer } from '../../../helpers/unit/fake.ts';
 import { changRoberts, edited, follow } from '../../../helpers/unit/variants.ts';
+import { trialOf } from '../../../programs/trials.ts';
 
 const atInit =
   (...actions) =>

@@ -1,11 +1,11 @@
 /** A hint names a timer that was still running when the time ran out. */
 import { expect, it } from 'vitest';
+import { seconds } from '../../../../shared/core/time.ts';
+import { withQuotes } from '../../../../shared/runtime/program/wording.ts';
+import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { checkPrecision } from '../../../../shared/teaching/assignments/checks/clock.ts';
 import { checkAgreement } from '../../../../shared/teaching/assignments/checks/election.ts';
 import { checkProgress } from '../../../../shared/teaching/assignments/checks/mutex.ts';
-import { withQuotes } from '../../../../shared/runtime/program/wording.ts';
-import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { seconds } from '../../../../shared/core/time.ts';
 import { launcher, scenarioOf, timer } from '../../../helpers/unit/fake.ts';
 
 /** Only n2 acts. */

@@ -1,8 +1,8 @@
 /** The trace and the hint of a failure, for scenarios that do not depend on any stage. */
 import { expect, it } from 'vitest';
-import { createFailure } from '../../../../shared/teaching/assignments/failure.ts';
-import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { seconds } from '../../../../shared/core/time.ts';
+import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
+import { createFailure } from '../../../../shared/teaching/assignments/failure.ts';
 import { launcher, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';
 
 function failureOf(timeline, create, violation = {}) {

@@ -1,7 +1,7 @@
 /** The exercises `ntp` and `logical`: random inputs against independent models, and the forms of their input. */
 import { describe, expect, it } from 'vitest';
-import { calculations } from '../../../../shared/teaching/exercises/index.ts';
 import { between, pick, stream } from '../../../../shared/core/random.ts';
+import { calculations } from '../../../../shared/teaching/exercises/index.ts';
 
 const { ntp, logical } = calculations;
 const range = (length) => Array.from({ length }, (_, i) => i);

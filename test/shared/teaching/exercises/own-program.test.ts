@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
+import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { describeRun } from '../../../../shared/teaching/exercises/program/account.ts';
 import { writeProgramReport } from '../../../../shared/teaching/exercises/program/report.ts';
 import { toProgramTask } from '../../../../shared/teaching/exercises/program/task.ts';
-import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 
 const library = { name: 'lockstep.mjs', text: readFileSync('services/starter/javascript/lockstep.mjs', 'utf8') };
 const solution = (name) =>

@@ -1,8 +1,8 @@
 /** Input that a student copies from a program or a question is read as meant, or the output says how it was read. */
 import { describe, expect, it } from 'vitest';
+import { between, stream } from '../../../../shared/core/random.ts';
 import { calculations } from '../../../../shared/teaching/exercises/index.ts';
 import type { Input } from '../../../../shared/teaching/exercises/types.ts';
-import { between, stream } from '../../../../shared/core/random.ts';
 import { solve } from '../../../helpers/unit/solve.ts';
 
 const { ntp, logical } = calculations;

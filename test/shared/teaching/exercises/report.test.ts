@@ -1,5 +1,6 @@
 /** The report of an exercise: one page with the input, the output, a labelled diagram and the arithmetic. */
 import { expect, it } from 'vitest';
+import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { lightPalette } from '../../../../shared/simulation/diagram/palette.ts';
 import { timeAxisOf } from '../../../../shared/simulation/diagram/time-axis.ts';
@@ -7,7 +8,6 @@ import { drawDiagram, drawSteps } from '../../../../shared/teaching/exercises/di
 import { pageColumns } from '../../../../shared/teaching/exercises/format.ts';
 import { exerciseNames, exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { writeReport } from '../../../../shared/teaching/exercises/report.ts';
-import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { solve } from '../../../helpers/unit/solve.ts';
 
 function reportOf(name, input) {

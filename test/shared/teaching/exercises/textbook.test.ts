@@ -1,9 +1,9 @@
 /** The questions of textbooks and problem sheets get their published answers, and other numbers get the formula's. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
 import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { solve } from '../../../helpers/unit/solve.ts';
 
 const integer = (random, min, max) => Math.floor(between(random, min, max + 1));

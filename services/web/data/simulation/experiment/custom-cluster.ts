@@ -2,11 +2,12 @@
  * A custom cluster, in a form that is short enough for a URL, and the scenario for it. Omitted fields have the defaults
  * of the live cluster.
  */
+
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { parseDelay, uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import type { Role } from '../../../../../shared/runtime/node/node.ts';
-import { nodeId } from '../../../../../shared/core/protocol.ts';
 import type { Scenario, ScenarioNode } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 
 export interface CustomCluster {
   /** The number of members, or a list of all nodes. */

@@ -5,12 +5,13 @@
  * message. For example, `3204113us drop bully.ok kmc:mit 3112us` drops the message that was sent at 3204113 µs and
  * would have taken 3112 µs.
  */
+
+import { type Duration, later, parseDuration, type TrueTime } from '../../../../../shared/core/time.ts';
 import type { OutcomeOverride } from '../../../../../shared/runtime/faults/links.ts';
-import { parseSwitch } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import type { Choice, Node } from '../../../../../shared/runtime/node/node.ts';
+import { parseSwitch } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import type { Scenario, TimelineEntry } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { parseTimelineLine } from '../../../../../shared/simulation/scenario/timeline.ts';
-import { type Duration, later, parseDuration, type TrueTime } from '../../../../../shared/core/time.ts';
 import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
 import { type FileScenario, isFileScenario, scenarioOfFile } from './file-scenario.ts';
 

@@ -1,9 +1,10 @@
 /** The run on the site's home page: the default cluster of `docker compose up`. */
-import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
+
 import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { type Duration, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
+import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import { defaultNodes } from '../../../../../shared/simulation/scenario/default-cluster.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import type { Experiment } from './experiment.ts';
 
 /** Shared URLs name this scenario, so a change here changes their runs. */

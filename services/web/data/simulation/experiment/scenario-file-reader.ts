@@ -3,12 +3,17 @@
  * and yaml, so import it on demand.
  */
 
-import { groupDigits, maxHistoryLines, maxRunLength, maxRunNodes } from '../../../../../shared/simulation/formats/limits.ts';
+import { seconds } from '../../../../../shared/core/time.ts';
 import { workloadOf } from '../../../../../shared/runtime/program/member.ts';
+import {
+  groupDigits,
+  maxHistoryLines,
+  maxRunLength,
+  maxRunNodes,
+} from '../../../../../shared/simulation/formats/limits.ts';
 import { estimateRunSize } from '../../../../../shared/simulation/scenario/file/size.ts';
 import { readScenarioSource } from '../../../../../shared/simulation/scenario/file/source.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { seconds } from '../../../../../shared/core/time.ts';
 import { inLockstepFolder } from '../../../text/commands.ts';
 import type { SharedRunResult } from './shared-run.ts';
 

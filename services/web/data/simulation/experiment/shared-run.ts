@@ -2,6 +2,8 @@
  * The shared URL and the saved run: two encodings of an experiment (a run that is simulated in the browser).
  * docs/reference/formats.md describes both. In a URL, the experiment is in the fragment, which no server sees.
  */
+
+import { release } from '../../../../../shared/core/release.ts';
 import { parseJson } from '../../../../../shared/simulation/formats/json.ts';
 import {
   groupDigits,
@@ -13,7 +15,6 @@ import {
 } from '../../../../../shared/simulation/formats/limits.ts';
 import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
 import { savedRunFormat, versionError } from '../../../../../shared/simulation/formats/version.ts';
-import { release } from '../../../../../shared/core/release.ts';
 import type { Experiment } from './experiment.ts';
 import { withoutParsedFile } from './file-scenario.ts';
 

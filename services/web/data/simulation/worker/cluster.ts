@@ -1,9 +1,13 @@
 /** A simulated cluster with its monitor (the part of the console that collects and checks events). */
+
+import type { NodeId } from '../../../../../shared/core/protocol.ts';
+import { elapsed, later, none, type TrueTime } from '../../../../../shared/core/time.ts';
 import { overlapOf } from '../../../../../shared/runtime/faults/overlap.ts';
 import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
-import { headerOf } from '../../../../../shared/simulation/formats/history.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
-import type { NodeId } from '../../../../../shared/core/protocol.ts';
+import { mutexConfigOf } from '../../../../../shared/runtime/tuning.ts';
+import { awaitedBy } from '../../../../../shared/runtime/view.ts';
+import { headerOf } from '../../../../../shared/simulation/formats/history.ts';
 import {
   type CheckResult,
   checkRun,
@@ -14,12 +18,13 @@ import {
   type TimelineEntry,
 } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../../../shared/simulation/scenario/text.ts';
-import { createScenarioSimulator, labSheetEpoch, scheduleEntries } from '../../../../../shared/simulation/simulator/run-scenario.ts';
+import {
+  createScenarioSimulator,
+  labSheetEpoch,
+  scheduleEntries,
+} from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
 import { EndlessRunError } from '../../../../../shared/simulation/simulator/work-limit.ts';
-import { elapsed, later, none, type TrueTime } from '../../../../../shared/core/time.ts';
-import { mutexConfigOf } from '../../../../../shared/runtime/tuning.ts';
-import { awaitedBy } from '../../../../../shared/runtime/view.ts';
 import { processCommands, recordProcessFault } from '../../../../console/control/process-control.ts';
 import type { CommandExecutor, ServerFrame, SetupView } from '../../../../console/protocol/live-frames.ts';
 import {

@@ -4,15 +4,16 @@
  *
  * A node's watermark is the time up to which it has sent all its events.
  */
-import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
+
+import { notedState } from '../../../../../shared/core/node-state.ts';
+import { release } from '../../../../../shared/core/release.ts';
+import { type Duration, later, milliseconds, type TrueTime } from '../../../../../shared/core/time.ts';
 import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../../shared/runtime/history.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
-import { notedState } from '../../../../../shared/core/node-state.ts';
-import { release } from '../../../../../shared/core/release.ts';
-import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, later, milliseconds, type TrueTime } from '../../../../../shared/core/time.ts';
 import { structureOf } from '../../../../../shared/runtime/view.ts';
+import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
+import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { Monitor } from '../../../../console/monitor/monitor.ts';
 import type { NodeRecord } from '../../../../console/monitor/node-record.ts';
 import { changedHighlights, eventsForViewers, splitState } from '../../../../console/monitor/viewer-data.ts';

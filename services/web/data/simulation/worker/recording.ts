@@ -3,17 +3,17 @@
  * and checks events).
  */
 
-import type { HistoryFile } from '../../../../../shared/simulation/formats/history.ts';
-import { addSwitch, type Switch, switchesIn } from '../../../../../shared/simulation/formats/run-record.ts';
-import type { HistoryEvent, MessageCount } from '../../../../../shared/runtime/history.ts';
 import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
+import { notedState } from '../../../../../shared/core/node-state.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
+import type { HistoryEvent, MessageCount } from '../../../../../shared/runtime/history.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { settingsOf } from '../../../../../shared/runtime/node/setup.ts';
-import { notedState } from '../../../../../shared/core/node-state.ts';
+import { electionConfigOf } from '../../../../../shared/runtime/tuning.ts';
+import type { HistoryFile } from '../../../../../shared/simulation/formats/history.ts';
+import { addSwitch, type Switch, switchesIn } from '../../../../../shared/simulation/formats/run-record.ts';
 import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
 import { type CheckResult, configOf, type Run } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
-import { electionConfigOf } from '../../../../../shared/runtime/tuning.ts';
 import type { ServerFrame, SetupView } from '../../../../console/protocol/live-frames.ts';
 import type { RunSource } from '../experiment/run-source.ts';
 import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';

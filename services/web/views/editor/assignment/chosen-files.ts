@@ -1,7 +1,8 @@
 /** Opens an assignment from the files that the user has chosen: a whole folder, or single files of it. */
+
+import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
 import { mainFileName, versionKey } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { fileTooLarge, maxFileBytes } from '../../../../../shared/teaching/assignments/limits.ts';
-import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
 import { type OpenResult, openFolder } from './opened.ts';
 
 /** The keys are paths with `/`. A file that was chosen without its folder has only its name. */

@@ -2,7 +2,11 @@
  * The URL that carries an assignment: `#view=code&assignment=VERSION.DATA`. docs/reference/formats.md describes it. The
  * data is in the fragment, which no server sees.
  */
-import { groupDigits, maxAssignmentJsonLength, maxAssignmentUrlLength } from '../../../../../shared/simulation/formats/limits.ts';
+import {
+  groupDigits,
+  maxAssignmentJsonLength,
+  maxAssignmentUrlLength,
+} from '../../../../../shared/simulation/formats/limits.ts';
 import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
 import { assignmentUrlFormat, versionError } from '../../../../../shared/simulation/formats/version.ts';
 import { type Opened, type OpenResult, openFolder } from './opened.ts';

@@ -1,10 +1,11 @@
 /** Checks a program against the stages of an assignment, up to the first failure, and reports the progress. */
+
+import { type Launch, ProgramError } from '../../../../../shared/runtime/program/process.ts';
+import type { InputLine } from '../../../../../shared/runtime/program/protocol.ts';
 import { runTrial } from '../../../../../shared/teaching/assignments/run-trial.ts';
 import { shrinkFailure } from '../../../../../shared/teaching/assignments/shrink.ts';
 import { trialsOf } from '../../../../../shared/teaching/assignments/stage-trials.ts';
 import type { Trial } from '../../../../../shared/teaching/assignments/types.ts';
-import { type Launch, ProgramError } from '../../../../../shared/runtime/program/process.ts';
-import type { InputLine } from '../../../../../shared/runtime/program/protocol.ts';
 import type { CheckRequest, FromProgramWorker, Hang, PassedRun } from './messages.ts';
 
 type Send = (message: FromProgramWorker) => void;

@@ -1,6 +1,7 @@
 /** The messages between the Code view and the worker that runs the user's program. */
-import type { Assignment, Failure, Trial } from '../../../../../shared/teaching/assignments/types.ts';
+
 import type { Position } from '../../../../../shared/runtime/program/process.ts';
+import type { Assignment, Failure, Trial } from '../../../../../shared/teaching/assignments/types.ts';
 
 export const languages = ['python', 'javascript'] as const;
 export type Language = (typeof languages)[number];

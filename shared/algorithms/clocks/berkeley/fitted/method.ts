@@ -3,8 +3,9 @@
  * the last minute. A round can then correct each peer's rate as well as its time, so the clocks stay together until the
  * next round.
  */
-import { withEntry } from '../../../../core/sets.ts';
+
 import { unchanged } from '../../../../core/protocol.ts';
+import { withEntry } from '../../../../core/sets.ts';
 import { disciplines, type FittedDiscipline } from '../../disciplines/index.ts';
 import type { Method } from '../method.ts';
 import type { Config, State } from '../types.ts';

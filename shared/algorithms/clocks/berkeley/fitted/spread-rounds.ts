@@ -1,6 +1,7 @@
 /** Spread rounds: the probes are spaced evenly over the period, so that no probe waits for another. */
-import { including } from '../../../../core/sets.ts';
+
 import { type NodeId, peers, type Reading, type Step } from '../../../../core/protocol.ts';
+import { including } from '../../../../core/sets.ts';
 import type { Duration } from '../../../../core/time.ts';
 import { targetOf } from '../../sync-state.ts';
 import { type Berkeley, type Config, emptyGathering, type Gathering, type State } from '../types.ts';

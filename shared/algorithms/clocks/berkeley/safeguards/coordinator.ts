@@ -2,8 +2,9 @@
  * The coordinator's records of a round, and the limits on its own correction, on which the error bounds of its peers
  * rely.
  */
-import { including, withEntry } from '../../../../core/sets.ts';
+
 import { type Adjustment, type NodeId, peers, type Reading, type Step } from '../../../../core/protocol.ts';
+import { including, withEntry } from '../../../../core/sets.ts';
 import { type Duration, elapsed, magnitude, minus, none, type Ppm, ppm, sum } from '../../../../core/time.ts';
 import { planCorrection } from '../../correction.ts';
 import { hastenSlew, limitLeaderSlew, raiseLimit } from '../../leader-slew.ts';

@@ -3,8 +3,8 @@
  * resets.
  */
 
-import { encodeReason } from '../../../../core/reasons.ts';
 import type { Reading, Step } from '../../../../core/protocol.ts';
+import { encodeReason } from '../../../../core/reasons.ts';
 import { elapsed } from '../../../../core/time.ts';
 import type { Leader } from '../../handlers.ts';
 import {

@@ -1,6 +1,15 @@
 /** A peer's records of a round, and its error bound. */
 import type { NodeId, Reading, Step } from '../../../../core/protocol.ts';
-import { type ClockTime, type Duration, elapsed, maxDriftOver, minus, ppm, type RawTime, sum } from '../../../../core/time.ts';
+import {
+  type ClockTime,
+  type Duration,
+  elapsed,
+  maxDriftOver,
+  minus,
+  ppm,
+  type RawTime,
+  sum,
+} from '../../../../core/time.ts';
 import { beyondPanicLimit } from '../../correction.ts';
 import {
   acceptSample,

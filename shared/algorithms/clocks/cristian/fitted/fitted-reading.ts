@@ -7,7 +7,16 @@
  */
 import { square } from '../../../../core/maths.ts';
 import type { Reading } from '../../../../core/protocol.ts';
-import { type Duration, elapsed, maxDriftOver, microseconds, type Ppm, ppm, type RawTime, sum } from '../../../../core/time.ts';
+import {
+  type Duration,
+  elapsed,
+  maxDriftOver,
+  microseconds,
+  type Ppm,
+  ppm,
+  type RawTime,
+  sum,
+} from '../../../../core/time.ts';
 import type { DisciplineDescriptor } from '../../disciplines/descriptor.ts';
 import { evaluateFit, fitLine } from '../../estimation/fit.ts';
 import type { OffsetBounds } from '../../estimation/offset-bounds.ts';

@@ -1,7 +1,7 @@
 /** Scenarios of Berkeley's algorithm: how a group of clocks agrees on an average. */
 import type { Average } from '../../../../algorithms/clocks/agreement.ts';
-import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../../../core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Tuning } from '../../../../runtime/tuning.ts';
 import type { Expectation, Scenario, ScenarioNode, TimelineEntry } from '../../scenario.ts';
 import { countEvents, endsSynchronised } from '../expectations.ts';

@@ -1,6 +1,7 @@
 /** Scenarios of slewing: a correction is applied gradually, so the clock never runs backwards. */
-import { constantDelay } from '../../../../runtime/faults/delay.ts';
+
 import { type Duration, elapsed, milliseconds, none, seconds } from '../../../../core/time.ts';
+import { constantDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { clockSegmentsOf } from '../expectations.ts';
 import { serverAndDevice } from './nodes.ts';

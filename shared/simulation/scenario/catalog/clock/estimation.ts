@@ -1,7 +1,8 @@
 /** Scenarios of Cristian's algorithm: estimating a server's clock, and bounding the error of the estimate. */
+
+import { milliseconds, ppm, seconds } from '../../../../core/time.ts';
 import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../../runtime/history.ts';
-import { milliseconds, ppm, seconds } from '../../../../core/time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { countEvents } from '../expectations.ts';
 import { serverAndDevice } from './nodes.ts';

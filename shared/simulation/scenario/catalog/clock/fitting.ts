@@ -2,8 +2,9 @@
  * Scenarios of fitting a clock's rate and offset to many readings: on links with random delays, and after a change of
  * drift or of leader.
  */
-import { constantDelay, type Delay, uniformDelay } from '../../../../runtime/faults/delay.ts';
+
 import { type Duration, milliseconds, none, ppm, seconds } from '../../../../core/time.ts';
+import { constantDelay, type Delay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Scenario } from '../../scenario.ts';
 import { memberGroup, serverAndDevice } from './nodes.ts';
 import { clockDifferences, expectMeanErrorWithin } from './rates.ts';

@@ -2,8 +2,7 @@
  * Scenarios of rate correction: its benefit, and the error from asymmetric delays, which no method can detect from the
  * readings.
  */
-import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
-import { errorAt } from '../../../../runtime/oracle.ts';
+
 import {
   type Duration,
   elapsed,
@@ -15,6 +14,8 @@ import {
   seconds,
   type TrueTime,
 } from '../../../../core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
+import { errorAt } from '../../../../runtime/oracle.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
 import { clockSegmentsOf } from '../expectations.ts';
 import { memberGroup, serverAndDevice } from './nodes.ts';

@@ -1,6 +1,7 @@
 /** Scenarios of Marzullo's algorithm: a device polls five servers, and some of them lie to it. */
-import { uniformDelay } from '../../../../runtime/faults/delay.ts';
+
 import { milliseconds, seconds } from '../../../../core/time.ts';
+import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario, TimelineEntry } from '../../scenario.ts';
 import { countEvents } from '../expectations.ts';
 import { memberGroup, mobileDevice } from './nodes.ts';

@@ -2,9 +2,10 @@
  * Commit wait, a use of error bounds: a transaction waits until its timestamp is certainly in the past. Timestamps then
  * give the order of transactions across nodes.
  */
+
+import { milliseconds, seconds } from '../../../../core/time.ts';
 import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../../runtime/history.ts';
-import { milliseconds, seconds } from '../../../../core/time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { memberGroup } from './nodes.ts';
 

@@ -1,6 +1,7 @@
 /** Finds the leader that a node follows at the end of a history. */
-import type { HistoryEvent } from '../../../../runtime/history.ts';
+
 import type { NodeId } from '../../../../core/protocol.ts';
+import type { HistoryEvent } from '../../../../runtime/history.ts';
 
 type Elected = Extract<HistoryEvent, { kind: 'election.elected' }>;
 

@@ -4,13 +4,13 @@
  * highest id to the lowest. These scenarios run the complete algorithms.
  */
 
-import { totalDelivered } from '../../../../checkers/election/counts.ts';
-import { manualElectionOf } from '../../../../checkers/run-checker.ts';
 import type { Algorithm } from '../../../../algorithms/elections/config.ts';
 import { isElectionKind } from '../../../../algorithms/elections/index.ts';
-import { constantDelay } from '../../../../runtime/faults/delay.ts';
+import { totalDelivered } from '../../../../checkers/election/counts.ts';
+import { manualElectionOf } from '../../../../checkers/run-checker.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { half, milliseconds, ppm, seconds } from '../../../../core/time.ts';
+import { constantDelay } from '../../../../runtime/faults/delay.ts';
 import { electionConfigOf } from '../../../../runtime/tuning.ts';
 import { describeFinalLeaders } from '../../final-leaders.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';

@@ -1,7 +1,7 @@
 /** Formats Bully and ring elections in the lab sheet's wording. */
 import { manualElectionOf } from '../../../../checkers/run-checker.ts';
-import type { HistoryEvent } from '../../../../runtime/history.ts';
 import type { NodeId } from '../../../../core/protocol.ts';
+import type { HistoryEvent } from '../../../../runtime/history.ts';
 import { electionConfigOf } from '../../../../runtime/tuning.ts';
 import type { Run } from '../../scenario.ts';
 

@@ -4,9 +4,9 @@
  * the partition heals, all nodes agree again.
  */
 import type { Mode } from '../../../../algorithms/elections/config.ts';
-import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../../core/time.ts';
+import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { finalLeaderEvent } from './final-leader.ts';
 

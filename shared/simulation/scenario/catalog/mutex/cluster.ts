@@ -1,8 +1,9 @@
 /** Nodes, workloads and expectations that the mutual exclusion scenarios share. */
-import type { EventOf, HistoryEvent } from '../../../../runtime/history.ts';
+
 import type { MutexConfig, Workload } from '../../../../algorithms/locks/config.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../core/time.ts';
+import type { EventOf, HistoryEvent } from '../../../../runtime/history.ts';
 import type { Expectation, Run, ScenarioNode, TimelineEntry } from '../../scenario.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

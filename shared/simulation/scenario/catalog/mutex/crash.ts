@@ -3,9 +3,10 @@
  * regenerates it. If an algorithm needs the permission of all nodes, it either waits for a crashed node or skips it; if
  * it skips, safety depends on the failure detector.
  */
-import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
+
 import { nodeId } from '../../../../core/protocol.ts';
 import { milliseconds, seconds } from '../../../../core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { entryOrder, manualMutex, mutexNodes, requestsAt, runEventsOfKind } from './cluster.ts';
 

@@ -3,9 +3,10 @@
  * enters too, and the ledger must reject the first holder's late write. A coordinator that crashes loses its state: its
  * successor waits until every lease must have expired, and issues higher fencing tokens than all earlier ones.
  */
-import { uniformDelay } from '../../../../runtime/faults/delay.ts';
+
 import { compareTokens } from '../../../../core/protocol.ts';
 import { milliseconds, seconds } from '../../../../core/time.ts';
+import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import {
   entryOrder,

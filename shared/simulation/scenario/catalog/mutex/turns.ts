@@ -3,12 +3,13 @@
  * take turns, and later one node enters alone. The lab sheet mentions mutual exclusion in its title but has no program
  * for it.
  */
-import { costOf } from '../../../../checkers/mutex/cost.ts';
-import { RunChecker } from '../../../../checkers/run-checker.ts';
-import { uniformDelay } from '../../../../runtime/faults/delay.ts';
+
 import type { MutexAlgorithm } from '../../../../algorithms/locks/config.ts';
 import { lockNames, locks } from '../../../../algorithms/locks/index.ts';
+import { costOf } from '../../../../checkers/mutex/cost.ts';
+import { RunChecker } from '../../../../checkers/run-checker.ts';
 import { milliseconds, seconds } from '../../../../core/time.ts';
+import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
 import {
   entryOrder,

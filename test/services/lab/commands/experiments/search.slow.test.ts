@@ -9,9 +9,9 @@ import { prepareExperiment } from '../../../../../services/web/data/simulation/e
 import { search } from '../../../../../services/web/data/simulation/experiment/search.ts';
 import { SimulatedCluster } from '../../../../../services/web/data/simulation/worker/cluster.ts';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
+import { choices } from '../../../../../shared/runtime/wire/wire.ts';
 import { canModelCheck } from '../../../../../shared/simulation/model-check/locks.ts';
 import { checkRun } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { choices } from '../../../../../shared/runtime/wire/wire.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { flightAt } from '../../../../../services/web/components/network-graph/flight.ts';
+import { pointAlong } from '../../../../../services/web/components/network-graph/layout.ts';
 import type { Message } from '../../../../../services/web/data/history/messages.ts';
 import { familyOf, shapeOf } from '../../../../../services/web/styles/message-style.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
-import { flightAt } from '../../../../../services/web/components/network-graph/flight.ts';
-import { pointAlong } from '../../../../../services/web/components/network-graph/layout.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { isHousekeeping } from '../../../../../shared/runtime/node/routing.ts';
 import { messageKinds } from '../../../../../shared/runtime/wire/wire.ts';

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import {
+  computeLayout,
+  type LayoutNode,
+  type Place,
+  type Point,
+} from '../../../../../services/web/components/network-graph/layout.ts';
 import { distanceToSegment } from '../../../../../services/web/components/spacetime/hit.ts';
-import { computeLayout, type LayoutNode, type Place, type Point } from '../../../../../services/web/components/network-graph/layout.ts';
 
 const cluster = (members: number): readonly LayoutNode[] => [
   ...Array.from({ length: members }, (_, i) => ({ id: i + 1, name: `p${i + 1}`, role: 'member' as const })),

@@ -1,12 +1,12 @@
 /** Tests the lock structures that the topology draws: quorums, trees and rings. */
 
 import { describe, expect, it } from 'vitest';
-import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import { hullOf, hullPath } from '../../../../../services/web/components/network-graph/hull.ts';
 import { quorumOf, ringsOf, treeOf } from '../../../../../services/web/components/network-graph/structure.ts';
+import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
-import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { structureOf } from '../../../../../shared/runtime/view.ts';
 
 setCatalogue(catalogue);

@@ -1,11 +1,11 @@
 /** Tests the labels of a fitted space-time diagram. */
 import { expect, it } from 'vitest';
-import { Lanes } from '../../../../../services/web/data/history/lanes.ts';
-import { Messages } from '../../../../../services/web/data/history/messages.ts';
-import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
 import { distanceToSegment } from '../../../../../services/web/components/spacetime/hit.ts';
 import { labelsOf } from '../../../../../services/web/components/spacetime/labels.ts';
 import { sceneOf } from '../../../../../services/web/components/spacetime/scene.ts';
+import { Lanes } from '../../../../../services/web/data/history/lanes.ts';
+import { Messages } from '../../../../../services/web/data/history/messages.ts';
+import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
 
 const rows = [1, 2, 3, 4, 5].map((id) => ({ id, name: `p${id}`, hue: id, y: 25 * id }));

@@ -1,9 +1,9 @@
 /** Tests the Lamport time diagram and overlapping bars. */
 
 import { describe, expect, it } from 'vitest';
+import { logicalScene } from '../../../../../services/web/components/spacetime/logical.ts';
 import { overlapsOf } from '../../../../../services/web/data/analysis/overlaps.ts';
 import { Messages } from '../../../../../services/web/data/history/messages.ts';
-import { logicalScene } from '../../../../../services/web/components/spacetime/logical.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 

@@ -4,10 +4,10 @@
  */
 import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
+import { type Source, sceneOf } from '../../../../../services/web/components/spacetime/scene.ts';
 import { Lanes } from '../../../../../services/web/data/history/lanes.ts';
 import { Messages } from '../../../../../services/web/data/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
-import { type Source, sceneOf } from '../../../../../services/web/components/spacetime/scene.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';

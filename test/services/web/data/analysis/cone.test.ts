@@ -3,10 +3,15 @@ import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
 import { coneAround } from '../../../../../services/web/data/analysis/cone.ts';
 import type { Message } from '../../../../../services/web/data/history/messages.ts';
-import { computeVectors, coneByVectors, coneOf, createHostNamer } from '../../../../../shared/simulation/simulator/causality.ts';
+import { seconds } from '../../../../../shared/core/time.ts';
+import {
+  computeVectors,
+  coneByVectors,
+  coneOf,
+  createHostNamer,
+} from '../../../../../shared/simulation/simulator/causality.ts';
 import { randomCluster } from '../../../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
-import { seconds } from '../../../../../shared/core/time.ts';
 
 let seq = 0;
 const eventAt = (node: number, lamport: number, kind: string, fields: object): ConsoleEvent => {

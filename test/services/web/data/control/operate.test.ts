@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { parseCluster } from '../../../../../services/common/cluster.ts';
 import { parseNodeCommand } from '../../../../../services/common/control/commands.ts';
+import { interpretStroke } from '../../../../../services/web/components/operate/stroke.ts';
 import * as commands from '../../../../../services/web/data/control/commands.ts';
 import { countLinksBetween, defaultSecondSide } from '../../../../../services/web/data/control/sides.ts';
-import { interpretStroke } from '../../../../../services/web/components/operate/stroke.ts';
 import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 
 const parsed = parseCluster('1=kmc@kmc:4100,2=mit@mit:4100,101=mobile:device@mobile:4100');

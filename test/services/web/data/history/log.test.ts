@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { appendToLog, entriesAbout, type LogEntry, maxLogLength } from '../../../../../services/web/data/history/log.ts';
+import {
+  appendToLog,
+  entriesAbout,
+  type LogEntry,
+  maxLogLength,
+} from '../../../../../services/web/data/history/log.ts';
 
 const entry = (id: number, topic: string, routine = false): Omit<LogEntry, 'times'> => ({
   id,

@@ -1,6 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createPlayback, liveDelayUs, type Playback } from '../../../../../services/web/data/playback/playback.ts';
-import { createTrueTimeEstimator, type TrueTimeEstimator } from '../../../../../services/web/data/playback/true-time.ts';
+import {
+  createTrueTimeEstimator,
+  type TrueTimeEstimator,
+} from '../../../../../services/web/data/playback/true-time.ts';
 
 let time: TrueTimeEstimator;
 let playback: Playback;

@@ -8,8 +8,8 @@ import { decodeAssignment, encodeAssignment } from '../../../../../services/web/
 import { createChoice } from '../../../../../services/web/views/editor/assignment-choice.ts';
 import { createDrafts } from '../../../../../services/web/views/editor/drafts.ts';
 import { openPackaged, packagedNames } from '../../../../../services/web/views/editor/starter-files.ts';
-import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
 import { stream } from '../../../../../shared/core/random.ts';
+import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
 import { lecturersFolder } from '../../../../programs/lecturers-folder.ts';
 
 const choose = (files, folder = 'lab/') =>

@@ -1,9 +1,9 @@
 /** The title of the Verdicts view says first whether anything is wrong now. */
 import { expect, it } from 'vitest';
 import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
+import { invariantDescriptions } from '../../../../../services/web/text/invariants.ts';
 import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
-import { invariantDescriptions } from '../../../../../services/web/text/invariants.ts';
 import { violationTitles } from '../../../../../services/web/views/verdicts/titles.ts';
 import { stateView } from '../../../../helpers/unit/frames.ts';
 

@@ -1,10 +1,27 @@
 /** The coordinator of a Berkeley round, guard by guard: which reports it uses, and which adjustments it sends. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Berkeley, berkeley, type Config, defaults } from '../../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import {
+  type Berkeley,
+  berkeley,
+  type Config,
+  defaults,
+} from '../../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import type { Report } from '../../../../../shared/algorithms/clocks/berkeley/messages.ts';
 import { incarnation, type NodeId, type Term } from '../../../../../shared/core/protocol.ts';
 import { type ClockTime, milliseconds, ppm, type RawTime, seconds } from '../../../../../shared/core/time.ts';
-import { Bench, describeSync, five, four, member, one, term, three, two, us, zeroReportFields } from '../../../../helpers/unit/bench.ts';
+import {
+  Bench,
+  describeSync,
+  five,
+  four,
+  member,
+  one,
+  term,
+  three,
+  two,
+  us,
+  zeroReportFields,
+} from '../../../../helpers/unit/bench.ts';
 
 const peers = [one, two, three, four] as const;
 const own = term(five, 7);

@@ -5,7 +5,18 @@ import type { Adjust, Poll } from '../../../../../shared/algorithms/clocks/berke
 import { boundOf, offsetOf } from '../../../../../shared/algorithms/clocks/sync-state.ts';
 import { incarnation } from '../../../../../shared/core/protocol.ts';
 import { ppm, type RawTime, seconds } from '../../../../../shared/core/time.ts';
-import { Bench, describeSync, five, four, member, one, reading, term, us, zeroReportFields } from '../../../../helpers/unit/bench.ts';
+import {
+  Bench,
+  describeSync,
+  five,
+  four,
+  member,
+  one,
+  reading,
+  term,
+  us,
+  zeroReportFields,
+} from '../../../../helpers/unit/bench.ts';
 
 const leaderTerm = term(five);
 const poll = (overrides: Partial<Poll> = {}): Poll => ({

@@ -2,11 +2,11 @@
  * Cristian's algorithm in numbers: its theoretical bounds and errors, measured over thousands of simulated readings.
  */
 import { describe, expect, it } from 'vitest';
+import { type NodeId, nodeId } from '../../../../../shared/core/protocol.ts';
+import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import type { LinkRule } from '../../../../../shared/runtime/faults/link-rules.ts';
-import { type NodeId, nodeId } from '../../../../../shared/core/protocol.ts';
 import { measureClocks } from '../../../../../shared/simulation/simulator/measure-clocks.ts';
-import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { ClockCluster, delayed, lan } from '../../../../helpers/sim/clock-cluster.ts';
 import { oneReading as usual } from '../../../../helpers/sim/clock-experiment.ts';
 import { amount } from '../../../../helpers/swarm/swarm.ts';

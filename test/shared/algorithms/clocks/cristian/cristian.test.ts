@@ -1,6 +1,11 @@
 /** Cristian's client, guard by guard: which replies it accepts, and what it reports if it accepts none. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Config, type Cristian, cristian, defaults } from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
+import {
+  type Config,
+  type Cristian,
+  cristian,
+  defaults,
+} from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import type { Reply } from '../../../../../shared/algorithms/clocks/cristian/messages.ts';
 import { boundOf, offsetOf } from '../../../../../shared/algorithms/clocks/sync-state.ts';
 import { incarnation, type Term } from '../../../../../shared/core/protocol.ts';

@@ -3,7 +3,11 @@
  * a faulty clock.
  */
 import { expect, it } from 'vitest';
-import { type DriftSample, estimateDrift, isDriftBelow } from '../../../../../shared/algorithms/clocks/estimation/drift.ts';
+import {
+  type DriftSample,
+  estimateDrift,
+  isDriftBelow,
+} from '../../../../../shared/algorithms/clocks/estimation/drift.ts';
 import { between, type Random, stream } from '../../../../../shared/core/random.ts';
 import { microseconds, ppm, type RawTime, seconds } from '../../../../../shared/core/time.ts';
 

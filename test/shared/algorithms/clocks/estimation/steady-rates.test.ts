@@ -6,7 +6,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Exchange } from '../../../../../shared/algorithms/clocks/estimation/exchange.ts';
 import { ageBounds } from '../../../../../shared/algorithms/clocks/estimation/offset-bounds.ts';
-import { ageSteadyBounds, steadyOffsetBounds } from '../../../../../shared/algorithms/clocks/estimation/steady-rates.ts';
+import {
+  ageSteadyBounds,
+  steadyOffsetBounds,
+} from '../../../../../shared/algorithms/clocks/estimation/steady-rates.ts';
 import { addExchange, emptyTrack } from '../../../../../shared/algorithms/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../../../shared/core/time.ts';
 

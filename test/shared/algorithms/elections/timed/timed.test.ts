@@ -1,7 +1,7 @@
 /** The election of BSD `timed`, message by message: the wait before a candidacy, acceptance, and late messages. */
 import { expect, it } from 'vitest';
-import { initialLeadership } from '../../../../../shared/algorithms/failure-detector/leadership.ts';
 import { timed } from '../../../../../shared/algorithms/elections/timed/timed.ts';
+import { initialLeadership } from '../../../../../shared/algorithms/failure-detector/leadership.ts';
 import { milliseconds } from '../../../../../shared/core/time.ts';
 import { member, one, term, three, two } from '../../../../helpers/unit/bench.ts';
 

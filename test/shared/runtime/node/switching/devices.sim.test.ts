@@ -3,15 +3,15 @@
  * its clock again.
  */
 import { describe, expect, it } from 'vitest';
-import { ElectionChecker } from '../../../../../shared/checkers/election.ts';
 import { defaults as berkeley } from '../../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import { ElectionChecker } from '../../../../../shared/checkers/election.ts';
+import { type NodeId, nodeId } from '../../../../../shared/core/protocol.ts';
+import { later, none, ppm, seconds, type TrueTime } from '../../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { type Choice, node, type Role } from '../../../../../shared/runtime/node/node.ts';
-import { type NodeId, nodeId } from '../../../../../shared/core/protocol.ts';
 import { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
-import { later, none, ppm, seconds, type TrueTime } from '../../../../../shared/core/time.ts';
 import { links } from '../../../../helpers/sim/election-cluster.ts';
 
 const members = [1, 2, 3, 4, 5].map(nodeId);

@@ -3,10 +3,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../../../../shared/algorithms/elections/config.ts';
-import { partitionRulesOf } from '../../../../../shared/runtime/faults/link-rules.ts';
-import type { Choice, MemberState } from '../../../../../shared/runtime/node/node.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { seconds } from '../../../../../shared/core/time.ts';
+import { partitionRulesOf } from '../../../../../shared/runtime/faults/link-rules.ts';
+import type { Choice, MemberState } from '../../../../../shared/runtime/node/node.ts';
 import { algorithms, ElectionCluster, links } from '../../../../helpers/sim/election-cluster.ts';
 
 const highest = nodeId(5);

@@ -1,8 +1,8 @@
 /** The recovery oracle notices each kind of failure. The runs are healthy, and events are removed from the history. */
 import { expect, it } from 'vitest';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
-import { observeRecovery } from '../../../../helpers/swarm/recovery-oracle.ts';
 import { scenarioOf } from '../../../../helpers/sim/scenario-of.ts';
+import { observeRecovery } from '../../../../helpers/swarm/recovery-oracle.ts';
 
 const fields = {
   nodes: { a: { offset: '400ms' }, b: {}, c: {} },

@@ -1,12 +1,12 @@
 /** The cluster recovers from a switch that meets a partition or a restart. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
+import { seconds } from '../../../../../shared/core/time.ts';
 import { choices } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import { type Run, verdictsOf } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
-import { seconds } from '../../../../../shared/core/time.ts';
-import { observeRecovery } from '../../../../helpers/swarm/recovery-oracle.ts';
 import { scenarioOf } from '../../../../helpers/sim/scenario-of.ts';
+import { observeRecovery } from '../../../../helpers/swarm/recovery-oracle.ts';
 
 const run = (fields: object): Run => runScenario(scenarioOf(fields));
 const eventsOf = ({ history }: Run, kind: string, afterSeconds = 0) =>

@@ -1,18 +1,18 @@
 /** A running cluster switches algorithms. No clock jumps, no node loses its leader, and mutual exclusion holds. */
 import { describe, expect, it } from 'vitest';
-import { ClockChecker } from '../../../../../shared/checkers/clock.ts';
-import { isFailure } from '../../../../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
+import { ClockChecker } from '../../../../../shared/checkers/clock.ts';
+import { isFailure } from '../../../../../shared/checkers/verdict.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import { type LinkRule, partitionRulesOf } from '../../../../../shared/runtime/faults/link-rules.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
-import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
 import { type Choice, type MemberState, node, type Role } from '../../../../../shared/runtime/node/node.ts';
-import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
-import { milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 
 const ledger = nodeId(103);
 const device = nodeId(101);

@@ -3,6 +3,7 @@
  * they prove nothing.
  */
 import { describe, expect, it } from 'vitest';
+import { milliseconds, seconds } from '../../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { berkeleyFour } from '../../../../../shared/simulation/scenario/catalog/berkeley-four.ts';
 import { bully9Crashed } from '../../../../../shared/simulation/scenario/catalog/election/lab-sheet.ts';
@@ -10,7 +11,6 @@ import { splitClassic, splitSafe } from '../../../../../shared/simulation/scenar
 import { memberReturns } from '../../../../../shared/simulation/scenario/catalog/member-returns.ts';
 import type { Run, Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
-import { milliseconds, seconds } from '../../../../../shared/core/time.ts';
 
 /** Whether the expectation with the text `says` is met by the scenario's own history, and by a falsified copy. */
 function met(

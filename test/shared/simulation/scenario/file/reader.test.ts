@@ -1,8 +1,9 @@
 /** Scenario files: which fields they accept, and that all errors of a file are reported together. */
 import { describe, expect, it } from 'vitest';
-import { nemesisKinds, planNemesis } from '../../../../../shared/runtime/faults/nemesis.ts';
 import { lockNames } from '../../../../../shared/algorithms/locks/index.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { none, seconds } from '../../../../../shared/core/time.ts';
+import { nemesisKinds, planNemesis } from '../../../../../shared/runtime/faults/nemesis.ts';
 import { checkReplay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
 import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
 import { readScenario } from '../../../../../shared/simulation/scenario/file/reader.ts';
@@ -10,7 +11,6 @@ import { checkRun, type Scenario, withExpiries } from '../../../../../shared/sim
 import { commandOf } from '../../../../../shared/simulation/scenario/text.ts';
 import { parseTimelineLine } from '../../../../../shared/simulation/scenario/timeline.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
-import { none, seconds } from '../../../../../shared/core/time.ts';
 
 const read = (value: object): Scenario => {
   const found = readScenario({ lockstep: 1, name: 'mine', ...value });

@@ -3,6 +3,7 @@
  * runs.
  */
 import { describe, expect, it } from 'vitest';
+import { seconds } from '../../../../../shared/core/time.ts';
 import { bully10Crashed } from '../../../../../shared/simulation/scenario/catalog/election/lab-sheet.ts';
 import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
 import { writeScenario } from '../../../../../shared/simulation/scenario/file/writer.ts';
@@ -10,7 +11,6 @@ import { checkRun, configOf } from '../../../../../shared/simulation/scenario/sc
 import { digestOf } from '../../../../../shared/simulation/simulator/digest.ts';
 import { randomCluster } from '../../../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
-import { seconds } from '../../../../../shared/core/time.ts';
 import { readText, writeAndRead } from '../../../../helpers/unit/round-trip.ts';
 
 /** Everything that the simulator reads of a scenario. */

@@ -1,7 +1,12 @@
 /** The widest-strip discipline: its shortcuts match the direct computation, and it recovers known clocks. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findMaximum, lowerEdge, lowerHull, type Point } from '../../../../../../shared/algorithms/clocks/disciplines/edges.ts';
+import {
+  findMaximum,
+  lowerEdge,
+  lowerHull,
+  type Point,
+} from '../../../../../../shared/algorithms/clocks/disciplines/edges.ts';
 import { widestStrip } from '../../../../../../shared/algorithms/clocks/disciplines/strip/strip.ts';
 import type { Exchange } from '../../../../../../shared/algorithms/clocks/estimation/exchange.ts';
 import { type Random, stream } from '../../../../../../shared/core/random.ts';
