@@ -10,7 +10,7 @@ const files = import.meta.glob<string>('../../../starter/{python/*.py,javascript
   import: 'default',
   eager: true,
 });
-const read = (path: string): string => files[`../../starter/${path}`] as string;
+const read = (path: string): string => files[`../../../starter/${path}`] as string;
 
 export const packagedNames: readonly string[] = [...assignmentNames, ...exampleNames];
 

@@ -157,7 +157,7 @@ describe('the last election', () => {
       expect(width).toBe(1_210);
       expect(arrows).toHaveLength(election.messages.length);
       expect(headings.map(({ text }) => text)).toEqual(
-        expect.arrayContaining(['crash', ...new Set(diagram.arrows.map(({ label }) => label))]),
+        expect.arrayContaining(['down', ...new Set(diagram.arrows.map(({ label }) => label))]),
       );
       for (const cause of arrows.filter(({ outcome }) => outcome === 'received'))
         for (const next of arrows)
