@@ -322,9 +322,8 @@ export class Monitor {
     const { state: before, watermark = atUs, lastEventUs, resumedUs, stateSinceUs } = node;
     // A node cannot report its own crash or pause, so they count from its last report.
     const leftUs = before === 'running' ? Math.max(watermark, lastEventUs) : atUs;
-    // The end of a pause comes before all that the node then does.
-    const hasResumed = state === 'running' && isSilent(before) && resumedUs > stateSinceUs + 1;
-    const sinceUs = Math.min(hasResumed ? resumedUs - 1 : leftUs, atUs);
+    const hasResumed = state === 'running' && isSilent(before) && resumedUs > stateSinceUs;
+    const sinceUs = Math.min(hasResumed ? resumedUs : leftUs, atUs);
     node.state = state;
     if (state === 'running') {
       if (this.#seen.has(node)) this.recordNote(node, 'node.heard', {}, sinceUs);

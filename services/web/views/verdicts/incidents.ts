@@ -68,6 +68,10 @@ const belongsTo = (group: Group, event: ConsoleEvent): boolean =>
   event.trueUs - group[0].trueUs <= groupSpanUs &&
   (event.kind === 'link.shaped' || group.every(({ node }) => node !== event.node));
 
+/** The end of a pause comes before what the node does in that instant. */
+const inOrder = (a: ConsoleEvent, b: ConsoleEvent): number =>
+  a.trueUs - b.trueUs || Number(b.kind === 'node.heard') - Number(a.kind === 'node.heard');
+
 /** The incidents up to `atUs`, oldest first. `events` are in order of true time. */
 export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameOf: NameOf): readonly Incident[] {
   const all = events.filter(isIncident);
@@ -75,7 +79,7 @@ export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameO
   const groups: Group[] = [];
   const latest = new Map<string, [ConsoleEvent, ...ConsoleEvent[]]>();
   let lastSwitch: ConsoleEvent | undefined;
-  for (const event of [...found, ...found.flatMap((one) => expiryOf(one, found))].sort((a, b) => a.trueUs - b.trueUs)) {
+  for (const event of [...found, ...found.flatMap((one) => expiryOf(one, found))].sort(inOrder)) {
     if (event.trueUs > atUs) break;
     const topic = topicOf(event);
     const group = latest.get(topic);

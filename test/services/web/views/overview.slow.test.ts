@@ -215,12 +215,12 @@ describe('the last election', () => {
     expect(marks.filter((mark) => ['starts', 'resumes'].includes(mark.text))).toMatchObject([{ node: 5, text }]);
   });
 
-  it('counts the delivered and the lost messages as the checker does, and explains its marks', () => {
+  it('counts the sent and the delivered messages as the checker does, and explains its marks', () => {
     const { store, nameOf, state } = storeAfter(10, ['6s kill master']);
     const election = store.highlights.elections.at(10e6);
     const { delivered } = state.elections.last;
     expect(describeOutcome(election, nameOf)).toMatch(
-      new RegExp(`^sols won in \\d+.ms; ${delivered} messages delivered, ${election.messageCount - delivered} lost$`),
+      new RegExp(`^sols won in \\d+.ms; ${election.messageCount} messages sent, ${delivered} delivered$`),
     );
     expect(keyOf(electionDiagramOf(election, [], nameOf))).toContain('“no heartbeat”: the node gets no heartbeat');
   });
@@ -230,8 +230,9 @@ describe('the last election', () => {
       fromUs: 467_000,
       toUs: 467_000,
       starts: [{ node: 1, atUs: 467_000, suspicion: { atUs: 0 } }],
-      results: [{ node: 1, leader: 1 }],
-      messages: [],
+      winners: [1],
+      durationUs: 0,
+      delivered: 0,
       messageCount: 0,
     };
     expect(describeOutcome(election, () => 'kmc')).toBe('kmc won; 0 messages delivered');
@@ -287,7 +288,9 @@ describe('the last election', () => {
         { node: 1, atUs: 0, reason: { kind: 'leader-suspected', peer: 3 }, suspicion: { atUs: 0, why: 'missed' } },
       ],
       results: [{ node: 2, leader: 2, atUs: 305_000 }],
-      absences: [{ node: 3, fromUs: -900_000, toUs: null, isCrash: true }],
+      absences: [{ node: 3, fromUs: -900_000, toUs: null, state: 'down' }],
+      winners: [2],
+      late: [],
       messages: [
         message('hello', 1, 2, 0),
         message('yes', 2, 1, 5_000),
@@ -298,7 +301,7 @@ describe('the last election', () => {
     const nameOf = (id) => `n${id}`;
     const diagram = electionDiagramOf(election, [{ id: 1 }, { id: 2 }, { id: 3 }], nameOf);
     expect(stepsFor(diagram, 1_210, 13).map((step) => describeStep(step, nameOf))).toEqual([
-      'n3 crashes.',
+      'n3 goes down.',
       'n1 gets no heartbeat from the leader.',
       'n1 sends hello to n2.',
       'n2 sends yes to n1.',
@@ -313,7 +316,8 @@ describe('the leader', () => {
   it.each([
     [[], 'The cluster started'],
     [['6s kill master', '6.5s kill sols'], 'master and sols crashed'],
-    [['6s pause master 20s'], 'master stopped answering'],
+    [['6s kill master', '7.8s kill sols'], 'sols crashed'],
+    [['6s pause master 20s'], 'master was paused'],
     [['14s pause master 2s'], 'master resumed'],
     [['1s pause master 2s'], 'The cluster started'],
     [['6s stop mit'], 'mit stopped'],
@@ -322,8 +326,8 @@ describe('the leader', () => {
     [['6s partition kmc/mit'], 'The network was split'],
     [['4s partition kmc/mit 2s'], 'The network was healed'],
   ])('after %j has the sentence %s', (edits, sentence) => {
-    const { store, nameOf } = storeAfter(17, edits);
-    expect(describeChange(store.highlights.changes.at(17e6), nameOf)).toBe(sentence);
+    const { store, state } = storeAfter(17, edits);
+    expect(describeChange(store.highlights.changes.at(17e6), state.nodes)).toBe(sentence);
   });
 
   it('has a side of its own in a partition', () => {
@@ -332,7 +336,7 @@ describe('the leader', () => {
     expect(places.map(({ x }) => x > cuts[0])).toEqual([false, false, false, true, true]);
     expect(places.filter(({ y }) => y < 140).map(({ node }) => node.name)).toEqual(['tapmi', 'master']);
     expect(verdictLineOf(state)).toMatchObject({
-      tone: 'warn',
+      tone: 'bad',
       text: expect.stringContaining('not hold now, as expected after a fault'),
     });
   });
