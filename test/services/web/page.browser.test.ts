@@ -129,10 +129,6 @@ describe('the web UI', () => {
       'REPLY Cristian',
     ]);
     await showView(page, 'Verdicts');
-    await page
-      .getByText(/invariants hold/)
-      .last()
-      .click();
     await page.getByText('clock.bound', { exact: true }).waitFor();
     await showView(page, 'Elections');
     await page.locator('.messages tbody th', { hasText: 'COORDINATOR' }).waitFor();

@@ -34,7 +34,7 @@ export function partStatusOf({ verdicts }: Pick<StateView, 'verdicts'>, part: Pa
   const wrong = problem ?? violated[0]?.finding;
   const present = wrong === undefined ? `Nothing is wrong with ${name} now.` : `Wrong now: ${wrong}.`;
   return {
-    tone: worstOf([problem === undefined ? 'good' : 'warn', ...problems.map(({ severity }) => severity)]),
+    tone: worstOf([problem === undefined ? 'good' : 'bad', ...problems.map(({ severity }) => severity)]),
     text: withMessageNames(`${present} ${describeUnexplained(problems)}`.trimEnd()),
     violated,
     earlier: problems.filter(({ when }) => when === 'earlier').sort((a, b) => (b.of.lastUs ?? 0) - (a.of.lastUs ?? 0)),
