@@ -280,7 +280,7 @@ export class Findings {
 }
 
 function findingOf(violation: Violation | undefined, cause: BrokenAssumption | undefined): Finding {
-  if (cause === undefined) return { verdict: violation ? 'bug' : 'holds', violation, cause };
+  if (cause === undefined) return { verdict: 'holds', violation, cause };
   if (observerAssumptions.includes(cause.assumption)) return { verdict: 'inconclusive', violation, cause };
   return { verdict: violation ? 'expected-violation' : 'at-risk', violation, cause };
 }

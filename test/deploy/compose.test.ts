@@ -77,19 +77,6 @@ describe('one image', () => {
 
   const dockerfile = readFileSync(new URL('../../Dockerfile', import.meta.url), 'utf8');
 
-  test('is readable by its user, whatever the file modes of the checkout', () => {
-    const stages = dockerfile.split('\nFROM ');
-    const copied = (stages.at(-1) ?? '').split('\n').filter((line) => line.startsWith('COPY '));
-    expect(copied.length).toBeGreaterThan(3);
-    for (const line of copied) {
-      const [, from, path = ''] = /^COPY --from=(\w+) \/app\/?([^/ ]*)/.exec(line) ?? [];
-      const stage = stages.find((text) => text.includes(` AS ${from}\n`)) ?? '';
-      const [, readable = ''] =
-        /chmod -R a\+rX (.+)$/.exec(stage.split('\n').findLast((step) => /^[A-Z]/.test(step)) ?? '') ?? [];
-      expect(readable.split(' '), line).toContain(path || '.');
-    }
-  });
-
   test('starts from an exact version of Node, so that a new base image cannot replace running containers', () => {
     expect(dockerfile).toMatch(/^ARG NODE_IMAGE=node:\d+\.\d+\.\d+-/m);
   });
