@@ -1,6 +1,7 @@
 /** The descriptor of an election algorithm: its publication, messages, assumptions and message cost. */
 import type { Assumption } from '../../core/assumptions.ts';
 import type { Descriptor } from '../../core/descriptor.ts';
+import type { NodeId, Term } from '../../core/protocol.ts';
 import type { Duration } from '../../core/time.ts';
 import type { AlgorithmTypes } from './algorithm.ts';
 import type { ElectionConditions, ExpectedCounts, Participants } from './cost.ts';
@@ -15,6 +16,8 @@ import type { Variant } from './variant.ts';
 export interface ElectionDescriptor extends Descriptor {
   /** Set if messages are forwarded from node to node, and are returned to the sender if they cannot be delivered. */
   readonly forwards?: true;
+  /** Lets the checkers follow a message round a ring. `ringElection` sets this and `forwards`. */
+  identify?(message: AlgorithmTypes['message']): RingIdentity;
   /** The message kind that makes its receiver join the election. Absent if receivers only forward. */
   readonly joinKind?: string;
   /** Set if any elected node may stay leader. Otherwise the highest live node eventually leads. */
@@ -40,6 +43,18 @@ export interface ElectionDescriptor extends Descriptor {
   variant(options: ElectionOptions): Variant<AlgorithmTypes>;
   /** The safe variant of the algorithm, in which the winner needs a majority. */
   readonly safe?: VariantDescriptor;
+}
+
+/** What a ring message says about itself. It stays the same from hop to hop. */
+export interface RingIdentity {
+  /** The node that started the message. For a reply, the node that started the request. */
+  readonly origin: NodeId;
+  /** Values that tell the elections of `origin` apart, such as its incarnation and the election's number. */
+  readonly election: readonly (number | undefined)[];
+  /** Needed if `origin` starts several requests in the same direction in one election. */
+  readonly phase?: number;
+  /** The term that an announcement makes known, and `undefined` for any other message. */
+  readonly winner: Term | undefined;
 }
 
 export type VariantDescriptor = Omit<ElectionDescriptor, 'safe' | 'name' | 'worst'>;
@@ -93,9 +108,4 @@ export const broadcastTimeouts: readonly TimeoutCondition[] = [
     covers: ({ answerWithin }, format) => `answerWithin (${format(answerWithin)}) and a round trip`,
     longerThan: (delay, { answerWithin }) => answerWithin + 2 * delay,
   },
-];
-
-/** The condition of an election on a ring. Its timeout allows `answerWithin` for each hop that a message must make. */
-export const ringTimeouts: readonly TimeoutCondition[] = [
-  { setting: 'answerWithin', covers: () => 'one hop on the ring', longerThan: (delay) => delay },
 ];

@@ -6,21 +6,61 @@
  * continues unchanged and loses nothing that it has collected. On a ring of one node, a message returns at once. A
  * message that has completed two laps is dropped, because the node that should have removed it has crashed.
  */
-import type { NodeId } from '../../core/protocol.ts';
+import type { NodeId, Term } from '../../core/protocol.ts';
 import { type Duration, microseconds } from '../../core/time.ts';
 import type { Algorithm, AlgorithmTypes, ElectionAction, Move, View } from './algorithm.ts';
+import type { RingIdentity, TimeoutCondition } from './descriptor.ts';
 import type { ElectionOptions } from './options.ts';
+import { classic, type Variant } from './variant.ts';
 
 /** The direction around the ring: 1 is forwards, -1 is backwards. */
 type Direction = 1 | -1;
 
+/** The fields that the routing owns. A new message has 0 `hops`, and one without `way` travels forwards. */
+export interface RingMessage {
+  readonly kind: string;
+  readonly hops: number;
+  readonly way?: Direction;
+}
+
 interface RingTypes extends AlgorithmTypes {
-  readonly message: { readonly kind: string; readonly hops: number; readonly way?: Direction };
+  readonly message: RingMessage;
 }
 /** `forward` sends a message to the next node. */
 export type RingAction<W extends RingTypes> = ElectionAction<W> | { readonly forward: W['message'] };
 export type RingMove<W extends RingTypes> = Move<W, RingAction<W>>;
 export type RingAlgorithm<W extends RingTypes> = Algorithm<W, RingAction<W>>;
+
+interface RingDefinition<W extends RingTypes> {
+  readonly create: (options: ElectionOptions) => RingAlgorithm<W>;
+  readonly identify: (message: W['message']) => RingIdentity;
+  /** See `withShorterWait`. */
+  readonly shorterWait?: { readonly timer: W['timer']; readonly laps: number };
+}
+
+/** A ring's timeout allows `answerWithin` for each hop that a message must make. */
+const timeouts: readonly TimeoutCondition[] = [
+  { setting: 'answerWithin', covers: () => 'one hop on the ring', longerThan: (delay) => delay },
+];
+
+/** The fields of a descriptor that follow from running on a ring. */
+export const ringElection = <W extends RingTypes>({ create, identify, shorterWait }: RingDefinition<W>) => ({
+  forwards: true as const,
+  timeouts,
+  identify,
+  variant: (options: ElectionOptions): Variant<W> =>
+    classic(options, create(options), (algorithm) => {
+      const routed = onRing(options.ring, algorithm);
+      return shorterWait === undefined ? routed : withShorterWait(routed, timeoutOfHighest(options), shorterWait);
+    }),
+});
+
+/** The identity of an announcement that the winner starts itself. */
+export const announcementOf = (winner: Term): RingIdentity => ({
+  origin: winner.node,
+  election: [winner.incarnation, winner.number],
+  winner,
+});
 
 /**
  * How long to wait for a message that makes `hops` hops, or `undefined` if the timeout of the whole election applies.
@@ -43,7 +83,7 @@ export const timeoutOfHighest =
  * A candidate becomes the highest when it suspects the last higher node. That node may have received its message, so
  * the candidate then waits only for `laps` more laps: the longest way of one of its messages.
  */
-export const withShorterWait = <W extends RingTypes>(
+const withShorterWait = <W extends RingTypes>(
   algorithm: Algorithm<W>,
   hopsWithin: HopsTimeout,
   { timer, laps }: { readonly timer: W['timer']; readonly laps: number },
@@ -59,10 +99,7 @@ export const withShorterWait = <W extends RingTypes>(
 });
 
 /** `order` lists the ids in ring order. The default is ascending. */
-export function onRing<W extends RingTypes>(
-  order: readonly NodeId[] | undefined,
-  algorithm: RingAlgorithm<W>,
-): Algorithm<W> {
+function onRing<W extends RingTypes>(order: readonly NodeId[] | undefined, algorithm: RingAlgorithm<W>): Algorithm<W> {
   /** The first unsuspected node that follows `position` on the ring, or `undefined` if only this node is left. */
   function nextOf({ member, suspects }: View, position: NodeId, direction: Direction): NodeId | undefined {
     const ring = order ?? member.members;

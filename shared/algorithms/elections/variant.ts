@@ -26,6 +26,7 @@ import {
 } from '../failure-detector/leadership.ts';
 import type { Heartbeat, HeartbeatAck } from '../failure-detector/messages.ts';
 import type { Algorithm, AlgorithmTypes, Move } from './algorithm.ts';
+import { applyMutant, type ElectionOptions } from './options.ts';
 
 interface Effects<W extends AlgorithmTypes> extends AlgorithmTypes {
   readonly message: W['message'] | HeartbeatAck;
@@ -142,8 +143,22 @@ export function applyMove<W extends AlgorithmTypes>(
 export const learnHighestTerm = (leadership: Leadership, message: AlgorithmTypes['message']): Leadership =>
   'highest' in message && typeof message.highest === 'number' ? raiseHighest(leadership, message.highest) : leadership;
 
-/** The classic variant: the winner becomes leader and announces itself. */
-export function classic<W extends AlgorithmTypes>(algorithm: Algorithm<W>): Variant<W> {
+/** The `variant` of a descriptor whose algorithm addresses its messages itself. A ring uses `ringElection`. */
+export const directElection =
+  <W extends AlgorithmTypes>(create: (options: ElectionOptions) => Algorithm<W>) =>
+  (options: ElectionOptions): Variant<W> =>
+    classic(options, create(options), (algorithm) => algorithm);
+
+/**
+ * The classic variant: the winner becomes leader and announces itself. A mutant changes `original`, before `route` adds
+ * the routing of its messages.
+ */
+export function classic<A, W extends AlgorithmTypes>(
+  options: ElectionOptions,
+  original: A,
+  route: (algorithm: A) => Algorithm<W>,
+): Variant<W> {
+  const algorithm = route(applyMutant(options, original));
   const run = (leadership: Leadership, move: Move<W>): VariantStep<W> => applyMove(algorithm, leadership, move, wins);
   const endElection = ({ leadership, progress }: Context<W>): VariantStep<W> =>
     run(leadership, algorithm.endElection(progress));

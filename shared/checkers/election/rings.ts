@@ -3,9 +3,11 @@
  * circulates for ever. Hops are counted from the deliveries in the history, not taken from the messages.
  */
 
+import type { RingIdentity } from '../../algorithms/elections/descriptor.ts';
 import { electionOfKind, isElectionKind } from '../../algorithms/elections/index.ts';
+import type { RingMessage } from '../../algorithms/elections/on-ring.ts';
 import { kindFor, type Purpose } from '../../core/descriptor.ts';
-import { formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
+import type { NodeId, Term } from '../../core/protocol.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
@@ -13,22 +15,19 @@ import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxInFlight } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 
-/** The fields that identify a ring message and stay the same from hop to hop. */
-interface RingMessage {
+/** A message, as the descriptor of its algorithm explains it. */
+interface IdentifiedMessage extends RingIdentity {
   readonly kind: string;
-  readonly initiator?: NodeId;
-  readonly candidate?: NodeId;
-  /**
-   * Needed because `attempt` starts again in each incarnation, while a message of an earlier incarnation may still be
-   * in flight.
-   */
-  readonly incarnation?: number;
-  readonly incarnations?: readonly number[];
-  readonly attempt?: number;
-  readonly number?: number;
-  readonly phase?: number;
-  readonly way?: number;
-  readonly term?: Term;
+  readonly way: number;
+}
+
+/** The nodes that the request of one election met. The ids that the request itself carries are not trusted. */
+interface Participants {
+  /** The highest node that passed the request on. A node that discarded it has no part in its result. */
+  highestSender: number;
+  highestReached: number;
+  /** If the election began before this checker did, such as before a switch, the winner may have taken part unseen. */
+  readonly isComplete: boolean;
 }
 
 export function ringInvariants(observer: Observer): InvariantChecker {
@@ -38,12 +37,15 @@ export function ringInvariants(observer: Observer): InvariantChecker {
   const outcomes = new Map<string, NodeId>();
   /** The hop count of each message at each node. Copies of a duplicated message are counted separately. */
   const hopsAt = new Map<string, Map<NodeId, number>>();
-  const seenFromStart = new WeakSet<ReadonlyMap<NodeId, number>>();
+  const participants = new Map<string, Participants>();
+  /** The participants of the latest request that each node started. */
+  const latestOf = new Map<NodeId, Participants>();
   /** The hop count of each send, by node and Lamport time. */
   const sent = new Map<string, number>();
   /** When each node received its latest ring message, if that was a request. */
   const askedAt = new Map<NodeId, TrueTime>();
   let farthest = 0;
+  let mustBeHighest = true;
   const maxHops = (): number => 2 * cluster.members.size;
 
   /** Starts the hop counts of a message, which becomes the newest one. */
@@ -54,18 +56,32 @@ export function ringInvariants(observer: Observer): InvariantChecker {
     return hops;
   }
 
-  function checkWinner(event: HistoryEvent, ringMessage: RingMessage, { number, node: leader }: Term): void {
-    const election = `${keyOf(ringMessage)}/${number}`;
-    // The participants are the nodes that received the election message. The list of ids in that message is not
-    // trusted.
-    const visited = hopsAt.get(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'request') }));
-    const highest = Math.max(ringMessage.initiator ?? 0, ...(visited?.keys() ?? [])) as NodeId;
-    // If the election began before this checker did, such as before a switch, the winner may have taken part unseen.
-    const isComplete = visited !== undefined && seenFromStart.has(visited);
+  function resetParticipants(request: IdentifiedMessage, isComplete: boolean): Participants {
+    const met = { highestSender: request.origin, highestReached: request.origin, isComplete };
+    participants.delete(electionOf(request));
+    dropOldest(participants.set(electionOf(request), met));
+    return met;
+  }
+
+  function addParticipant(request: IdentifiedMessage, node: NodeId, isSender: boolean): void {
+    const met = participants.get(electionOf(request)) ?? resetParticipants(request, false);
+    met.highestReached = Math.max(met.highestReached, node);
+    if (isSender) met.highestSender = Math.max(met.highestSender, node);
+  }
+
+  function checkWinner(event: HistoryEvent, announcement: IdentifiedMessage, { number, node: leader }: Term): void {
+    const { kind, origin } = announcement;
+    const election = `${electionOf(announcement)}/${number}`;
     const before = outcomes.get(election);
+    // An announcement need not name its request. It then reports on the latest request of the node that starts it.
+    const isFirst = before === undefined && event.node === origin;
+    const met = participants.get(electionOf(announcement)) ?? (isFirst ? latestOf.get(origin) : undefined);
+    const highest = (met?.highestSender ?? origin) as NodeId;
+    const isWrong = leader < highest || (met?.isComplete === true && leader > met.highestReached);
+    mustBeHighest = electionOfKind(kind)?.anyLeads !== true;
     if (before !== undefined && before !== leader)
       winner.recordEvent(event, `one election was won by ${cluster.name(before)} and by ${cluster.name(leader)}`);
-    if (isComplete ? leader !== highest : leader < highest)
+    if (mustBeHighest && isWrong)
       winner.recordEvent(
         event,
         `an election was won by ${cluster.name(leader)}, but the highest participant was ${cluster.name(highest)}`,
@@ -77,28 +93,33 @@ export function ringInvariants(observer: Observer): InvariantChecker {
     on: {
       readsMessage: isElectionKind,
       'message.sent': (event) => {
-        const { node, lamport, message } = event;
-        if (!('hops' in message)) return;
-        const ringMessage: RingMessage = message;
-        const key = keyOf(ringMessage);
-        if ('list' in message && 'term' in message) checkWinner(event, ringMessage, message.term);
-        // The message starts at this node, so its hop count is reset. A probe (in Hirschberg-Sinclair) also resets the
-        // count of its reply.
-        if (ownerOf(ringMessage) === node) {
-          seenFromStart.add(resetHops(key));
-          if ('way' in message && purposeOf(ringMessage) === 'request')
-            resetHops(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'reply'), way: -message.way }));
+        const { node, lamport } = event;
+        const message = identify(event.message);
+        if (message === undefined) return;
+        const [key, purpose] = [keyOf(message), purposeOf(message)];
+        if (message.winner !== undefined) checkWinner(event, message, message.winner);
+        // The message starts at this node, so its hop count is reset. A request also resets the count of its reply.
+        const startsHere = message.origin === node && purpose !== 'reply';
+        if (startsHere) resetHops(key);
+        if (startsHere && purpose === 'request') {
+          latestOf.set(node, resetParticipants(message, true));
+          const reply = replyKindOf(message);
+          if (reply !== undefined) resetHops(keyOf({ ...message, kind: reply, way: -message.way }));
         }
+        if (purpose === 'request') addParticipant(message, node, true);
         // A reply to a probe starts here, even if a copy of that reply has passed this node before.
-        const isNewReply = purposeOf(ringMessage) === 'reply' && askedAt.get(node) === event.trueUs;
+        const isNewReply = purpose === 'reply' && askedAt.get(node) === event.trueUs;
         sent.set(`${node}/${lamport}`, isNewReply ? 0 : (hopsAt.get(key)?.get(node) ?? 0));
         dropOldest(sent);
       },
       'message.received': (event) => {
-        if (!('hops' in event.message)) return;
-        if (purposeOf(event.message) === 'request') askedAt.set(event.node, event.trueUs);
-        else askedAt.delete(event.node);
-        const key = keyOf(event.message);
+        const message = identify(event.message);
+        if (message === undefined) return;
+        if (purposeOf(message) === 'request') {
+          askedAt.set(event.node, event.trueUs);
+          addParticipant(message, event.node, false);
+        } else askedAt.delete(event.node);
+        const key = keyOf(message);
         const hops = (sent.get(`${event.from}/${event.sentLamport}`) ?? 0) + 1;
         (hopsAt.get(key) ?? resetHops(key)).set(event.node, hops);
         farthest = Math.max(farthest, hops);
@@ -112,7 +133,7 @@ export function ringInvariants(observer: Observer): InvariantChecker {
         ...winner.verdicts(
           at,
           outcomes.size,
-          `${pluralise(outcomes.size, 'ring election')} finished${winner.ifNoViolation(', and the participant with the highest id always won')}`,
+          `${pluralise(outcomes.size, 'ring election')} finished${winner.ifNoViolation(mustBeHighest ? ', and the participant with the highest id always won' : '')}`,
         ),
         hopLimit.verdict(
           at,
@@ -128,33 +149,17 @@ function dropOldest(map: Map<string, unknown>): void {
   if (map.size > maxInFlight) map.delete(map.keys().next().value as string);
 }
 
-const keyOf = ({
-  kind,
-  initiator,
-  candidate,
-  incarnation,
-  incarnations,
-  attempt,
-  number,
-  phase,
-  way,
-  term,
-}: RingMessage): string =>
-  [
-    kind,
-    initiator ?? candidate ?? (term && formatTerm(term)),
-    incarnation ?? incarnations?.[0],
-    attempt ?? number,
-    phase,
-    way,
-  ].join('/');
+/** Returns `undefined` unless the message belongs to a ring election. */
+function identify(message: Pick<RingMessage, 'kind' | 'way'>): IdentifiedMessage | undefined {
+  const identity = electionOfKind(message.kind)?.identify?.(message);
+  return identity && { ...identity, kind: message.kind, way: message.way ?? 1 };
+}
 
-const purposeOf = ({ kind }: RingMessage): Purpose | undefined => electionOfKind(kind)?.purposes[kind];
-/** The message kind that the same algorithm sends for another purpose. */
-const siblingOf = ({ kind }: RingMessage, purpose: Purpose): string =>
-  kindFor(electionOfKind(kind) ?? { purposes: {} }, purpose) ?? '';
+const electionOf = ({ kind, origin, election }: IdentifiedMessage): string =>
+  `${electionOfKind(kind)?.name}/${origin}/${election}`;
+const keyOf = ({ kind, origin, election, phase, way }: IdentifiedMessage): string =>
+  `${kind}/${origin}/${election}/${phase}/${way}`;
 
-const ownerOf = (ringMessage: RingMessage): NodeId | undefined =>
-  purposeOf(ringMessage) === 'reply'
-    ? undefined
-    : (ringMessage.initiator ?? ringMessage.candidate ?? ringMessage.term?.node);
+const purposeOf = ({ kind }: IdentifiedMessage): Purpose | undefined => electionOfKind(kind)?.purposes[kind];
+const replyKindOf = ({ kind }: IdentifiedMessage): string | undefined =>
+  kindFor(electionOfKind(kind) ?? { purposes: {} }, 'reply');

@@ -1,8 +1,7 @@
 /** The descriptor of the Bully algorithm: publication, assumptions and message cost. */
 import { broadcastTimeouts, type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
-import { applyMutant } from '../options.ts';
 import { safeBully } from '../safe-bully/descriptor.ts';
-import { classic } from '../variant.ts';
+import { directElection } from '../variant.ts';
 import { bully as createAlgorithm } from './bully.ts';
 import { cost, timeoutsOf } from './cost.ts';
 import { purposes } from './purposes.ts';
@@ -22,6 +21,6 @@ export const bully = {
   worst: { calls: 'lowest', form: 'n² − 1' },
   timeouts: broadcastTimeouts,
   laps: 0,
-  variant: (options) => classic(applyMutant(options, createAlgorithm(timeoutsOf(options)))),
+  variant: directElection((options) => createAlgorithm(timeoutsOf(options))),
   safe: safeBully,
 } as const satisfies ElectionDescriptor;

@@ -1,10 +1,8 @@
 /** The descriptor of the Chang-Roberts election: publication, assumptions and message cost. */
 import type { Duration } from '../../../core/time.ts';
-import { type ElectionDescriptor, ringTimeouts, synchronousModel } from '../descriptor.ts';
-import { onRing, timeoutOfHighest, withShorterWait } from '../on-ring.ts';
-import { applyMutant } from '../options.ts';
-import { classic } from '../variant.ts';
-import { changRoberts as createAlgorithm } from './chang-roberts.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
+import { announcementOf, ringElection, timeoutOfHighest } from '../on-ring.ts';
+import { type ChangRoberts, changRoberts as createAlgorithm } from './chang-roberts.ts';
 import { cost } from './cost.ts';
 
 export const changRoberts = {
@@ -14,22 +12,19 @@ export const changRoberts = {
   source: 'E. Chang and R. Roberts 1979, CACM 22(5):281-283',
   purposes: { 'chang-roberts.election': 'request', 'chang-roberts.elected': 'announcement' },
   timers: ['chang-roberts.lap'],
-  forwards: true,
   joinKind: 'chang-roberts.election',
   safety: synchronousModel,
   liveness: synchronousModel,
   cost,
   worst: { calls: 'lowest', form: '3n − 1' },
-  timeouts: ringTimeouts,
   laps: 3,
-  variant(options) {
-    const hopsWithin = timeoutOfHighest(options);
-    const algorithm = createAlgorithm((members) => (2 * options.answerWithin * members) as Duration, hopsWithin);
-    return classic(
-      withShorterWait(onRing(options.ring, applyMutant(options, algorithm)), hopsWithin, {
-        timer: 'chang-roberts.lap',
-        laps: 1,
-      }),
-    );
-  },
+  ...ringElection<ChangRoberts>({
+    create: (options) =>
+      createAlgorithm((members) => (2 * options.answerWithin * members) as Duration, timeoutOfHighest(options)),
+    identify: (message) =>
+      message.kind === 'chang-roberts.elected'
+        ? announcementOf(message.term)
+        : { origin: message.candidate, election: [message.incarnation, message.number], winner: undefined },
+    shorterWait: { timer: 'chang-roberts.lap', laps: 1 },
+  }),
 } as const satisfies ElectionDescriptor;

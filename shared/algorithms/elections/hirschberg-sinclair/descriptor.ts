@@ -1,11 +1,9 @@
 /** The descriptor of the Hirschberg-Sinclair election: publication, assumptions and message cost. */
 import type { Duration } from '../../../core/time.ts';
 import { forwardedCount } from '../cost.ts';
-import { type ElectionDescriptor, ringTimeouts, synchronousModel } from '../descriptor.ts';
-import { onRing, timeoutOfHighest, withShorterWait } from '../on-ring.ts';
-import { applyMutant } from '../options.ts';
-import { classic } from '../variant.ts';
-import { hirschbergSinclair as createAlgorithm } from './hirschberg-sinclair.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
+import { announcementOf, ringElection, timeoutOfHighest } from '../on-ring.ts';
+import { hirschbergSinclair as createAlgorithm, type HirschbergSinclair } from './hirschberg-sinclair.ts';
 
 export const hirschbergSinclair = {
   name: 'hirschberg-sinclair',
@@ -18,7 +16,6 @@ export const hirschbergSinclair = {
     'hirschberg-sinclair.elected': 'announcement',
   },
   timers: ['hirschberg-sinclair.lap'],
-  forwards: true,
   joinKind: 'hirschberg-sinclair.probe',
   safety: synchronousModel,
   liveness: synchronousModel,
@@ -40,16 +37,19 @@ export const hirschbergSinclair = {
     };
   },
   worst: { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n' },
-  timeouts: ringTimeouts,
   laps: 9,
-  variant(options) {
-    const hopsWithin = timeoutOfHighest(options);
-    const algorithm = createAlgorithm((members) => (8 * options.answerWithin * members) as Duration, hopsWithin);
-    return classic(
-      withShorterWait(onRing(options.ring, applyMutant(options, algorithm)), hopsWithin, {
-        timer: 'hirschberg-sinclair.lap',
-        laps: 2,
-      }),
-    );
-  },
+  ...ringElection<HirschbergSinclair>({
+    create: (options) =>
+      createAlgorithm((members) => (8 * options.answerWithin * members) as Duration, timeoutOfHighest(options)),
+    identify: (message) =>
+      message.kind === 'hirschberg-sinclair.elected'
+        ? announcementOf(message.term)
+        : {
+            origin: message.candidate,
+            election: [message.incarnation, message.number],
+            phase: message.phase,
+            winner: undefined,
+          },
+    shorterWait: { timer: 'hirschberg-sinclair.lap', laps: 2 },
+  }),
 } as const satisfies ElectionDescriptor;

@@ -1,11 +1,9 @@
 /** The descriptor of the ring election with a list: publication, assumptions and message cost. */
 import type { Duration } from '../../../core/time.ts';
 import { exactly } from '../cost.ts';
-import { type ElectionDescriptor, ringTimeouts, synchronousModel } from '../descriptor.ts';
-import { onRing } from '../on-ring.ts';
-import { applyMutant } from '../options.ts';
-import { classic } from '../variant.ts';
-import { ring as createAlgorithm } from './ring.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
+import { ringElection } from '../on-ring.ts';
+import { ring as createAlgorithm, type Ring } from './ring.ts';
 
 export const ring = {
   name: 'ring',
@@ -14,7 +12,6 @@ export const ring = {
   source: "G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form",
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],
-  forwards: true,
   safety: synchronousModel,
   liveness: synchronousModel,
   /**
@@ -31,16 +28,12 @@ export const ring = {
     return { 'ring.election': lap, 'ring.coordinator': lap };
   },
   worst: { calls: 'all', form: '2n²' },
-  timeouts: ringTimeouts,
   laps: 2,
-  variant: (options) =>
-    classic(
-      onRing(
-        options.ring,
-        applyMutant(
-          options,
-          createAlgorithm((members) => (options.answerWithin * members) as Duration),
-        ),
-      ),
-    ),
+  ...ringElection<Ring>({
+    create: ({ answerWithin }) => createAlgorithm((members) => (answerWithin * members) as Duration),
+    identify: (message) =>
+      message.kind === 'ring.coordinator'
+        ? { origin: message.initiator, election: [message.incarnation, message.attempt], winner: message.term }
+        : { origin: message.initiator, election: [message.incarnations[0], message.attempt], winner: undefined },
+  }),
 } as const satisfies ElectionDescriptor;

@@ -3,8 +3,7 @@ import { type Duration, milliseconds } from '../../../core/time.ts';
 import type { View } from '../algorithm.ts';
 import { exactly, type Limits } from '../cost.ts';
 import { broadcastTimeouts, type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
-import { applyMutant } from '../options.ts';
-import { classic } from '../variant.ts';
+import { directElection } from '../variant.ts';
 import { timed as createAlgorithm } from './timed.ts';
 
 /** From this timeout for an answer, two candidates that refuse each other delay the election by several seconds. */
@@ -71,15 +70,11 @@ export const timed = {
    * becomes a candidate, and waits again whenever two candidates refuse each other.
    */
   laps: 8,
-  variant: (options) =>
-    classic(
-      applyMutant(
-        options,
-        createAlgorithm({
-          answerWithin: options.answerWithin,
-          yieldsFor: options.coordinatorWithin,
-          candidacyDelay: (view, random) => candidacyDelay(options.answerWithin, view, random),
-        }),
-      ),
-    ),
+  variant: directElection((options) =>
+    createAlgorithm({
+      answerWithin: options.answerWithin,
+      yieldsFor: options.coordinatorWithin,
+      candidacyDelay: (view, random) => candidacyDelay(options.answerWithin, view, random),
+    }),
+  ),
 } as const satisfies ElectionDescriptor;

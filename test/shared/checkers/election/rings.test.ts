@@ -83,6 +83,17 @@ describe('ring.winner', () => {
     expect(won(new Ring(), 1, 2).sends(1, coordinator(1, 1)).verdictOf('ring.winner')).toBe('bug');
     expect(won(new Ring(), 1, 2).forwards(3, list(1)).sends(1, coordinator(1, 3)).verdictOf('ring.winner')).toBe('bug');
   });
+  it('finds a winner that the request never reached', () => {
+    expect(new Ring().sends(1, list(1)).forwards(2, list(1)).sends(1, coordinator(1, 3)).verdictOf('ring.winner')).toBe(
+      'bug',
+    );
+  });
+  it.each([2, 7])('counts a higher node only if it passed the id on, when election 2 ends in term %i', (number) => {
+    const own = { kind: 'chang-roberts.election', candidate: 1, incarnation: 1, number: 2, hops: 0 };
+    const elected = { kind: 'chang-roberts.elected', term: term(number, 1), hops: 0 };
+    expect(new Ring().sends(1, own).receives(2, own).sends(1, elected).verdictOf('ring.winner')).toBe('holds');
+    expect(new Ring().sends(1, own).forwards(2, own).sends(1, elected).verdictOf('ring.winner')).toBe('bug');
+  });
   it('finds a winner that is not the highest, whatever an earlier incarnation collected', () => {
     expect(
       won(new Ring(), 1, 3).sends(1, list(2)).forwards(2, list(2)).sends(1, coordinator(2, 1)).verdictOf('ring.winner'),
