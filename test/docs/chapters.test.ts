@@ -1,6 +1,6 @@
 /**
  * The chapters' exercises and scenarios give the outputs and diagrams that the chapters show.
- * `npx vitest run test/docs --update` generates them again. test/docs/chapters.endurance.test.ts runs the commands that
+ * `npm run generate` generates them again. test/docs/chapters.endurance.test.ts runs the commands that
  * take longer.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The summaries behind `lockstep help` are current. `npx vitest run test/docs --update` generates them again. */
+/** The summaries behind `lockstep help` are current. `npm run generate` generates them again. */
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadProgram } from '../helpers/interface/source.ts';
@@ -17,7 +17,7 @@ it('summaries.json matches the definitions of the commands', async () => {
     { term: help.subcommandTerm(command), description: help.subcommandDescription(command), alias: command.alias() },
   ]);
   const current = { commands: Object.fromEntries(commands), options: [...new Set(optionsOf(program))] };
-  await expect(`${JSON.stringify(current, null, 2)}\n`, 'Run: npx vitest run test/docs --update').toMatchFileSnapshot(
+  await expect(`${JSON.stringify(current, null, 2)}\n`, 'Run: npm run generate').toMatchFileSnapshot(
     resolve('services/lab/commands/summaries.json'),
   );
 });

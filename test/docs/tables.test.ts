@@ -1,4 +1,4 @@
-/** The tables of docs/reference/ are current. `npx vitest run test/docs --update` generates them again. */
+/** The tables of docs/reference/ are current. `npm run generate` generates them again. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
@@ -14,9 +14,7 @@ const pages = readdirSync('docs/reference')
 
 it.each(pages)('%s has current tables', async (path) => {
   const current = updateTables(read(path));
-  await expect(current, 'A table is out of date. Run: npx vitest run test/docs --update').toMatchFileSnapshot(
-    resolve(path),
-  );
+  await expect(current, 'A table is out of date. Run: npm run generate').toMatchFileSnapshot(resolve(path));
   const incompleteRows = current.split('\n').filter((line) => line.includes(unwritten));
   expect(incompleteRows, `Replace "${unwritten}" in ${path}.`).toEqual([]);
 });

@@ -116,7 +116,7 @@ describe('expressions', () => {
 });
 
 describe('dashboards', () => {
-  test('are committed as they are built: npm run dashboards', () => {
+  test('are committed as they are built: npm run generate', () => {
     expect(readdirSync(at('grafana/dashboards')).sort()).toEqual(files.map(([name]) => name).sort());
     for (const [name, text] of files) expect(readFileSync(at(`grafana/dashboards/${name}`), 'utf8'), name).toBe(text);
   });

@@ -1,15 +1,23 @@
 /**
- * Adds a lock and an election by the steps in docs/contributing/extending.md, and checks that no other change is needed.
- * Each is a known algorithm under a new name, added to a copy of the sources. It must compile, run in the simulator,
- * appear on the command line and in the web UI, and have its mutants caught. Every other algorithm gets such a twin
- * too, because code that tests for an algorithm's name would treat the twin differently.
+ * Adds algorithms to copies of the sources. A new ring election follows docs/contributing/extending.md, and must need no
+ * other change. Every known algorithm also gets a twin under a new name, because code that tests for an algorithm's name
+ * would treat the twin differently.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { electionNames } from '../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../shared/algorithms/locks/index.ts';
 
@@ -22,8 +30,8 @@ const lockstep = (...args: readonly string[]): string => run('services/lab/locks
 const exported = (file: string, name: string) =>
   JSON.parse(run('-p', `JSON.stringify(require('./shared/runtime/${file}.ts').${name})`));
 
-function change(file: string, edit: (text: string) => string): void {
-  writeFileSync(join(copy, file), edit(readFileSync(join(copy, file), 'utf8')));
+function change(file: string, edit: (text: string) => string, folder: string = copy): void {
+  writeFileSync(join(folder, file), edit(readFileSync(join(folder, file), 'utf8')));
 }
 
 /**
@@ -163,4 +171,65 @@ it('every lock and election gets the same verdicts under another name', () => {
   expect(twins).not.toBe(known);
   const renamed = [...lockNames, ...electionNames].reduce((text, name) => text.replaceAll(twinOf(name), name), twins);
   expect(JSON.parse(renamed)).toEqual(JSON.parse(known));
+});
+
+describe('a new ring election, whose messages have field names of their own', () => {
+  const clone = join(copy, 'clone');
+  const minutes = 60_000;
+
+  function runInClone(command: string): string {
+    const { status, stdout, stderr } = spawnSync(command, {
+      cwd: clone,
+      encoding: 'utf8',
+      shell: true,
+      maxBuffer: 2 ** 26,
+    });
+    expect(status, `${command}\n${stdout}${stderr}`).toBe(0);
+    return stdout;
+  }
+  const resultOf = (args: string) => JSON.parse(runInClone(`node services/lab/lockstep.cjs ${args} --json`));
+
+  beforeAll(() => {
+    const files = execFileSync('git', ['ls-files', '-coz', '--exclude-standard'], { cwd: root, encoding: 'utf8' });
+    for (const file of files.split('\0'))
+      if (file !== '' && file !== 'node_modules' && existsSync(join(root, file)))
+        cpSync(join(root, file), join(clone, file));
+    runInClone('git init -q && git add -A');
+    symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
+
+    const fixture = join(root, 'test/fixtures/new-ring');
+    for (const file of readdirSync(fixture))
+      cpSync(join(fixture, file), join(clone, 'shared/algorithms/elections/round-trip', file.replace('.txt', '')));
+    change(
+      'shared/algorithms/elections/index.ts',
+      (text) =>
+        text.replace(
+          /const builtIn = \[[^\]]*\w/,
+          "import { roundTrip } from './round-trip/descriptor.ts';\n$&, roundTrip",
+        ),
+      clone,
+    );
+    change(
+      'docs/3-elections.md',
+      (text) => text.replace('\n| `timed` |', '\n| `round-trip` | Every id goes round. | n² + n |$&'),
+      clone,
+    );
+    runInClone('npm run generate');
+  });
+
+  it('gets the verdicts of a ring when a node has crashed', () => {
+    const { verdicts } = resultOf('simulate --election round-trip --nodes 6 --down 6');
+    for (const rule of ['ring.winner', 'ring.hops', 'election.counts', 'election.agreement'])
+      expect(verdicts).toContainEqual(expect.objectContaining({ rule, verdict: 'holds' }));
+  });
+
+  it('has its mutant caught by ring.winner', () => {
+    expect(resultOf('mutants --of round-trip')).toMatchObject({ planted: 1, caught: 1 });
+  });
+
+  // `npm test` starts with the installer, which must not change the node_modules that the clone shares.
+  const suites: string = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+    .scripts.test.split(' && ')
+    .at(-1);
+  it.each(['npm run typecheck', `npx ${suites}`])('passes %s', (command) => void runInClone(command), 15 * minutes);
 });

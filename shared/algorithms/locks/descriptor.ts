@@ -105,3 +105,24 @@ export function coordinatorCost(n: number, { coordinator }: CostOptions): Cost {
   const mean = (3 * (n - 1)) / n;
   return { least: 0, most: 3, each: true, exactly: [0, 3], light: mean, saturated: mean };
 }
+
+/**
+ * Only a descriptor knows where its algorithm lies inside its wrappers, so it must apply a mutant itself. This throws
+ * if it does not, because the mutant would seem to have escaped the checkers.
+ */
+export function createLock(descriptor: LockDescriptor, options: LockOptions): Lock<unknown, { readonly kind: string }> {
+  const { plant } = options;
+  if (plant === undefined) return descriptor.lock(options);
+  let isPlanted = false;
+  const lock = descriptor.lock({
+    ...options,
+    plant(name, algorithm) {
+      isPlanted ||= name === descriptor.name;
+      return plant(name, algorithm);
+    },
+  });
+  if (isPlanted) return lock;
+  throw new Error(
+    `The mutant was not applied: the lock's descriptor must call plant('${descriptor.name}', algorithm).`,
+  );
+}

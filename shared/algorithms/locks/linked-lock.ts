@@ -32,6 +32,7 @@ import {
   type SessionTimer,
 } from '../retransmission/types.ts';
 import type { MutexConfig } from './config.ts';
+import { createLock } from './descriptor.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
 import type { Context, Lock, LockEffect, Move } from './lock.ts';
@@ -88,7 +89,10 @@ export interface LinkedLock {
   armTimers(state: MutexState, now: Reading): LockStep;
 }
 
-export function linkedLock(config: MutexConfig, implementation = locks[config.algorithm].lock(config)): LinkedLock {
+export function linkedLock(
+  config: MutexConfig,
+  implementation = createLock(locks[config.algorithm], config),
+): LinkedLock {
   const { algorithm, onCrash } = config;
   const lock = implementation as Lock<unknown, LockMessage, LockTimer>;
   const links: Links<LockMessage> = config.links === 'fair-loss' ? fairLoss() : perfectLinks(algorithm);

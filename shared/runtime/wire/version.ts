@@ -1,8 +1,9 @@
 /**
  * Wire versions. Two builds agree on a version when they connect, so that a cluster can be upgraded node by node.
  *
- * Every schema change raises the version, and `test/golden/wire/` records each one. A newer version may add optional
- * fields, which an older build drops (`shared/runtime/wire/unknown-fields.ts`). An incompatible change raises `least`.
+ * `npm run generate` raises the version at the first schema change after a release, and records it in
+ * `test/golden/wire/`. A newer version may add optional fields, which an older build drops
+ * (`shared/runtime/wire/unknown-fields.ts`). An incompatible change raises `least`.
  */
 export interface Versions {
   /** The oldest version that this build understands. */

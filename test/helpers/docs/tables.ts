@@ -18,6 +18,7 @@ import { elections } from '../../../shared/algorithms/elections/index.ts';
 import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { assumptions } from '../../../shared/core/assumptions.ts';
+import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { events } from '../../../shared/runtime/wire/events.ts';
@@ -42,10 +43,19 @@ const capitalise = (text) => text[0].toUpperCase() + text.slice(1);
 /** Escapes `<` and `*` outside code spans, where Markdown would read them as a tag or as emphasis. */
 const prose = (text) => text.replace(/`[^`]*`|[<*]/g, (found) => (found.length === 1 ? `\\${found}` : found));
 
-/** `before` is the present text of the table. Its rows are matched by their first cell. */
-function table(headings, rows, before = '') {
+/**
+ * `before` is the present text of the table. Its rows are matched by their first cell. `draftOf` may give the
+ * first text of a `written` cell.
+ */
+function table(
+  headings,
+  rows,
+  before = '',
+  draftOf = (_key: string, _column: number): string | undefined => undefined,
+) {
   const oldRows = before.split('\n').map((line) => line.split(/(?<!\\)\|/).slice(1));
-  const oldCell = (key, column) => oldRows.find(([first]) => first?.trim() === key)?.[column]?.trim() || unwritten;
+  const oldCell = (key, column) =>
+    oldRows.find(([first]) => first?.trim() === key)?.[column]?.trim() || draftOf(key, column) || unwritten;
   const line = (cells) =>
     `| ${cells.map((cell, i) => (cell === written ? oldCell(cells[0], i) : cell.replaceAll('|', '\\|'))).join(' | ')} |`;
   return [line(headings), `|${'---|'.repeat(headings.length)}`, ...rows.map(line)].join('\n');
@@ -135,11 +145,33 @@ function keysOf(schema, common) {
 }
 const eventHeader = ['kind', 'seq', 'node', 'incarnation', 'trueUs', 'clockUs', 'lamport', 'vector', 'hybrid'];
 
+const purposeMeanings: Readonly<Record<Purpose, string>> = {
+  request: 'asks for an answer, a permission or a vote',
+  reply: 'answers a request',
+  refusal: 'rejects or defers a request',
+  announcement: 'announces the result',
+  grant: 'gives a permission',
+  lease: 'gives a permission that expires',
+  renewal: 'asks to extend a lease',
+  inquiry: 'asks the holder to return a grant',
+  release: 'returns a grant, or withdraws a request',
+  token: 'passes the token',
+};
+
+/** The route (column 1) or the meaning of a new message, as far as the descriptor of its algorithm tells them. */
+function draftMessageCell(key: string, column: number): string | undefined {
+  const kind = key.replaceAll('`', '');
+  const algorithm = Object.values(catalogue).find(({ purposes }) => kind in purposes);
+  if (algorithm === undefined) return undefined;
+  if (column === 1) return algorithm.topology === 'ring' ? 'to the next node on the ring' : 'node to node';
+  return purposeMeanings[algorithm.purposes[kind]];
+}
+
 function messageTable(family, before) {
   const familyOf = (kind) => Object.values(catalogue).find(({ purposes }) => kind in purposes)?.family ?? 'other';
   const kinds = Object.entries(messages).filter(([kind]) => familyOf(kind) === family);
   const rows = kinds.map(([kind, schema]) => [code(kind), written, written, keysOf(schema, ['kind', 'setup', 'link'])]);
-  return table(['Message', 'From, to', 'Meaning', 'Fields'], rows, before);
+  return table(['Message', 'From, to', 'Meaning', 'Fields'], rows, before, draftMessageCell);
 }
 
 function invariantTable(topics, before) {

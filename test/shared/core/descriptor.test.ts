@@ -5,8 +5,10 @@ import { clockSchemas } from '../../../shared/algorithms/clocks/messages.ts';
 import { elections } from '../../../shared/algorithms/elections/index.ts';
 import { electionShapes } from '../../../shared/algorithms/elections/messages.ts';
 import { heartbeatShapes } from '../../../shared/algorithms/failure-detector/messages.ts';
+import { createLock } from '../../../shared/algorithms/locks/descriptor.ts';
 import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { lockMessages } from '../../../shared/algorithms/locks/messages.ts';
+import { defaultOptions, noMutation } from '../../../shared/algorithms/locks/options.ts';
 import { kindFor, type Purpose } from '../../../shared/core/descriptor.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { partOf } from '../../../shared/runtime/node/routing.ts';
@@ -51,6 +53,13 @@ it.each(all)(
 
 it.each(Object.values(locks))('$title has a token message if and only if it is token-based', (descriptor) => {
   expect(kindFor(descriptor, 'token') !== undefined).toBe(descriptor.basis === 'token');
+});
+
+it('refuses a mutant of a lock whose descriptor does not apply it', () => {
+  const options = { ...defaultOptions, plant: noMutation };
+  const forgetful = { ...locks.lamport, lock: () => locks.lamport.lock(defaultOptions) };
+  expect(() => createLock(locks.lamport, options)).not.toThrow();
+  expect(() => createLock(forgetful, options)).toThrow("must call plant('lamport', algorithm)");
 });
 
 it.each<[name: string, form: string, of: (n: number) => number]>([

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Config, readConfig } from '../../../../services/common/config/node-config.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
 
@@ -200,7 +201,7 @@ describe('an invalid configuration', () => {
     ['CLOCK', 'n\rtp\r', /CLOCK=n\?tp is invalid/],
     ['CLOCK', 'ntp', /CLOCK=ntp .* cristian, berkeley or program/],
     ['MODE', 'fast', /MODE=fast .* classic or safe/],
-    ['ELECTION', 'raft', /ELECTION=raft .* bully, ring, chang-roberts, hirschberg-sinclair, timed or program/],
+    ['ELECTION', 'raft', new RegExp(`ELECTION=raft .* ${electionNames.join(', ')} or program`)],
     ['ELECTION_BEGINS', 'never', /ELECTION_BEGINS=never .* auto or manual/],
     ['SETTLE_MS', '-1', /SETTLE_MS=-1 .* 0 to 60000/],
     ['SERVERS', 'some', /SERVERS=some .* leader or all/],

@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandSources } from '../../../../services/lab/commands/index.ts';
 import { helpTopics } from '../../../../services/lab/help.ts';
 import { runLab } from '../../../../services/lab/program.ts';
+import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { linkCommandNames, nodeCommandNames } from '../../../../shared/runtime/faults/types.ts';
 
 async function lockstep(
@@ -34,10 +35,7 @@ describe('a usage error has exit code 2 and explains the correct usage', () => {
     [['up', '--nodes', '0'], 'Give a whole number from 1 to 50.'],
     [['up', '--nodes', 'many'], 'Give a whole number from 1 to 50.'],
     [['up', '--clock', 'sundial'], 'Allowed choices are cristian, berkeley, program.'],
-    [
-      ['up', '--election', 'raft'],
-      'Allowed choices are bully, ring, chang-roberts, hirschberg-sinclair, timed, program.',
-    ],
+    [['up', '--election', 'raft'], `Allowed choices are ${electionNames.join(', ')}, program.`],
     [
       ['up', '--election', 'ring', '--mode', 'safe'],
       'MODE=safe cannot be used with ELECTION=ring: only bully has a safe variant',

@@ -7,55 +7,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { events } from '../../../../shared/runtime/wire/events.ts';
-import { message, messages } from '../../../../shared/runtime/wire/messages.ts';
 import { dropUnknownFields } from '../../../../shared/runtime/wire/unknown-fields.ts';
 import { negotiateVersion, wireVersions } from '../../../../shared/runtime/wire/version.ts';
-import { decode, frame } from '../../../../shared/runtime/wire/wire.ts';
-
-type Shape = z.core.JSONSchema.BaseSchema;
-
-/** Formats a schema compactly: `{ attempt: 0.., setup?: 0.. }`. */
-function formatSchema(of: Shape): string {
-  const { title, enum: values, anyOf, oneOf = anyOf, type } = of;
-  if (title !== undefined) return title;
-  if (of.const !== undefined) return JSON.stringify(of.const);
-  if (values !== undefined) return values.join(' | ');
-  if (oneOf !== undefined) return oneOf.map((one) => formatSchema(one as Shape)).join(' | ');
-  if (type === 'array') return `[${formatSchema(of.items as Shape)}] ${range(0, of.maxItems)}`;
-  if (type === 'string') return `text ${of.pattern ?? range(of.minLength, of.maxLength)}`;
-  if (type === 'integer' || type === 'number') return `${type} ${range(of.minimum, of.maximum)}`;
-  if (type !== 'object') return String(type);
-  const { properties = {}, required = [], propertyNames, additionalProperties } = of;
-  const fields = Object.entries(properties).map(
-    ([name, field]) => `${name}${required.includes(name) ? '' : '?'}: ${formatSchema(field as Shape)}`,
-  );
-  return propertyNames === undefined
-    ? `{ ${fields.toSorted().join(', ')} }`
-    : `{ [${formatSchema(propertyNames as Shape)}]: ${formatSchema(additionalProperties as Shape)} }`;
-}
-
-const range = (least: number | undefined, most: number | undefined): string =>
-  [least, most]
-    .map((limit) =>
-      limit === undefined || !Number.isSafeInteger(limit) || Math.abs(limit) === Number.MAX_SAFE_INTEGER ? '' : limit,
-    )
-    .join('..');
-
-const shape = (schema: z.ZodType): string =>
-  formatSchema(
-    z.toJSONSchema(schema, {
-      override({ zodSchema, jsonSchema }) {
-        if (zodSchema === message && schema !== message) Object.assign(jsonSchema, { title: 'message' });
-      },
-    }),
-  );
-
-const all = (schemas: Readonly<Record<string, z.ZodType>>): readonly string[] =>
-  Object.entries(schemas)
-    .map(([kind, schema]) => `${kind} ${shape(schema)}`)
-    .toSorted();
-const currentSchemas = (): string => [`frame ${shape(frame)}`, '', ...all(messages), '', ...all(events), ''].join('\n');
+import { decode } from '../../../../shared/runtime/wire/wire.ts';
+import { currentSchemas, shape } from '../../../helpers/wire-record.ts';
 
 const folder = fileURLToPath(new URL('../../../golden/wire/', import.meta.url));
 
@@ -70,7 +25,7 @@ const released = [
 describe.each(released)('wire version $version, released with $commit', ({ version, commit, sha256 }) => {
   const original = () =>
     readFileSync(new URL(`../../../fixtures/released/${commit}/wire-${version}.txt`, import.meta.url), 'utf8');
-  const frozen = `Wire version ${version} is frozen. Restore test/golden/wire/${version}.txt from git. To change a schema, raise \`most\` in the wire versions.`;
+  const frozen = `Wire version ${version} is frozen. Restore test/golden/wire/${version}.txt from git. To change a schema, run \`npm run generate\`, which raises the version.`;
 
   it('has the record that the release wrote', () => {
     expect(createHash('sha256').update(original()).digest('hex'), frozen).toBe(sha256);
@@ -84,11 +39,10 @@ describe.each(released)('wire version $version, released with $commit', ({ versi
 describe('a wire version', () => {
   const file = `${folder}${wireVersions.most}.txt`;
 
-  it('matches its record: a schema change must raise `most` in shared/runtime/wire/version.ts', async () => {
-    // The test writes only the missing record of an unreleased version. `vitest -u` cannot overwrite a record.
-    if (existsSync(file) || released.some(({ version }) => version === wireVersions.most))
-      expect(currentSchemas()).toBe(readFileSync(file, 'utf8'));
-    else await expect(currentSchemas()).toMatchFileSnapshot(file);
+  it('matches its record', () => {
+    expect(currentSchemas(), 'A message or an event has changed. Run: npm run generate').toBe(
+      readFileSync(file, 'utf8'),
+    );
   });
 
   it('has a record, back to the oldest supported version', () => {

@@ -1,8 +1,5 @@
-/**
- * The published JSON Schema and the reference page follow the real schema of an assignment. `UPDATE_SCHEMA=1`
- * regenerates the JSON Schema.
- */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** The published JSON Schema and the reference page follow the real schema of an assignment. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { jsonSchemaOf } from '../../../../shared/simulation/scenario/file/json-schema.ts';
 import { assignmentFileSchema } from '../../../../shared/teaching/assignments/folder/fields.ts';
@@ -16,9 +13,8 @@ const read = (name) => readFileSync(docs(name), 'utf8');
 const schema = jsonSchemaOf(assignmentFileSchema);
 
 it('publishes the current JSON Schema', () => {
-  if (process.env.UPDATE_SCHEMA) writeFileSync(docs('reference/assignment.schema.json'), JSON.stringify(schema));
   const published = JSON.parse(read('reference/assignment.schema.json'));
-  expect(published, 'Run this test with UPDATE_SCHEMA=1, then npm run format.').toEqual(schema);
+  expect(published, 'Run: npm run generate').toEqual(schema);
 });
 
 it('documents every field and invariant', () => {

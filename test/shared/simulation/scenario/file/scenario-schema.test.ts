@@ -1,8 +1,5 @@
-/**
- * The published JSON Schema and the reference page follow the real schema. `UPDATE_SCHEMA=1` regenerates the JSON
- * Schema.
- */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** The published JSON Schema and the reference page follow the real schema. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { scenarioFileSchema } from '../../../../../shared/simulation/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../../../../shared/simulation/scenario/file/json-schema.ts';
@@ -11,9 +8,8 @@ const reference = (name) => new URL(`../../../../../docs/reference/${name}`, imp
 const schema = jsonSchemaOf(scenarioFileSchema);
 
 it('publishes the current JSON Schema', () => {
-  if (process.env.UPDATE_SCHEMA) writeFileSync(reference('scenario.schema.json'), JSON.stringify(schema));
   const published = JSON.parse(readFileSync(reference('scenario.schema.json'), 'utf8'));
-  expect(published, 'Run this test with UPDATE_SCHEMA=1, then npm run format.').toEqual(schema);
+  expect(published, 'Run: npm run generate').toEqual(schema);
 });
 
 it('documents every field', () => {

@@ -1,0 +1,85 @@
+/**
+ * `npm run generate`: brings the generated files up to date. It leaves the golden transcripts alone, because they must
+ * show a change of behaviour.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { electionNames } from '../../shared/algorithms/elections/index.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
+
+const read = (file: string): string => readFileSync(file, 'utf8');
+
+function runNode(...args: readonly string[]): void {
+  const { status } = spawnSync(process.execPath, args, { stdio: 'inherit' });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+/**
+ * Adds the missing algorithms to a family's list of messages or mutants, and returns its path. These lists are apart
+ * from `index.ts`, so that the simulator loads neither the schema library nor the mutants.
+ */
+function completeList(family: string, names: readonly string[], list: 'messages' | 'mutants'): string {
+  const file = `shared/algorithms/${family}/${list}.ts`;
+  let text = read(file);
+  for (const name of names.filter((each) => !text.includes(`'./${each}/${list}.ts'`))) {
+    const source = `shared/algorithms/${family}/${name}/${list}.ts`;
+    if (!existsSync(source)) throw new Error(`The algorithm ${name} needs the file ${source}.`);
+    const alias = name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+    text = text.replace(/^import .* from '\.\//m, `import { ${list} as ${alias} } from './${name}/${list}.ts';\n$&`);
+    text =
+      list === 'messages'
+        ? text.replace(/^ {2}'program\./m, `  ...${alias},\n$&`)
+        : text.replace(/^};/m, `  ${alias === name ? name : `'${name}': ${alias}`},\n$&`);
+  }
+  writeFileSync(file, text);
+  return file;
+}
+
+/** Records changed schemas. The record of a released version is frozen, so they then get the next version. */
+async function recordWire(): Promise<void> {
+  const { currentSchemas } = await import('../helpers/wire-record.ts');
+  const { most } = (await import('../../shared/runtime/wire/version.ts')).wireVersions;
+  const [released] = globSync(`test/fixtures/released/*/wire-${most}.txt`);
+  const schemas = currentSchemas();
+  if (released !== undefined && read(released) === schemas) return;
+  const version = released === undefined ? most : most + 1;
+  writeFileSync(`test/golden/wire/${version}.txt`, schemas);
+  if (version === most) return;
+  const file = 'shared/runtime/wire/version.ts';
+  writeFileSync(file, read(file).replace(`most: ${most} }`, `most: ${version} }`));
+  console.log(
+    `The messages or events differ from released wire version ${most}, so ${file} now has version ${version}.`,
+  );
+}
+
+/** Returns the paths of the JSON Schemas. */
+async function writeJsonSchemas(): Promise<readonly string[]> {
+  const { jsonSchemaOf } = await import('../../shared/simulation/scenario/file/json-schema.ts');
+  const { scenarioFileSchema } = await import('../../shared/simulation/scenario/file/fields.ts');
+  const { assignmentFileSchema } = await import('../../shared/teaching/assignments/folder/fields.ts');
+  const files = {
+    'docs/reference/scenario.schema.json': scenarioFileSchema,
+    'docs/reference/assignment.schema.json': assignmentFileSchema,
+  };
+  for (const [file, schema] of Object.entries(files)) writeFileSync(file, JSON.stringify(jsonSchemaOf(schema)));
+  return Object.keys(files);
+}
+
+// The later steps load these lists, and therefore import their sources only when they run.
+const lists = (['messages', 'mutants'] as const).flatMap((list) => [
+  completeList('elections', electionNames, list),
+  completeList('locks', lockNames, list),
+]);
+await recordWire();
+const jsonSchemas = await writeJsonSchemas();
+runNode(
+  'node_modules/@biomejs/biome/bin/biome',
+  'check',
+  '--write',
+  '--linter-enabled=false',
+  ...lists,
+  ...jsonSchemas,
+);
+runNode('grafana/build/main.ts');
+const docs = ['command-summaries', 'tables', 'chapters'].map((name) => `test/docs/${name}.test.ts`);
+runNode('node_modules/vitest/vitest.mjs', 'run', '--project', 'unit', ...docs, '--update');
