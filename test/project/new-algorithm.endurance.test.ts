@@ -45,7 +45,7 @@ function addTwin(family: string, name: string, like: string): void {
   for (const file of readdirSync(join(copy, folder)))
     change(`${folder}/${file}`, (text) =>
       text
-        .replaceAll(new RegExp(`(?<!rule: )'${like}`, 'g'), `'${name}`)
+        .replaceAll(new RegExp(`(?<!rule: )'${like}(?!-)`, 'g'), `'${name}`)
         .replace(/ {2}safe: .*\n|.*safe-bully.*\n/g, ''),
     );
   change(`shared/algorithms/${family}/index.ts`, (text) => {
