@@ -1,4 +1,5 @@
 /** Panels that appear on several dashboards. Each function takes the panel's id on its dashboard. */
+import { nodeStates } from '../../shared/core/node-state.ts';
 import { downTargets, labelled, node, orNone, stateOf, verdictsOn } from './expressions.ts';
 import { absent, commandToTry, type Query, stat, timeline } from './panels.ts';
 import type { Panel } from './schema.ts';
@@ -20,8 +21,12 @@ export const leader = (id: number): Panel =>
     shows: 'name',
   });
 
-const notRunning =
-  'label_replace(lockstep_console_node_state{state=~"paused|unreachable|down"} == 1, "node", "$1", "peer", "(.*)")';
+const notRunning = (['paused', 'unreachable', 'down'] as const)
+  .map(
+    (state) =>
+      `label_replace(clamp_max(lockstep_console_node_state == ${nodeStates.indexOf(state)}, 1), "node", "$1 ${state}", "peer", "(.*)")`,
+  )
+  .join(' or ');
 /** The console has no state for itself or for the ledger. */
 const notAnswering = `${downTargets('node!=""')} + 1 unless on (node) label_replace(lockstep_console_node_state, "node", "$1", "peer", "(.*)")`;
 
@@ -33,7 +38,7 @@ export const down = (id: number): Panel =>
       'The nodes that are down, paused or unreachable now. A name without a state does not answer Prometheus.',
     queries: [
       {
-        expr: orNone(`label_join(${notRunning}, "node", " ", "node", "state") or (${notAnswering})`),
+        expr: orNone(`${notRunning} or (${notAnswering})`),
         legend: '{{node}}',
       },
     ],

@@ -3,6 +3,7 @@
 /** The process may still exist, but reports nothing. It is `paused` if a command of Lockstep's is known to be the cause. */
 const silentStates = ['paused', 'unreachable'] as const;
 export type SilentState = (typeof silentStates)[number];
+/** A metric has the index in this list. */
 export const nodeStates = ['starting', 'running', ...silentStates, 'down'] as const;
 export type NodeState = (typeof nodeStates)[number];
 

@@ -118,8 +118,7 @@ export function consoleMetrics(
 
 function setNodeStates(registry: Meters, cluster: StateView): void {
   for (const node of cluster.nodes) {
-    for (const state of nodeStates)
-      registry.set('lockstep_console_node_state', { peer: node.name, state }, state === node.state ? 1 : 0);
+    registry.set('lockstep_console_node_state', { peer: node.name }, nodeStates.indexOf(node.state));
     const shown = node.up ? shownStatusOf(node, cluster) : undefined;
     const index = (shownClockStates as readonly unknown[]).indexOf(shown);
     registry.set('lockstep_console_clock_state', { peer: node.name }, index < 0 ? Number.NaN : index);

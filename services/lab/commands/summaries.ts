@@ -1,6 +1,6 @@
 /**
  * The facts about all commands that are needed without loading their modules. summaries.json is generated from the
- * Commander definitions by `npx vitest run test/docs --update`, and that test fails if the file is out of date.
+ * Commander definitions by `npm run generate`, and a test fails if the file is out of date.
  */
 import generated from './summaries.json' with { type: 'json' };
 

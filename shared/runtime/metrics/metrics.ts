@@ -11,7 +11,6 @@
  */
 
 import type { Status } from '../../algorithms/clocks/sync-state.ts';
-import { nodeStates } from '../../core/node-state.ts';
 
 /** The kinds of program that export metrics. */
 export type Exporter = 'member' | 'device' | 'ledger' | 'console';
@@ -170,8 +169,8 @@ export const metrics = {
   }),
   lockstep_console_node_state: gauge(
     consoleOnly,
-    '1 for the state of the peer that the console shows, and 0 for the others.',
-    { peer: 'peers', state: nodeStates },
+    'State of the peer as the console shows it: 0 starting, 1 running, 2 paused, 3 unreachable, 4 down.',
+    { peer: 'peers' },
   ),
   lockstep_console_clock_state: gauge(
     consoleOnly,

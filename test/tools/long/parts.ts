@@ -37,7 +37,7 @@ const testsIn = (suite: string, except: readonly string[]): readonly string[] =>
 const enduranceTests = (names: RegExp): readonly string[] =>
   testsIn('endurance', []).filter((path) => names.test(basename(path, '.endurance.test.ts')));
 const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
-const simulations = enduranceTests(/^(?:coarse-timers|failure-files|lessons|scenario-writer|thousand)$/);
+const simulations = enduranceTests(/^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|thousand)$/);
 /** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
 const compute = (...files: readonly string[]): Command => [
   'test:endurance',
