@@ -3,8 +3,7 @@
  *
  * No query subtracts the clocks of two nodes, because their scrapes are up to a second apart. A clock that is being
  * corrected by running 5% faster gains 50 ms in that time. Instead, a node exports its estimated offset, true offset
- * and error bound together. The console computes the spread (the largest difference between two clocks) for one
- * instant.
+ * and error bound together. The console computes the spread for one instant.
  *
  * The offset metrics are positive if the leader is ahead. The queries negate them, so that on every graph a clock that
  * is ahead is above zero.

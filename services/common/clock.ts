@@ -1,10 +1,9 @@
 /**
  * The source of true time for a real node: the host's monotonic clock, which all containers on the host share.
  *
- * Algorithms must not read true time. Only the runtimes, the checkers and the oracle (the code that computes each
- * clock's true error) may. The monotonic clock counts from the host's boot, so two readings are comparable only if
- * their boot ids are equal. A cluster on several hosts uses the hosts' wall clocks instead
- * (`services/common/host-clock.ts`).
+ * Algorithms must not read true time. Only the runtimes, the checkers and the oracle may. The monotonic clock counts
+ * from the host's boot, so two readings are comparable only if their boot ids are equal. A cluster on several hosts
+ * uses the hosts' wall clocks instead (`services/common/host-clock.ts`).
  */
 
 import { hostname } from 'node:os';

@@ -1,7 +1,6 @@
 /**
- * Logs what only the console can know. At intervals, it logs the leader and the spread (the largest difference between
- * two clocks). It also logs nodes that go down or return, the result of each election, and each verdict that becomes
- * `bug`.
+ * Logs what only the console can know. At intervals, it logs the leader and the spread. It also logs nodes that go down
+ * or return, the result of each election, and each verdict that becomes `bug`.
  */
 import type { NodeState } from '../../shared/core/node-state.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';

@@ -2,8 +2,7 @@
  * The runtime of a real node. It implements `Ports` with the host's monotonic clock, timers, sockets, disk and history.
  *
  * The leader sends its clock segments to the other nodes, outside the protocol, so that each node can compute the true
- * error of its estimate of the leader's clock. Only metrics and the oracle (the code that computes true errors) use the
- * segments, never an algorithm.
+ * error of its estimate of the leader's clock. Only metrics and the oracle use the segments, never an algorithm.
  */
 
 import type { ClockReadings, Member, NodeId, PersistentState, Protocol } from '../../shared/core/protocol.ts';

@@ -35,10 +35,7 @@ export class Cluster {
   /** When a node last started or switched its algorithms. */
   setupChangedAt = 0;
   readonly #names = new Map<NodeId, string>();
-  /**
-   * Each node's latest switch (a change of algorithms in a running cluster). A switch applies only to the incarnation
-   * that reported it.
-   */
+  /** Each node's latest switch. A switch applies only to the incarnation that reported it. */
   readonly #switched = new Map<NodeId, Switched>();
   /** The newest switch that each node has sent or received. Only the message has the term that orders it. */
   readonly #announced = new Map<NodeId, SetupVersion>();

@@ -1,6 +1,6 @@
 /**
- * Checks the mutual exclusion invariants of a simulated or real run, for any lock and across lock switches (changes of
- * the lock algorithm during a run). Events must arrive in true-time order.
+ * Checks the mutual exclusion invariants of a simulated or real run, for any lock and across lock switches. Events must
+ * arrive in true-time order.
  *
  * Mutual exclusion and the ledger's invariants apply across all locks. Every other invariant belongs to one lock, and
  * its check restarts when the next lock opens, which means that all nodes have left the previous lock. Violations under

@@ -79,10 +79,7 @@ export interface ClockReadings {
   readonly raw: RawTime;
   /** The disciplined clock: the raw clock plus all corrections. */
   readonly clock: ClockTime;
-  /**
-   * The correction that remains to be slewed (applied gradually). Positive means that the clock still has to move
-   * forward.
-   */
+  /** The correction that remains to be slewed. Positive means that the clock still has to move forward. */
   readonly pending: Duration;
   /** The maximum rate at which `pending` is being slewed, or 0 if nothing is pending. */
   readonly slewing: Ppm;

@@ -40,7 +40,7 @@ export const clockTime = branded<ClockTime>(integer);
 /** A reading of a raw clock: the sender's, unless stated otherwise. */
 export const rawTime = branded<RawTime>(integer);
 export const ratePpm = branded<Ppm>(rate);
-/** The maximum rate at which a clock is slewed (corrected gradually). */
+/** The maximum rate at which a clock is slewed. */
 export const slewLimit = branded<Ppm>(z.number().min(0).max(1_000_000));
 /** A reading of the sender's monotonic clock. */
 export const mono = branded<MonoTime>(integer);

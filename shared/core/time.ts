@@ -2,7 +2,7 @@
  * Time, in whole microseconds.
  *
  * Lockstep has four timescales, whose readings must never be mixed:
- * - `true`:  an ideal clock. Only runtimes, the checkers and the oracle (which computes the true error of clocks) may
+ * - `true`:  an ideal clock. Only runtimes, the checkers and the oracle may
  *   read it.
  * - `mono`:  a node's monotonic counter, which never jumps or freezes. Timers, leases and failure detectors use it.
  * - `raw`:   a node's free-running oscillator. It drifts and may be faulty, but is never set. Clock samples use it.

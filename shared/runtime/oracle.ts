@@ -21,10 +21,7 @@ export interface ClockSegment {
   readonly ratePpm: Ppm;
   /** The drift of the raw clock. Positive means fast. */
   readonly driftPpm: Ppm;
-  /**
-   * The frequency correction: how much faster the disciplined clock runs than the raw one, not counting slews (gradual
-   * corrections of the offset).
-   */
+  /** The frequency correction: how much faster the disciplined clock runs than the raw one, not counting slews. */
   readonly frequencyPpm: Ppm;
   /** The correction that remains to be slewed. */
   readonly pendingUs: Duration;

@@ -1,6 +1,5 @@
 /**
- * The console's state: a record of each node, the cluster's history, the newest snapshot (the state of the cluster at
- * one instant) and the verdicts.
+ * The console's state: a record of each node, the cluster's history, the newest snapshot and the verdicts.
  *
  * The monitor has no sockets and no clock, so it can be tested without a cluster. The collector
  * (`services/console/collector.ts`) passes it the nodes' frames and the current time.

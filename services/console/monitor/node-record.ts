@@ -3,7 +3,7 @@
  *
  * A watermark is the time up to which the node has sent all its events; the node sends one regularly. Up to the
  * watermark, the segments describe the clock exactly. After the watermark, the clock's rate may already have changed.
- * So a snapshot (the state of the cluster at one instant) is never taken later than the watermark of a node that is up.
+ * So a snapshot is never taken later than the watermark of a node that is up.
  */
 
 import { countedNameOf } from '../../../shared/core/message-names.ts';

@@ -1,6 +1,5 @@
 /**
- * Tracks each member's critical section state and the ledger's writes, for the snapshot (the state of the cluster at
- * one instant).
+ * Tracks each member's critical section state and the ledger's writes, for the snapshot.
  *
  * A node reports when it requests, enters and leaves the critical section. These changes are retained for a while,
  * because the instant of a snapshot is slightly in the past.

@@ -1,8 +1,7 @@
 /**
- * The console's Prometheus metrics: the spread (the largest difference between two clocks), the status of each
- * clock, the last election, the active faults, the verdicts, and statistics about connected browsers. A query cannot
- * compute the spread from the nodes' own metrics, because the nodes are scraped up to a second apart. The console knows
- * all clocks at the same instant.
+ * The console's Prometheus metrics: the spread, the status of each clock, the last election, the active faults, the
+ * verdicts, and statistics about connected browsers. A query cannot compute the spread from the nodes' own metrics,
+ * because the nodes are scraped up to a second apart. The console knows all clocks at the same instant.
  */
 
 import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';

@@ -1,6 +1,6 @@
 /**
- * Pairs each mutant (deliberate bug) of an algorithm with a scenario that exposes it. The mutants are defined in the
- * `mutants.ts` of each algorithm's folder.
+ * Pairs each mutant of an algorithm with a scenario that exposes it. The mutants are defined in the `mutants.ts` of
+ * each algorithm's folder.
  */
 import { mutants as berkeleyMutants } from '../../../shared/algorithms/clocks/berkeley/mutants.ts';
 import { mutants as cristianMutants } from '../../../shared/algorithms/clocks/cristian/mutants.ts';

@@ -1,4 +1,4 @@
-/** Builds the scenarios that mutants (deliberate bugs) run in. */
+/** Builds the scenarios that mutants run in. */
 import { type ElectionConfig, fixedLeaderConfig } from '../../../shared/algorithms/elections/config.ts';
 import type { MutexConfig, Workload } from '../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';

@@ -1,7 +1,7 @@
 /**
- * Mutants (deliberate bugs) that remove the protection against two hazards of the textbook elections: a leader that
- * restarts unnoticed, and a leader that has lost its disk. No option disables that protection, so a wrapper changes the
- * node's inputs and effects.
+ * Mutants that remove the protection against two hazards of the textbook elections: a leader that restarts unnoticed,
+ * and a leader that has lost its disk. No option disables that protection, so a wrapper changes the node's inputs and
+ * effects.
  */
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/core/protocol.ts';
 import { seconds } from '../../../shared/core/time.ts';

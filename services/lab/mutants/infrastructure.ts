@@ -1,7 +1,6 @@
 /**
- * Mutants (deliberate bugs) outside the algorithms. They are in the failure detector, the sessions (which resend lost
- * messages), the node that combines the protocols, the ledger, the decoding of messages, and the oracle (which computes
- * the true error of each clock).
+ * Mutants outside the algorithms. They are in the failure detector, the sessions, the node that combines the protocols,
+ * the ledger, the decoding of messages, and the oracle.
  *
  * These parts have no option that enables a bug, so a wrapper changes a node's inputs, state and effects.
  */

@@ -1,4 +1,4 @@
-/** Looks up the mutants (deliberate bugs) of a lock by name. */
+/** Looks up the mutants of a lock by name. */
 import type { BuiltInLock } from '../../../shared/algorithms/locks/index.ts';
 import { lockMutants, mutateLock } from '../../../shared/algorithms/locks/mutants.ts';
 import type { LockMutator } from '../../../shared/algorithms/locks/options.ts';

@@ -25,7 +25,7 @@ export interface Mutant {
   readonly mutated?: Scenario;
   /** For a bug outside the algorithms: changes a node's inputs, state or effects. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
-  /** For a bug in the oracle (the code that computes the true error of each clock): changes the recorded events. */
+  /** For a bug in the oracle: changes the recorded events. */
   readonly mutateEvent?: (event: HistoryEvent) => HistoryEvent;
 }
 

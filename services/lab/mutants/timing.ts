@@ -1,6 +1,6 @@
 /**
- * Mutants (deliberate bugs) that make a lease end too early or a failure detector wait too long. Their effects look
- * like those of a slow network, so they test that a checker does not explain a bug by its own effect.
+ * Mutants that make a lease end too early or a failure detector wait too long. Their effects look like those of a slow
+ * network, so they test that a checker does not explain a bug by its own effect.
  */
 import { detectorDefaults, detectorTimeout } from '../../../shared/algorithms/failure-detector/heartbeat.ts';
 import { type Duration, later, seconds } from '../../../shared/core/time.ts';

@@ -67,10 +67,7 @@ function violationChanges(before: StateView | undefined, after: StateView): read
   });
 }
 
-/**
- * Reports the spread (the largest difference between two members' clocks) when all running clocks have become
- * synchronised. Before that, the spread means little.
- */
+/** Reports the spread when all running clocks have become synchronised. Before that, the spread means little. */
 function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
   if (!isSynchronised(after) || (before !== undefined && isSynchronised(before))) return [];
   return [`every running clock is in sync, spread ${formatDuration(after.spreadUs ?? 0, 'ms', 1)}`];

@@ -30,10 +30,7 @@ export interface NodeHello {
   readonly name: string;
   readonly role: string;
   readonly incarnation: number;
-  /**
-   * The algorithms that a member currently runs, and the number of the switch (change of algorithms) that selected
-   * them.
-   */
+  /** The algorithms that a member currently runs, and the number of the switch that selected them. */
   readonly setup?: Choice & { readonly number: number };
   /** The generation of the member's lock: the number of the switch that started this lock. */
   readonly generation?: number;

@@ -30,8 +30,8 @@ export class ElectionMeter {
   }
 
   /**
-   * Handles a switch (a change of algorithms). If the election algorithm or its mode changes, the duration of the
-   * current election is not recorded. The node's role is unchanged.
+   * Handles a switch. If the election algorithm or its mode changes, the duration of the current election is not
+   * recorded. The node's role is unchanged.
    */
   switchTo(running: readonly string[], mode: Mode | undefined): void {
     const algorithm = running.join();

@@ -14,8 +14,8 @@ export class MutexMeter {
   /** Empty if the node runs no mutual exclusion algorithm. */
   #algorithm: string;
   /**
-   * The number of the switch (change of algorithms) that selected the lock. The number alone does not identify the
-   * lock: during a partition, two leaders can give the same number to different locks.
+   * The number of the switch that selected the lock. The number alone does not identify the lock: during a partition,
+   * two leaders can give the same number to different locks.
    */
   #generation = 0;
 

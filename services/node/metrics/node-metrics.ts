@@ -1,7 +1,6 @@
 /**
  * Collects a node's metrics. Events increment counters and set some gauges; the other gauges are read at each
- * Prometheus scrape. The running algorithms determine which series are exported, so a switch (a change of algorithms)
- * can change the series.
+ * Prometheus scrape. The running algorithms determine which series are exported, so a switch can change the series.
  */
 
 import type { Oscillator } from '../../../shared/algorithms/clocks/oscillator.ts';

@@ -6,9 +6,7 @@ import { type Choice, type State, syncStateOf } from '../../../shared/runtime/no
 import { leaderTimeOf } from '../../../shared/runtime/view.ts';
 import type { LocalSnapshot } from '../runtime.ts';
 
-/**
- * The algorithms that a member currently runs, and the number of the switch (change of algorithms) that selected them.
- */
+/** The algorithms that a member currently runs, and the number of the switch that selected them. */
 export function setupOf({ state }: Pick<LocalSnapshot, 'state'>): {
   readonly setup?: Choice & { readonly number: number };
 } {

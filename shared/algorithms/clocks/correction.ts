@@ -1,5 +1,5 @@
 /**
- * Decides whether a clock correction is slewed (applied gradually), stepped (applied at once) or refused.
+ * Decides whether a clock correction is slewed, stepped (applied at once) or refused.
  *
  * Programs should never see time jump, so corrections are slewed. The exception is shortly after the start, when the
  * clock may be far off and no program relies on it yet. A leader that may have followers is never stepped, because that

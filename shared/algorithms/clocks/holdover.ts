@@ -1,11 +1,10 @@
 /**
  * Holdover: after a change of leader, a clock keeps its time and rate until the new measurements are better.
  *
- * A line fitted to the first few exchanges (requests with their replies) estimates the new leader's clock poorly. But
- * our own clock also estimates it, because both clocks followed the old leader. These two estimates are independent.
- * They are combined like a prediction and a measurement in a Kalman filter, each weighted by its precision. The error
- * bounds do not depend on this: they come from `shared/algorithms/clocks/estimation/track.ts`, and are computed for whichever
- * estimate is used.
+ * A line fitted to the first few exchanges estimates the new leader's clock poorly. But our own clock also estimates
+ * it, because both clocks followed the old leader. These two estimates are independent. They are combined like a
+ * prediction and a measurement in a Kalman filter, each weighted by its precision. The error bounds do not depend on
+ * this: they come from `shared/algorithms/clocks/estimation/track.ts`, and are computed for whichever estimate is used.
  */
 import { median, square } from '../../core/maths.ts';
 import type { Reading } from '../../core/protocol.ts';

@@ -2,8 +2,8 @@
  * A node's raw clock: an oscillator with an initial offset, a drift and possibly faults. It is never set.
  *
  * Its reading is linear in true time between breakpoints, the instants at which its rate or value changes. So the
- * oracle (the code that computes each clock's true error) knows the exact reading at every instant, not only at
- * samples. The caller must advance the oscillator to an instant before reading it there.
+ * oracle knows the exact reading at every instant, not only at samples. The caller must advance the oscillator to an
+ * instant before reading it there.
  */
 import { sine } from '../../core/maths.ts';
 import { normal, type Random, stream } from '../../core/random.ts';

@@ -40,9 +40,7 @@ export interface ErrorBound {
   /** The maximum error of the sample, at `asOf` on our raw clock. */
   readonly error: Duration;
   readonly asOf: RawTime;
-  /**
-   * The growth rate of the bound: twice rho (the maximum drift of a raw clock), plus the leader's maximum slew rate.
-   */
+  /** The growth rate of the bound: twice rho, plus the leader's maximum slew rate. */
   readonly growth: Ppm;
   /**
    * A second bound as of `asOf`, which is narrower because it assumes steady oscillators: raw clocks whose rates change

@@ -1,6 +1,6 @@
 /**
- * The mutants (versions with a deliberate bug) of all elections, by algorithm. The mutants of Bully with majority votes
- * need special clusters and are not listed here.
+ * The mutants of all elections, by algorithm. The mutants of Bully with majority votes need special clusters and are
+ * not listed here.
  */
 import { mutants as bully } from './bully/mutants.ts';
 import { mutants as changRoberts } from './chang-roberts/mutants.ts';

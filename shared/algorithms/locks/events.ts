@@ -34,10 +34,7 @@ export type MutexEvent =
    * the term of the lost token.
    */
   | { readonly kind: 'mutex.regenerated'; readonly term: Term; readonly instead: Term | null }
-  /**
-   * A message was discarded: it has an older term, is a duplicate, or belongs to a session (a channel between two
-   * incarnations) that has ended.
-   */
+  /** A message was discarded: it has an older term, is a duplicate, or belongs to a session that has ended. */
   | {
       readonly kind: 'mutex.refused';
       readonly message: string;

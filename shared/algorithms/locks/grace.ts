@@ -1,8 +1,7 @@
 /**
- * Adds a grace period to a lock. A new or restarted coordinator or arbiter (a voter in Maekawa's lock) does not know
- * which node its predecessor allowed to enter. So it defers all requests for a while. In that time a node in the
- * critical section reports that it is inside, or its lease expires. The papers have no grace period, because their
- * processes never restart.
+ * Adds a grace period to a lock. A new or restarted coordinator or arbiter does not know which node its predecessor
+ * allowed to enter. So it defers all requests for a while. In that time a node in the critical section reports that it
+ * is inside, or its lease expires. The papers have no grace period, because their processes never restart.
  */
 import type { NodeId } from '../../core/protocol.ts';
 import type { Duration } from '../../core/time.ts';

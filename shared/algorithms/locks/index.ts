@@ -15,10 +15,7 @@ import { suzukiKasami } from './suzuki-kasami/descriptor.ts';
 import type { Upkeep } from './token/messages.ts';
 import { tokenRing } from './token-ring/descriptor.ts';
 
-/**
- * The message kinds that sessions (reliable, ordered channels between two nodes) send. Their schemas are in
- * `shared/algorithms/retransmission/messages.ts`.
- */
+/** The message kinds that sessions send. Their schemas are in `shared/algorithms/retransmission/messages.ts`. */
 const sessionKinds: readonly string[] = ['session.hello', 'session.ack', 'session.resent'];
 
 const builtIn = [

@@ -1,7 +1,6 @@
 /**
  * Connects a lock to its links. It sends the lock's messages, delivers received messages to the lock, and notifies the
- * lock when a session (a channel to one incarnation of a peer) starts. A message from a node to itself bypasses the
- * links and is delivered immediately.
+ * lock when a session starts. A message from a node to itself bypasses the links and is delivered immediately.
  */
 
 import {

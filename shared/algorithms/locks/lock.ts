@@ -31,9 +31,8 @@ export type LockEffect<M, T extends string = string> =
 export type Move<S, M, T extends string = string> = readonly [state: S, ...effects: readonly LockEffect<M, T>[]];
 
 /**
- * How a session (a channel between one incarnation of this node and one of a peer) starts. `first`: the nodes are new
- * to each other. `survivor`: this node knew an earlier incarnation of the peer. `newcomer`: the peer knew an earlier
- * incarnation of this node, or has treated it as crashed.
+ * How a session starts. `first`: the nodes are new to each other. `survivor`: this node knew an earlier incarnation of
+ * the peer. `newcomer`: the peer knew an earlier incarnation of this node, or has treated it as crashed.
  */
 export type SessionStart = 'first' | 'survivor' | 'newcomer';
 

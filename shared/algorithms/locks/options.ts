@@ -15,10 +15,7 @@ export interface LockOptions {
    * lease does more harm.
    */
   readonly leaseRho: Ppm;
-  /**
-   * How long a new coordinator or arbiter (a voter in Maekawa's lock) waits to learn which node is in the critical
-   * section.
-   */
+  /** How long a new coordinator or arbiter waits to learn which node is in the critical section. */
   readonly grace: Duration;
   /** The retry interval for messages that the lock must repeat itself: ledger writes and searches for the token. */
   readonly resend: Duration;
@@ -33,7 +30,7 @@ export interface LockOptions {
   readonly yields: boolean;
   /** The shape of Raymond's tree. */
   readonly tree: TreeShape;
-  /** A hook that can replace a lock's algorithm, for example with a mutant (a version with a deliberate bug). */
+  /** A hook that can replace a lock's algorithm, for example with a mutant. */
   readonly plant?: LockMutator;
 }
 export type LockMutator = <S, M, T extends string>(name: string, algorithm: Lock<S, M, T>) => Lock<S, M, T>;

@@ -30,8 +30,8 @@ interface EntryCost {
   requestsInTransit: number;
   delivered: number;
   /**
-   * The number of request messages that may not have been sent, because the sessions (reliable channels) to their
-   * receivers had not started. The token can arrive without these requests.
+   * The number of request messages that may not have been sent, because the sessions to their receivers had not
+   * started. The token can arrive without these requests.
    */
   readonly unsent: number;
   entered: boolean;

@@ -124,8 +124,8 @@ export function checkExclusion(
   }
 
   /**
-   * Whether a new coordinator, or a restarted arbiter (a voter in Maekawa's algorithm), has waited for its grace period
-   * before granting the lock. It must always wait: no broken assumption explains an early grant.
+   * Whether a new coordinator, or a restarted arbiter, has waited for its grace period before granting the lock. It
+   * must always wait: no broken assumption explains an early grant.
    */
   const hasWaited = (since: TrueTime, at: TrueTime): boolean =>
     elapsed(since, at) >= minus(config.grace, milliseconds(1));

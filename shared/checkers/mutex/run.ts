@@ -42,8 +42,8 @@ export interface LockChecker extends InvariantChecker {
 export type LockRun = ReturnType<typeof createLockRun>;
 
 /**
- * `isRunBy` tests whether a node runs this lock. After a switch (a change of lock algorithm), a node does not run the
- * new lock until it has learnt of the switch and has left the previous lock.
+ * `isRunBy` tests whether a node runs this lock. After a switch, a node does not run the new lock until it has learnt
+ * of the switch and has left the previous lock.
  */
 export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster, faults } = observer;

@@ -1,6 +1,6 @@
 /**
- * Checks Maekawa's lock: each arbiter (a member of a quorum) gives one grant (its vote) at a time, any two quorums
- * intersect, and there is no lasting deadlock.
+ * Checks Maekawa's lock: each arbiter gives one grant (its vote) at a time, any two quorums intersect, and there is no
+ * lasting deadlock.
  *
  * Grants are inferred from messages. A node in its own quorum is also its own arbiter, and messages to itself are not
  * recorded. Two facts replace those messages. First, a node needs its own grant to enter, so no other node may hold

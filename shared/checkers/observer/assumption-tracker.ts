@@ -31,10 +31,7 @@ export interface ObserverLimits extends CalmNeeds {
   readonly minDelay?: Duration | undefined;
   /** The possible error of a measured delay, if sender and receiver are on different hosts. */
   readonly timeUncertainty?: ((from: NodeId, to: NodeId) => Duration) | undefined;
-  /**
-   * Selects the message kinds that are sent without a session (a reliable channel), so that they are neither
-   * retransmitted nor ordered.
-   */
+  /** Selects the message kinds that are sent without a session, so that they are neither retransmitted nor ordered. */
   readonly isFairLoss?: ((kind: string) => boolean) | undefined;
   readonly drift?: Ppm | undefined;
   /**

@@ -1,7 +1,6 @@
 /**
  * The clock of one node: a simulated oscillator, and the corrections on top of it. The corrected value is the
- * disciplined clock. The class also describes the clock to the oracle (the code that computes true errors) as clock
- * segments.
+ * disciplined clock. The class also describes the clock to the oracle as clock segments.
  *
  * Simulated and real runtimes use it in the same way; only their source of true time differs. Before a runtime reads
  * the clock at an instant, it must advance the clock past all earlier breakpoints (changes of rate). To record each
@@ -101,7 +100,7 @@ export class VirtualClock {
 
   /**
    * The next instant at which the disciplined clock's rate changes without an input: a breakpoint of the oscillator, or
-   * the end of a slew (a gradual correction).
+   * the end of a slew.
    */
   nextBreakpoint(): TrueTime | undefined {
     const slewEndRaw = disciplined.slewEndsAt(this.#discipline, this.#raw(this.#advancedTo));

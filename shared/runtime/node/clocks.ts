@@ -25,7 +25,7 @@ export interface Clocks {
 
 type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
 
-/** Applies the mutant (a deliberate bug that tests the checkers), if there is one. */
+/** Applies the mutant, if there is one. */
 const applyMutant = <R>(plant: ((algorithm: R) => R) | undefined, algorithm: R): R => plant?.(algorithm) ?? algorithm;
 
 function refuseToRun(): never {
@@ -33,10 +33,7 @@ function refuseToRun(): never {
 }
 const withoutProgram: Protocol<ProgramClock> = { start: refuseToRun, step: refuseToRun };
 
-/**
- * Returns a function that gives the clock algorithms for a discipline (the method by which a clock follows another's
- * time and rate). The results are cached.
- */
+/** Returns a function that gives the clock algorithms for a discipline. The results are cached. */
 export function clocksByDiscipline(
   config: Configured,
   program: Protocol<ProgramClock> = withoutProgram,

@@ -99,8 +99,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
             ),
           )
         : stopped;
-      // The discipline (how a clock follows another's time and rate) does not apply to a user's program. Changing it
-      // then affects only the devices.
+      // The discipline does not apply to a user's program. Changing it then affects only the devices.
       return setup.clock === 'program' || isSameClock(setup, state.setup)
         ? elected
         : andThen(elected, (next) =>
@@ -239,8 +238,8 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
   }
 
   /**
-   * How fast the clock algorithm may slew (gradually correct) the leader's own clock. With Cristian's algorithm, the
-   * leader slews only while it adopts the group's time.
+   * How fast the clock algorithm may slew the leader's own clock. With Cristian's algorithm, the leader slews only
+   * while it adopts the group's time.
    */
   function selfSlew({ setup, clock }: MemberState, now: Reading): Ppm {
     const slews = clock.rule === 'berkeley' || (clock.rule === 'cristian' && clock.state.adoption !== undefined);

@@ -69,9 +69,6 @@ export const timersOf = (name: keyof typeof clockAlgorithms | Algorithm): readon
 const commands: ReadonlySet<string> = new Set(clockDescriptors.flatMap(({ commands: kinds }) => kinds));
 export const isCommand = (kind: string): boolean => commands.has(kind);
 
-/**
- * Background messages: heartbeats, node messages, and those that maintain a token or a session (a reliable channel
- * between two nodes).
- */
+/** Background messages: heartbeats, node messages, and those that maintain a token or a session. */
 const housekeeping: ReadonlySet<string> = new Set([...detectorKinds, ...nodeKinds, ...upkeepKinds]);
 export const isHousekeeping = (kind: string): boolean => housekeeping.has(kind);

@@ -77,10 +77,7 @@ export interface DeviceState {
   readonly role: 'device';
   /** The number of the switch that last changed the leader's clock algorithm, as far as this device knows. */
   readonly clockSince: number;
-  /**
-   * The cluster's discipline (the method by which a clock follows another's time and rate), which this device also
-   * uses.
-   */
+  /** The cluster's discipline, which this device also uses. */
   readonly discipline: Discipline;
   readonly discovery: Discovery['state'];
   readonly clock: Clock;

@@ -13,7 +13,7 @@ type Message = ProgramMessage<'mutex'>;
 interface State {
   /** The program has answered `enter`, and the node enters at the end of this step. */
   readonly mayEnter: boolean;
-  /** The peers with which a session (a reliable channel between two incarnations) has started. */
+  /** The peers with which a session has started. */
   readonly connected: ReadonlySet<NodeId>;
   /** The suspected peers, as last reported to the program. */
   readonly suspects: ReadonlySet<NodeId>;

@@ -5,7 +5,7 @@ import { maxMembers } from '../../core/protocol.ts';
 import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
 import { eventSchema, text } from './event-schema.ts';
 
-/** The maximum number of exchanges (a request and its reply) that a node keeps between two `clock.fitted` events. */
+/** The maximum number of exchanges that a node keeps between two `clock.fitted` events. */
 const maxExchanges = 256;
 const how = z.enum(['step', 'slew']);
 const ids = z.array(id).max(maxMembers);

@@ -198,10 +198,7 @@ function* search(
     );
   }
 
-  /**
-   * Restarts a node. Messages in flight to or from it are lost, and it starts a new session (a reliable channel) with
-   * each peer.
-   */
+  /** Restarts a node. Messages in flight to or from it are lost, and it starts a new session with each peer. */
   function restartNode(current: ModelState, id: NodeId): ModelState {
     const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !endsOf(link).includes(id)));
     const { left, clock } = nodeOf(current, id);

@@ -1,7 +1,4 @@
-/**
- * The actions that keys and buttons share, to move the playhead (the displayed instant) and to zoom the space-time
- * diagram.
- */
+/** The actions that keys and buttons share, to move the playhead and to zoom the space-time diagram. */
 
 import { showNotice } from '../../data/control/notices.ts';
 import { replayOf } from '../../data/playback/replay.ts';

@@ -70,8 +70,8 @@ const refreshMs = 100;
 const minLagUs = 50_000;
 
 /**
- * Shows the time of day at the playhead (the displayed instant), and a button that returns to live mode. In a
- * recording, the button returns to the latest instant that has been shown.
+ * Shows the time of day at the playhead, and a button that returns to live mode. In a recording, the button returns to
+ * the latest instant that has been shown.
  */
 function PlayheadTime() {
   const { playback, hello } = store;

@@ -1,9 +1,8 @@
 /**
  * The space-time diagram below the picture of the nodes.
  *
- * It scrolls with the playhead (the displayed instant), and dragging moves the playhead. Clicking a message shows its
- * causal past and future. The mouse wheel scrolls, and zooms with Ctrl or Cmd. The History view has the same data as
- * a table.
+ * It scrolls with the playhead, and dragging moves the playhead. Clicking a message shows its causal past and future.
+ * The mouse wheel scrolls, and zooms with Ctrl or Cmd. The History view has the same data as a table.
  */
 import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 

@@ -1,6 +1,6 @@
 /**
  * The space-time diagram on screen, in three layers: the sheet (a row of painted tiles), an overlay canvas, and the
- * playhead (a line at the displayed instant).
+ * playhead.
  *
  * The overlay shows a selected message's causal cone (its causal past and future), the time before the retained
  * history, the labels of a fitted diagram, or the whole diagram in Lamport time. The overlay is usually empty and

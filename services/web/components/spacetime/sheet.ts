@@ -16,9 +16,9 @@ import { isFinal, settledUs, type Tile, tilesOf, tileWidth } from './tiles.ts';
 export const axisHeight = 20;
 const maxTiles = 24;
 /**
- * In live mode, new events are painted in a batch when the playhead (the displayed instant) reaches the unpainted area.
- * Painting starts this much earlier than that area, to include late events. Events that arrive even later are painted
- * when all events of the tile have arrived.
+ * In live mode, new events are painted in a batch when the playhead reaches the unpainted area. Painting starts this
+ * much earlier than that area, to include late events. Events that arrive even later are painted when all events of the
+ * tile have arrived.
  */
 const lateUs = 400_000;
 /** A tick label extends into the next tile by less than this, in pixels. */

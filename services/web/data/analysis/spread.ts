@@ -1,6 +1,5 @@
 /**
- * Decides whether the spread (the largest difference between two members' clocks) is as small as the members' error
- * bounds promise.
+ * Decides whether the spread is as small as the members' error bounds promise.
  *
  * If two clocks are each within their bound of the leader's clock, they differ by at most the sum of the two bounds.
  * The leader's own bound is 0. The clocks are still converging while a member has no error bound, or is still moving

@@ -1,6 +1,6 @@
 /**
- * The viewport: the span of true time that the space-time diagram shows. It follows the playhead (the displayed
- * instant). Times are in microseconds, and positions are in pixels.
+ * The viewport: the span of true time that the space-time diagram shows. It follows the playhead. Times are in
+ * microseconds, and positions are in pixels.
  */
 export interface Viewport {
   readonly fromUs: number;

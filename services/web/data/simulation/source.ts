@@ -53,10 +53,7 @@ const historyRequests = new Map<number, (found: Extract<FromWorker, { is: 'histo
 /** Functions that start the last requested run again, and the last run that worked. */
 let repeatRequested: (() => void) | undefined;
 let repeatLastGood: typeof repeatRequested;
-/**
- * If the requested run is from a file, this sets the playhead (the displayed instant). It is called only when the first
- * frames arrive.
- */
+/** If the requested run is from a file, this sets the playhead. It is called only when the first frames arrive. */
 let seekInFile: (() => void) | undefined;
 let run = 0;
 let historyRequestCount = 0;

@@ -1,6 +1,6 @@
 /**
  * The scale of the space-time diagram. The scale follows the playback speed, unless the diagram is fitted to a span of
- * true time. The diagram stays fitted while the playhead (the displayed instant) is inside that span.
+ * true time. The diagram stays fitted while the playhead is inside that span.
  */
 import { signal } from '@preact/signals';
 import type { Family } from '../../styles/message-style.ts';

@@ -3,7 +3,7 @@
  * clock.
  *
  * Frames arrive ten times a second, which is too fast to read. The charts' curves use every frame. The displayed
- * numbers are those at the playhead (the displayed instant), and are updated up to four times a second in live mode.
+ * numbers are those at the playhead, and are updated up to four times a second in live mode.
  */
 
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';

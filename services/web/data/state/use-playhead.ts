@@ -1,6 +1,6 @@
 /**
- * Hooks for components that show the exact state at the playhead (the displayed instant). The numbers in `store.shown`
- * may be half a second older.
+ * Hooks for components that show the exact state at the playhead. The numbers in `store.shown` may be half a second
+ * older.
  */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';

@@ -2,9 +2,9 @@
  * Five figures that show how well the selected node's clock follows its leader's clock.
  *
  * The first shows the node's error bound as a band, in which its true offset minus its estimated offset must stay. A
- * node fits a straight line to its exchanges (requests and replies) with the leader. The other figures show the last
- * minute's exchanges around that line, the estimated rate, a histogram of the estimation error, and the Allan deviation
- * (how much a clock's rate varies over a given time).
+ * node fits a straight line to its exchanges with the leader. The other figures show the last minute's exchanges around
+ * that line, the estimated rate, a histogram of the estimation error, and the Allan deviation (how much a clock's rate
+ * varies over a given time).
  */
 
 import { useSignal } from '@preact/signals';

@@ -1,6 +1,4 @@
-/**
- * The History view: a table of the events up to the playhead (the displayed instant), with filters and a menu to save them.
- */
+/** The History view: a table of the events up to the playhead, with filters and a menu to save them. */
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';

@@ -1,6 +1,5 @@
 /**
- * Compares two runs that differ in one setting, side by side. Both have the same playhead (the instant of the run that
- * is shown).
+ * Compares two runs that differ in one setting, side by side. Both have the same playhead.
  *
  * The second run is another copy of the web UI in an iframe. That copy simulates its own cluster, shows only its
  * diagram of the nodes, and receives the playhead position by `postMessage`.

@@ -1,6 +1,6 @@
 /**
  * The second run of a comparison, inside an iframe. It shows only the diagram of the nodes, and follows the parent
- * window's playhead (the instant of the run that is shown).
+ * window's playhead.
  */
 import { effect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';

@@ -1,4 +1,3 @@
-/** Mutants of Berkeley's algorithm: versions with a deliberate bug, which the checkers must find. */
 import type { Effect, Input } from '../../../core/protocol.ts';
 import { magnitude, minus, none, ppm, seconds, sum } from '../../../core/time.ts';
 import { alterSentMessages, type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';

@@ -54,7 +54,7 @@ export interface Config {
   readonly policy: CorrectionPolicy;
   /** The error bound is withdrawn after this long without an adjustment. */
   readonly voidAfter: Duration;
-  /** Turns the protocol into a mutant (a version with a deliberate bug): see `shared/algorithms/clocks/berkeley/mutants.ts`. */
+  /** Turns the protocol into a mutant: see `shared/algorithms/clocks/berkeley/mutants.ts`. */
   readonly plant?: (protocol: Protocol<Berkeley>) => Protocol<Berkeley>;
 }
 

@@ -1,4 +1,3 @@
-/** Mutants of Cristian's algorithm: versions with a deliberate bug, which the checkers must find. */
 import { type Duration, elapsed, half, microseconds, none, ppm } from '../../../core/time.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
 import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';

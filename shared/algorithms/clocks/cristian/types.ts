@@ -39,7 +39,7 @@ export interface Config extends Assumptions {
   readonly policy: CorrectionPolicy;
   /** The error bound is withdrawn after this long without a sample. */
   readonly voidAfter: Duration;
-  /** Turns the protocol into a mutant (a version with a deliberate bug): see `shared/algorithms/clocks/cristian/mutants.ts`. */
+  /** Turns the protocol into a mutant: see `shared/algorithms/clocks/cristian/mutants.ts`. */
   readonly plant?: (protocol: Protocol<Cristian>) => Protocol<Cristian>;
 }
 

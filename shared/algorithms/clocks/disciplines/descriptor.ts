@@ -1,6 +1,6 @@
 /**
- * A discipline is a method by which a clock follows another clock. It fits a line to the exchanges (requests with their
- * replies) with that clock. Our clock then follows that line in time and rate.
+ * A discipline is a method by which a clock follows another clock. It fits a line to the exchanges with that clock. Our
+ * clock then follows that line in time and rate.
  *
  * The fit affects only the accuracy of our clock. The error bound does not depend on it: see
  * `shared/algorithms/clocks/estimation/track.ts`.

@@ -24,7 +24,7 @@ export const disciplineNames = [
 
 /**
  * Event: a line was fitted to the raw clock of node `of`. At `at` on our raw clock, that clock was `ahead` of ours, and
- * it runs faster than ours by `rate`. `heard` lists the exchanges (requests with their replies) since the previous fit.
+ * it runs faster than ours by `rate`. `heard` lists the exchanges since the previous fit.
  */
 export interface FittedEvent {
   readonly kind: 'clock.fitted';

@@ -14,7 +14,7 @@ export interface Mutant {
   readonly plant: (fit: FitFunction) => FitFunction;
 }
 
-/** Builds a mutant that alters the exchanges (requests with their replies) before the fit. */
+/** Builds a mutant that alters the exchanges before the fit. */
 export const alterExchanges =
   (change: (exchanges: readonly Exchange[]) => readonly Exchange[]): Mutant['plant'] =>
   (correctFit) =>

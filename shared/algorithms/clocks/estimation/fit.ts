@@ -1,6 +1,4 @@
-/**
- * Estimates another node's raw clock from a line fitted to the exchanges (requests with their replies) with that node.
- */
+/** Estimates another node's raw clock from a line fitted to the exchanges with that node. */
 import type { Ppm, RawTime } from '../../../core/time.ts';
 import type { DisciplineDescriptor, FittedLine } from '../disciplines/descriptor.ts';
 import { aheadAt, type Prediction, withHoldover } from '../holdover.ts';

@@ -78,8 +78,7 @@ export function maxTargetError(bounds: OffsetBounds, remote: TargetClock, target
 
 /**
  * The maximum rate at which two corrected clocks diverge. Their raw clocks drift by at most `rho`, their frequency
- * corrections are `theirs` and `ours`, and the other clock may also slew (apply a correction gradually) at a rate of up
- * to `limit`.
+ * corrections are `theirs` and `ours`, and the other clock may also slew at a rate of up to `limit`.
  */
 export const growthOf = (rho: Ppm, theirs: Ppm, ours: Ppm, limit: Ppm): Ppm =>
   ppm(maxDivergenceRate(rho) * (1 + (Math.abs(theirs) + limit) / 1e6) + Math.abs(theirs - ours) + limit);

@@ -2,12 +2,12 @@
  * Narrower bounds on another raw clock, under one more assumption: oscillators are steady, which means that their rates
  * change only slowly.
  *
- * Without that assumption a rate may jump from -rho to +rho (the assumed maximum drift), so the guaranteed bounds must
- * widen at twice rho. With the assumption, the relative rate changes by at most `omega` times the square root of the
- * elapsed seconds. An exchange (a request with its reply) then also says something about later times. Each request
- * gives an upper limit on offset and rate, and each reply a lower limit. Only a small range of rates satisfies all
- * limits, and the bounds widen only by that range. The bounds are computed at the lowest and the highest rate of that
- * range (Moon, Skelly and Towsley 1999 find the line itself in this way).
+ * Without that assumption a rate may jump from -rho to +rho, so the guaranteed bounds must widen at twice rho. With the
+ * assumption, the relative rate changes by at most `omega` times the square root of the elapsed seconds. An exchange
+ * then also says something about later times. Each request gives an upper limit on offset and rate, and each reply a
+ * lower limit. Only a small range of rates satisfies all limits, and the bounds widen only by that range. The bounds
+ * are computed at the lowest and the highest rate of that range (Moon, Skelly and Towsley 1999 find the line itself in
+ * this way).
  */
 import { elapsed, type Ppm, ppm, seconds } from '../../../core/time.ts';
 import { findMaximum, lowerEdge, lowerHull } from '../disciplines/edges.ts';

@@ -1,12 +1,11 @@
 /**
- * A track records the exchanges (requests with their replies) with another node, and the guaranteed bounds on the
- * offset of its raw clock.
+ * A track records the exchanges with another node, and the guaranteed bounds on the offset of its raw clock.
  *
  * A request left at T1 on our clock and arrived at T2 on the other, so the offset is at most T2 - T1. The reply left at
  * T3 and arrived at T4, so the offset is at least T3 - T4 (Cristian 1989, section 4). Two correct clocks diverge at up
- * to twice rho (the assumed maximum drift), so old bounds stay valid if they are widened with age, and the bounds of
- * several exchanges can be intersected (Marzullo 1984). Corrections do not affect raw clocks, and no statistics are
- * involved. Error bounds are based on these bounds, never on a fitted line.
+ * to twice rho, so old bounds stay valid if they are widened with age, and the bounds of several exchanges can be
+ * intersected (Marzullo 1984). Corrections do not affect raw clocks, and no statistics are involved. Error bounds are
+ * based on these bounds, never on a fitted line.
  */
 import { elapsed, type Ppm, type RawTime } from '../../../core/time.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';

@@ -1,4 +1,3 @@
-/** Mutants of Marzullo's algorithm: versions with a deliberate bug, which the checkers must find. */
 import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import type { Marzullo } from './types.ts';
 

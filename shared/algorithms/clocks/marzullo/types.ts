@@ -14,7 +14,7 @@ export interface Config {
   readonly rho: Ppm;
   readonly policy: CorrectionPolicy;
   readonly voidAfter: Duration;
-  /** Turns the protocol into a mutant (a version with a deliberate bug): see `shared/algorithms/clocks/marzullo/mutants.ts`. */
+  /** Turns the protocol into a mutant: see `shared/algorithms/clocks/marzullo/mutants.ts`. */
   readonly plant?: (protocol: Protocol<Marzullo>) => Protocol<Marzullo>;
 }
 

@@ -1,4 +1,3 @@
-/** The descriptor of the Bully algorithm: publication, assumptions and message cost. */
 import { broadcastTimeouts, type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { safeBully } from '../safe-bully/descriptor.ts';
 import { directElection } from '../variant.ts';

@@ -1,4 +1,3 @@
-/** Mutants of the Bully algorithm: versions with a deliberate bug that a checker must find. */
 import { milliseconds, seconds } from '../../../core/time.ts';
 import type { Algorithm } from '../algorithm.ts';
 import type { Mutant } from '../mutant.ts';

@@ -1,4 +1,3 @@
-/** The descriptor of the Chang-Roberts election: publication, assumptions and message cost. */
 import type { Duration } from '../../../core/time.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { announcementOf, ringElection, timeoutOfHighest } from '../on-ring.ts';

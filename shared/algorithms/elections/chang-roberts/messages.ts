@@ -1,4 +1,3 @@
-/** The messages of the Chang-Roberts election. */
 import { count, id, incarnation, type MessageOf, term } from '../../../core/schema.ts';
 
 export const messages = {

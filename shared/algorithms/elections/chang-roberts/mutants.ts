@@ -1,4 +1,3 @@
-/** Mutants of the Chang-Roberts election: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../mutant.ts';
 import type { RingAlgorithm } from '../on-ring.ts';
 import type { ChangRoberts } from './chang-roberts.ts';

@@ -1,4 +1,3 @@
-/** The descriptor of the Hirschberg-Sinclair election: publication, assumptions and message cost. */
 import type { Duration } from '../../../core/time.ts';
 import { forwardedCount } from '../cost.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';

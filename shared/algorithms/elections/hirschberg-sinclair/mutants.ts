@@ -1,4 +1,3 @@
-/** Mutants of the Hirschberg-Sinclair election: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../mutant.ts';
 import type { RingAlgorithm } from '../on-ring.ts';
 import type { HirschbergSinclair } from './hirschberg-sinclair.ts';

@@ -1,4 +1,3 @@
-/** The descriptor of the ring election with a list: publication, assumptions and message cost. */
 import type { Duration } from '../../../core/time.ts';
 import { exactly } from '../cost.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';

@@ -1,4 +1,3 @@
-/** Mutants of the ring election with a list: versions with a deliberate bug that a checker must find. */
 import type { NodeId } from '../../../core/protocol.ts';
 import type { Mutant } from '../mutant.ts';
 import type { RingAlgorithm } from '../on-ring.ts';

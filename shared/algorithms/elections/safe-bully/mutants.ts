@@ -1,7 +1,4 @@
-/**
- * Mutants (versions with a deliberate bug) of Bully with majority votes. They change the votes and leases, not the
- * underlying Bully algorithm.
- */
+/** Mutants of Bully with majority votes. They change the votes and leases, not the underlying Bully algorithm. */
 import type { Mutant } from '../mutant.ts';
 import type { Variant } from '../variant.ts';
 import type { SafeBully } from './types.ts';

@@ -1,4 +1,3 @@
-/** The descriptor of the election of the BSD time daemon, timed: publication, assumptions and message cost. */
 import { type Duration, milliseconds } from '../../../core/time.ts';
 import type { View } from '../algorithm.ts';
 import { exactly, type Limits } from '../cost.ts';

@@ -1,4 +1,3 @@
-/** Mutants of the election of the BSD daemon `timed`: versions with a deliberate bug that a checker must find. */
 import type { Algorithm } from '../algorithm.ts';
 import type { Mutant } from '../mutant.ts';
 import type { Timed } from './types.ts';

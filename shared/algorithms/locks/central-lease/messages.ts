@@ -1,4 +1,3 @@
-/** The messages of the central lock with leases. */
 import { count, type MessageOf, senderTerm, withEpochField } from '../../../core/schema.ts';
 
 const shapes = {

@@ -1,4 +1,3 @@
-/** Mutants of the central lock with leases: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State, Timer } from './types.ts';

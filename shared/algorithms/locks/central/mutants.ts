@@ -1,4 +1,3 @@
-/** Mutants of the central lock: versions with a deliberate bug that a checker must find. */
 import { type Mutant, noNodes } from '../lock.ts';
 import type { State } from './central.ts';
 import type { Message } from './messages.ts';

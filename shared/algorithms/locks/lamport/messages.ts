@@ -1,4 +1,3 @@
-/** The messages of Lamport's lock. */
 import { count, type MessageOf } from '../../../core/schema.ts';
 
 export const messages = { 'lamport.request': { time: count }, 'lamport.ack': {}, 'lamport.release': {} };

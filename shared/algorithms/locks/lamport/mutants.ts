@@ -1,4 +1,3 @@
-/** Mutants of Lamport's lock: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../lock.ts';
 import type { State } from './lamport.ts';
 import type { Message } from './messages.ts';

@@ -1,4 +1,3 @@
-/** Mutants of Maekawa's lock: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../lock.ts';
 import { idleArbiter } from './arbiter.ts';
 import type { State } from './maekawa.ts';

@@ -1,4 +1,3 @@
-/** The messages of Raymond's lock. */
 import { type MessageOf, withEpochField } from '../../../core/schema.ts';
 import { tokenFields } from '../token/messages.ts';
 

@@ -1,4 +1,3 @@
-/** Mutants of Raymond's lock: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './raymond.ts';

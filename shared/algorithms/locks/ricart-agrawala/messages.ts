@@ -1,4 +1,3 @@
-/** The messages of Ricart and Agrawala's lock. */
 import { count, type MessageOf } from '../../../core/schema.ts';
 
 export const messages = { 'ricart-agrawala.request': { time: count }, 'ricart-agrawala.reply': {} };

@@ -1,4 +1,3 @@
-/** Mutants of Ricart and Agrawala's lock: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './ricart-agrawala.ts';

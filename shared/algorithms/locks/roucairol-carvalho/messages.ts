@@ -1,4 +1,3 @@
-/** The messages of Carvalho and Roucairol's lock. */
 import { count, type MessageOf } from '../../../core/schema.ts';
 
 export const messages = { 'roucairol-carvalho.request': { time: count }, 'roucairol-carvalho.reply': {} };

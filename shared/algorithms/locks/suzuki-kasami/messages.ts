@@ -1,4 +1,3 @@
-/** The messages of Suzuki and Kasami's lock. */
 import { z } from 'zod';
 import { count, id, type MessageOf, memberList, withEpochField } from '../../../core/schema.ts';
 import { tokenFields } from '../token/messages.ts';

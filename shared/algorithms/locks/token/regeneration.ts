@@ -33,7 +33,7 @@ interface TokenLocation extends Transfer {
   readonly at: NodeId | undefined;
   /**
    * True if the token cannot be in transit from this node to `at`. Either this node did not send it there, or the
-   * session (the reliable channel) that carried it has ended.
+   * session that carried it has ended.
    */
   readonly ended: boolean;
   /** Present if this node sent the token to `at` and has answered no search since. */

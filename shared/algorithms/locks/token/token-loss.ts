@@ -1,9 +1,9 @@
 /**
  * Decides whether the token is held, lost or in transit, from the nodes' replies to the leader's search for the token.
  *
- * The node that handled the token last has the right information. A token always arrives if its session (a reliable
- * channel between two incarnations) has not ended. Frames from a crashed node may still be in transit, however. So if
- * the last holder has restarted, the token counts as lost only when the next search gives the same result.
+ * The node that handled the token last has the right information. A token always arrives if its session has not ended.
+ * Frames from a crashed node may still be in transit, however. So if the last holder has restarted, the token counts as
+ * lost only when the next search gives the same result.
  */
 import { compareTerms, formatTerm, type NodeId } from '../../../core/protocol.ts';
 import type { Report } from './messages.ts';

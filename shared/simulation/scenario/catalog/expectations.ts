@@ -7,8 +7,8 @@ import { type Expectation, finalClocks, type Run } from '../scenario.ts';
 
 /**
  * Every clock ends within its error bound, and any two clocks differ by at most twice the largest bound. A correction
- * that is still being slewed (applied gradually) counts as complete. This matters after a delayed reading: the
- * remaining correction can exceed the bound that a later, better reading gives.
+ * that is still being slewed counts as complete. This matters after a delayed reading: the remaining correction can
+ * exceed the bound that a later, better reading gives.
  */
 export const endsSynchronised: Expectation = {
   says: 'every clock ends within its error bound, and after slewing any two clocks differ by at most twice the largest bound',

@@ -1,4 +1,4 @@
-/** A simulated cluster with its monitor (the part of the console that collects and checks events). */
+/** A simulated cluster with its monitor. */
 
 import type { NodeId } from '../../../../../shared/core/protocol.ts';
 import { elapsed, later, none, type TrueTime } from '../../../../../shared/core/time.ts';

@@ -1,6 +1,6 @@
 /**
- * Feeds a history into a monitor (the part of the console that collects and checks events), as real nodes would. It
- * then builds the same frames (updates) that the live console sends to the web UI.
+ * Feeds a history into a monitor, as real nodes would. It then builds the same frames (updates) that the live console
+ * sends to the web UI.
  *
  * A node's watermark is the time up to which it has sent all its events.
  */

@@ -1,7 +1,4 @@
-/**
- * Replays a recorded history, from a real or a simulated cluster, into a monitor (the part of the console that collects
- * and checks events).
- */
+/** Replays a recorded history, from a real or a simulated cluster, into a monitor. */
 
 import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
 import { notedState } from '../../../../../shared/core/node-state.ts';
@@ -43,7 +40,7 @@ export class Recording implements RunSource {
     this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
     this.#replay = { ...replay, run: this.run };
     this.#file = file;
-    // A switch (change of algorithms) before the first event gets time 0, because a stored time cannot be negative.
+    // A switch before the first event gets time 0, because a stored time cannot be negative.
     const recorded = (file.run?.switches ?? []).map((change) => ({
       ...change,
       trueUs: Math.max(0, shiftTime(change.trueUs)) as TrueTime,

@@ -1,7 +1,6 @@
 /**
- * A second simulation of the same experiment, kept just behind the playhead (the displayed instant). The simulator
- * cannot go back in time. So when the user adds a command, the new run continues from this copy instead of from the
- * start.
+ * A second simulation of the same experiment, kept just behind the playhead. The simulator cannot go back in time. So
+ * when the user adds a command, the new run continues from this copy instead of from the start.
  */
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import type { ServerFrame } from '../../../../console/protocol/live-frames.ts';

@@ -1,7 +1,6 @@
 /**
- * The method of the disciplines that fit lines. A line is fitted to each peer's exchanges (polls with their reports) of
- * the last minute. A round can then correct each peer's rate as well as its time, so the clocks stay together until the
- * next round.
+ * The method of the disciplines that fit lines. A line is fitted to each peer's exchanges of the last minute. A round
+ * can then correct each peer's rate as well as its time, so the clocks stay together until the next round.
  */
 
 import { unchanged } from '../../../../core/protocol.ts';

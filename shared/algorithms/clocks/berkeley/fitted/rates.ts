@@ -28,9 +28,9 @@ export function planRates(
 
 /**
  * The group's rate relative to the coordinator's raw clock: the mean rate of the averaged clocks, including the
- * coordinator's. Any common rate would work. But it shares the limit `policy.leader` with the coordinator's slews
- * (gradual corrections), so it may use only half of that limit. During holdover, which is the time just after a change
- * of leader, the group keeps its previous rate.
+ * coordinator's. Any common rate would work. But it shares the limit `policy.leader` with the coordinator's slews, so
+ * it may use only half of that limit. During holdover, which is the time just after a change of leader, the group keeps
+ * its previous rate.
  */
 function commonRate(
   { policy }: Config,

@@ -7,8 +7,8 @@ import type { Holdover } from '../../holdover.ts';
 import type { Round } from '../../sync-state.ts';
 
 /**
- * The coordinator's record of a peer. `track` has the recent exchanges (polls with their reports), which measure the
- * peer's raw clock. `target` is the target clock that the peer reported in `round`.
+ * The coordinator's record of a peer. `track` has the recent exchanges, which measure the peer's raw clock. `target` is
+ * the target clock that the peer reported in `round`.
  */
 export interface TrackedPeer {
   readonly track: Track;

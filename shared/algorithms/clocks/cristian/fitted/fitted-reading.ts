@@ -1,6 +1,6 @@
 /**
- * A client that follows a line fitted to the exchanges (requests with their replies) of the last minute, and so matches
- * the server's rate as well as its time.
+ * A client that follows a line fitted to the exchanges of the last minute, and so matches the server's rate as well as
+ * its time.
  *
  * Each exchange narrows the bounds on the server's clock and renews the error bound. Each reading (the exchanges of one
  * period) fits a new line and corrects the clock.

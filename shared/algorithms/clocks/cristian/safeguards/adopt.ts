@@ -4,8 +4,7 @@
  *
  * The leader's own clock was never corrected, so serving it would move every client. The leader reads the other members
  * as a client would, and sets its clock to their median at once. One short reading cannot give a rate. So the leader
- * continues to read them, and slews (corrects its clock gradually), until it has as many measurements as a client
- * keeps.
+ * continues to read them, and slews, until it has as many measurements as a client keeps.
  */
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../../../core/protocol.ts';
 import {

@@ -38,7 +38,7 @@ export type Conclusion =
   | AcceptedReading
   | { readonly kind: 'contradiction'; readonly why: string; readonly sample?: DriftSample };
 
-/** `newest` is the last reply, which gives the correction that the server still has to slew (apply gradually). */
+/** `newest` is the last reply, which gives the correction that the server still has to slew. */
 export function concludeFromEstimate(
   result: Estimate | undefined,
   samples: Samples,

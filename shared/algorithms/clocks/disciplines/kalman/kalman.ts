@@ -1,8 +1,8 @@
 /**
  * A Kalman filter over offset and rate (Kalman 1960, J. Basic Eng. 82(1):35-45), as in ntpd-rs. The measurement noise
  * is estimated from the variance of recent round trips. The process noise (the wander, or slow random change, of the
- * rate) adapts to how well the filter predicts each exchange (a request with its reply). The filter assumes normal, and
- * thus symmetric, errors, although network delays are one-sided.
+ * rate) adapts to how well the filter predicts each exchange. The filter assumes normal, and thus symmetric, errors,
+ * although network delays are one-sided.
  */
 import { square } from '../../../../core/maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../../core/time.ts';

@@ -1,4 +1,3 @@
-/** Mutants of the Kalman filter: versions with a deliberate bug, which the tests must find. */
 import { alterExchanges, type Mutant } from '../mutant.ts';
 
 export const mutants: readonly Mutant[] = [

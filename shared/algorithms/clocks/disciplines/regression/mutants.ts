@@ -1,4 +1,3 @@
-/** Mutants of the weighted regression: versions with a deliberate bug, which the tests must find. */
 import { ppm } from '../../../../core/time.ts';
 import { alterExchanges, type Mutant } from '../mutant.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Weighted regression, as in chrony (M. Lichvar, regress.c and sourcestats.c). It fits a least-squares line to the
- * midpoints of the exchanges (requests with their replies), and gives faster exchanges more weight. A runs test, which
- * finds long series of points on one side of the line, drops the exchanges from before a change of rate.
+ * midpoints of the exchanges, and gives faster exchanges more weight. A runs test, which finds long series of points on
+ * one side of the line, drops the exchanges from before a change of rate.
  *
  * The error of an average of n samples falls as 1/sqrt(n). But delays are never negative, and the fit in
  * `shared/algorithms/clocks/disciplines/strip/strip.ts` uses that fact to do better. This regression exists for comparison.

@@ -1,4 +1,4 @@
-/** Plots exchanges (requests with their replies) as the points between which a strip is fitted. */
+/** Plots exchanges as the points between which a strip is fitted. */
 import { elapsed } from '../../../../core/time.ts';
 import type { Exchange } from '../../estimation/exchange.ts';
 

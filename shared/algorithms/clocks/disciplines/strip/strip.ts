@@ -6,8 +6,7 @@
  * Delays are never negative, so a request overestimates the other clock's offset by its delay, and a reply
  * underestimates it. Plotted over time, requests lie above the true offset and replies below it. If the delay above the
  * minimum is exponential, the centre of the widest empty strip between them is the maximum-likelihood line. With n
- * exchanges (requests with their replies), its error is 1/n of the mean delay, compared with 1/sqrt(n) for an average
- * of n samples.
+ * exchanges, its error is 1/n of the mean delay, compared with 1/sqrt(n) for an average of n samples.
  */
 import { elapsed, type Ppm, ppm } from '../../../../core/time.ts';
 import type { Exchange } from '../../estimation/exchange.ts';

@@ -11,7 +11,7 @@ import { clockDifferences, expectMeanErrorWithin } from './rates.ts';
 
 const base = { seed: 1, clock: 'cristian', loss: 0, timeline: [] } as const;
 
-/** The fit needs two hundred exchanges (a request and its reply), which take almost a minute. */
+/** The fit needs two hundred exchanges, which take almost a minute. */
 const stripScenario = (name: string, title: string, delay: Delay, maxErrorUs: number): Scenario => ({
   ...base,
   name,
