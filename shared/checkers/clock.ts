@@ -3,7 +3,7 @@
  * Events must arrive in order of true time.
  */
 
-import type { Average } from '../algorithms/clocks/agreement.ts';
+import type { Average } from '../algorithms/clocks/berkeley/averaging-rules.ts';
 import { defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/types.ts';
 import { isClockKind } from '../algorithms/clocks/index.ts';
 import { isElectionKind } from '../algorithms/elections/index.ts';

@@ -3,7 +3,7 @@
  * from the numbers alone, before the cluster runs. The default settings have none, whatever the links are
  * (`shared/runtime/tuning.ts`).
  */
-import { minClocksFor } from '../algorithms/clocks/agreement.ts';
+import { minClocksFor } from '../algorithms/clocks/berkeley/averaging-rules.ts';
 import type { Config as BerkeleyConfig } from '../algorithms/clocks/berkeley/berkeley.ts';
 import type { Config as CristianConfig } from '../algorithms/clocks/cristian/cristian.ts';
 import type { ElectionConfig } from '../algorithms/elections/config.ts';

@@ -12,7 +12,7 @@
  * the clocks, and tolerates no clock that is misreported.
  */
 
-import { type Average, toleratedFaults } from '../../algorithms/clocks/agreement.ts';
+import { type Average, toleratedFaults } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
 import type { Assumption } from '../../core/assumptions.ts';
 import type { NodeId } from '../../core/protocol.ts';

@@ -3,7 +3,7 @@
  * late message. Such a refusal counts as a broken assumption only if a fault, a delay or the true state of the clocks
  * supports it. Otherwise a bug that refuses everything would not be found.
  */
-import { minClocksFor } from '../../algorithms/clocks/agreement.ts';
+import { minClocksFor } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { beyondPanicLimit, panicLimit } from '../../algorithms/clocks/correction.ts';
 import { maxDivergenceRate } from '../../algorithms/clocks/estimation/offset-bounds.ts';
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';

@@ -2,7 +2,7 @@
  * Counts what the clock checkers have checked. The counts give the summary of each verdict, and let the verdicts of
  * several histories be added.
  */
-import type { Average } from '../../algorithms/clocks/agreement.ts';
+import type { Average } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { formatPartWithVerb, formatTimes, pluralise } from '../../core/text/plural.ts';
 import { moreSevere, type Verdict, verdictOf } from '../verdict.ts';
 

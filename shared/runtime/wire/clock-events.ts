@@ -1,6 +1,6 @@
 /** The schemas of the events of clocks and clock synchronisation. */
 import { z } from 'zod';
-import { averages } from '../../algorithms/clocks/agreement.ts';
+import { averages } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { maxMembers } from '../../core/protocol.ts';
 import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
 import { eventSchema, text } from './event-schema.ts';

@@ -4,7 +4,7 @@
  * compiler compares the schema with the type and reports such a rename.
  */
 import { z } from 'zod';
-import { averages } from '../../algorithms/clocks/agreement.ts';
+import { averages } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { nodeId } from '../../core/protocol.ts';
 import { anyNodeId, count, integer, offset } from '../../core/schema.ts';
 import { type Ppm, ppm, type TrueTime } from '../../core/time.ts';

@@ -3,7 +3,7 @@
  * and its message cost. The seed of each run is derived from the experiment's seed.
  */
 
-import type { Average } from '../../algorithms/clocks/agreement.ts';
+import type { Average } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { Estimator } from '../../algorithms/clocks/cristian/estimators.ts';

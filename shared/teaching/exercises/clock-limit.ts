@@ -4,7 +4,7 @@
  * student is told when that gives another answer.
  */
 
-import { largestSubset } from '../../algorithms/clocks/agreement.ts';
+import { largestSubset } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { type Duration, magnitude, mean, microseconds, seconds } from '../../core/time.ts';
 import type { Clock } from './clock-input.ts';

@@ -1,5 +1,5 @@
 /** A random cluster with random faults. Everything derives from one seed, so the seed is enough to reproduce a run. */
-import type { Average } from '../../../shared/algorithms/clocks/agreement.ts';
+import type { Average } from '../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import type { Estimator } from '../../../shared/algorithms/clocks/cristian/estimators.ts';
 import { type Discipline, disciplineNames } from '../../../shared/algorithms/clocks/disciplines/index.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';

@@ -1,7 +1,7 @@
 /** `lockstep simulate`: runs a parametrised experiment many times in the simulator, and prints its measurements. */
 
 import { type Command, Option } from 'commander';
-import type { Average } from '../../../../shared/algorithms/clocks/agreement.ts';
+import type { Average } from '../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import type { Estimator } from '../../../../shared/algorithms/clocks/cristian/estimators.ts';
 import { type Duration, formatDuration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';

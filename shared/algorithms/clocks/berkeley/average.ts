@@ -7,7 +7,7 @@
  */
 import { peers } from '../../../core/protocol.ts';
 import { type Duration, magnitude, mean, none, sum } from '../../../core/time.ts';
-import { averageOffsets, largestSubset, median, minClocksFor } from '../agreement.ts';
+import { averageOffsets, largestSubset, median, minClocksFor } from './averaging-rules.ts';
 import type { Measurement } from './method.ts';
 import { isExcluded } from './safeguards/outliers.ts';
 import { type Config, type Decision, type State, typicalError, type Voter } from './types.ts';

@@ -12,10 +12,10 @@ import {
   seconds,
   shortest,
 } from '../../../core/time.ts';
-import { type Agreement, type Average, median } from '../agreement.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, FittedEvent } from '../disciplines/index.ts';
 import { initialSyncState, type StatusChanged, type SyncState } from '../sync-state.ts';
+import { type Agreement, type Average, median } from './averaging-rules.ts';
 import type { CoordinatorHoldover, TrackedPeer } from './fitted/types.ts';
 import type { Message } from './messages.ts';
 import type { ExclusionEvent, Trusts } from './safeguards/outliers.ts';

@@ -3,7 +3,7 @@
  * a round.
  */
 import { describe, expect, it } from 'vitest';
-import type { Average } from '../../../../shared/algorithms/clocks/agreement.ts';
+import type { Average } from '../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
 import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';

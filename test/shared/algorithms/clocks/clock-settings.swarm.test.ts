@@ -1,7 +1,7 @@
 /** Random clusters whose clock settings are not the defaults, and clusters that start slowly and in any order. */
 
 import { expect, it } from 'vitest';
-import { averages } from '../../../../shared/algorithms/clocks/agreement.ts';
+import { averages } from '../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import { disciplineNames } from '../../../../shared/algorithms/clocks/disciplines/index.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, pick, stream } from '../../../../shared/core/random.ts';

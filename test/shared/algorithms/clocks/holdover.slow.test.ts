@@ -1,6 +1,6 @@
 /** A change of leader must not disturb clocks that agree, and a leader must not stay apart from its group. */
 import { describe, expect, it } from 'vitest';
-import { median } from '../../../../shared/algorithms/clocks/agreement.ts';
+import { median } from '../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { errorAt } from '../../../../shared/runtime/oracle.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';

@@ -1,6 +1,6 @@
 /** A Berkeley group is synchronised after any member restarts, with every kind of average. */
 import { describe, expect, it } from 'vitest';
-import { averages, minClocksFor } from '../../../../shared/algorithms/clocks/agreement.ts';
+import { averages, minClocksFor } from '../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';

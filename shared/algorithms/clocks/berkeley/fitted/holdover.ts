@@ -4,7 +4,6 @@
  */
 import { compareTerms, type Reading } from '../../../../core/protocol.ts';
 import { type Duration, magnitude, none } from '../../../../core/time.ts';
-import { averageOffsets, median } from '../../agreement.ts';
 import type { FittedLine } from '../../disciplines/descriptor.ts';
 import {
   type ClockEstimate,
@@ -16,6 +15,7 @@ import {
   remoteEstimate,
 } from '../../holdover.ts';
 import type { Round, SyncState } from '../../sync-state.ts';
+import { averageOffsets, median } from '../averaging-rules.ts';
 import type { Config, State } from '../types.ts';
 import type { CoordinatorHoldover, TrackedPeer } from './types.ts';
 

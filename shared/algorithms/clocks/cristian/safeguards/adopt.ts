@@ -20,7 +20,7 @@ import {
   shortest,
   sum,
 } from '../../../../core/time.ts';
-import { median } from '../../agreement.ts';
+import { median } from '../../berkeley/averaging-rules.ts';
 import { planCorrection, withFrequency } from '../../correction.ts';
 import { evaluateFit, fitLine } from '../../estimation/fit.ts';
 import { ageBounds } from '../../estimation/offset-bounds.ts';

@@ -1,5 +1,5 @@
 /** Scenarios of Berkeley's algorithm: how a group of clocks agrees on an average. */
-import type { Average } from '../../../../algorithms/clocks/agreement.ts';
+import type { Average } from '../../../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../../../core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Tuning } from '../../../../runtime/tuning.ts';

@@ -4,8 +4,8 @@
  * Gusella and Zatti (1989) average the largest set of clocks that lie within a tolerance, gamma, of each other, so that
  * one faulty clock does not move the others. The other rules exist for comparison.
  */
-import { median as exactMedian } from '../../core/maths.ts';
-import { type Duration, mean, microseconds, minus } from '../../core/time.ts';
+import { median as exactMedian } from '../../../core/maths.ts';
+import { type Duration, mean, microseconds, minus } from '../../../core/time.ts';
 
 export const averages = ['mean', 'gamma', 'median', 'trimmed', 'historical'] as const;
 export type Average = (typeof averages)[number];

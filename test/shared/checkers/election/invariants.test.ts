@@ -3,11 +3,11 @@
  * election settles in 2.325 s.
  */
 import { describe, expect, it } from 'vitest';
-import type { ElectionConfig } from '../../../shared/algorithms/elections/config.ts';
-import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
-import type { TrueTime } from '../../../shared/core/time.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import type { ElectionConfig } from '../../../../shared/algorithms/elections/config.ts';
+import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 
 const term = (number: number, node = 5) => ({ number, node, incarnation: 1 });
 

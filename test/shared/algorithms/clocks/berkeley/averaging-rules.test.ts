@@ -6,8 +6,8 @@ import {
   averages,
   largestSubset,
   median,
-} from '../../../../shared/algorithms/clocks/agreement.ts';
-import { type Duration, microseconds, milliseconds } from '../../../../shared/core/time.ts';
+} from '../../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
+import { type Duration, microseconds, milliseconds } from '../../../../../shared/core/time.ts';
 
 const gamma = milliseconds(20);
 const ms = (...ns: readonly number[]): readonly Duration[] => ns.map(milliseconds);
