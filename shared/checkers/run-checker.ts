@@ -7,7 +7,7 @@ import { type ElectionConfig, fixedLeaderConfig } from '../algorithms/elections/
 import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
 import { notedState } from '../core/node-state.ts';
 import { type Duration, none, type TrueTime } from '../core/time.ts';
-import type { HistoryEvent } from '../runtime/history.ts';
+import { type HistoryEvent, isNote } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
 import { type ClockAssumptions, ClockChecker } from './clock.ts';
 import type { Cluster } from './cluster.ts';
@@ -34,7 +34,14 @@ export interface CheckedCluster {
   readonly isFromConsole?: boolean;
   /** A history of an earlier release must not become inconclusive. */
   readonly hasOlderChecks?: boolean;
+  /** The checks end here, as the console's did, because later events of some node may be missing. */
+  readonly checkedUntil?: TrueTime | undefined;
 }
+
+/** A crash or a silence has the time of the node's last report, but begins just after it. */
+const isAfter = (event: HistoryEvent, at: TrueTime): boolean =>
+  event.trueUs > at ||
+  (event.trueUs === at && (isNote(event.kind) || (event.kind === 'node.stopped' && event.how === 'crashed')));
 
 export class RunChecker {
   readonly clocks: ClockChecker | undefined;
@@ -43,13 +50,24 @@ export class RunChecker {
   /** One for each family that is checked. */
   readonly observers: readonly Observer[];
   readonly silences: Silences | undefined;
+  readonly until: TrueTime;
   readonly #switches: ReturnType<typeof switchAgreement> | undefined;
   readonly #dispatcher: Dispatcher;
 
-  constructor({ clocks, election, mutex, faults, counting, isFromConsole, hasOlderChecks }: CheckedCluster) {
+  constructor({
+    clocks,
+    election,
+    mutex,
+    faults,
+    counting,
+    isFromConsole,
+    hasOlderChecks,
+    checkedUntil = forever,
+  }: CheckedCluster) {
     const detector = election?.detector ?? detectorDefaults;
     const dispatcher = new Dispatcher(faults, detector);
     this.#dispatcher = dispatcher;
+    this.until = checkedUntil;
     this.clocks = clocks && new ClockChecker(clocks, dispatcher);
     this.elections = election && new ElectionChecker(election, counting, dispatcher);
     this.mutex = mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher);
@@ -72,6 +90,7 @@ export class RunChecker {
   }
 
   observe(event: HistoryEvent): void {
+    if (this.silences !== undefined && isAfter(event, this.until)) return;
     const state = this.silences && notedState(event);
     if (state !== undefined) this.silences?.setState(event.node, state, event.trueUs);
     else {
@@ -96,7 +115,10 @@ export class RunChecker {
    */
   finalVerdicts(end: TrueTime): readonly Verdict[] {
     const election = this.lastElection(forever);
-    return [...this.#verdicts(end, this.now), ...(election === undefined ? [] : [election.verdict])];
+    return [
+      ...this.#verdicts(Math.min(end, this.until) as TrueTime, this.now),
+      ...(election === undefined ? [] : [election.verdict]),
+    ];
   }
 
   /** The last election that has finished by `at`. */

@@ -57,7 +57,7 @@ export class EventMerger {
     if (!this.#hasBegun && !this.#tryBegin(streams, at, up)) return;
     const from = this.at;
     const to = Math.max(from, Math.min(at, ...streams.map((stream) => limitOf(stream, at)))) as TrueTime;
-    this.#deliver(streams.map((stream) => stream.take(from, to)));
+    this.#deliver(streams.map((stream) => stream.take(from, to, up.size > 0)));
     this.at = to;
   }
 

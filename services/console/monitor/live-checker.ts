@@ -141,7 +141,7 @@ export class LiveChecker {
    */
   checkUpTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, nowUs: number): void {
     if (this.#orderedUpTo !== undefined) {
-      this.#orderedUpTo = nowUs as TrueTime;
+      this.#orderedUpTo = Math.min(nowUs, this.#checker.until) as TrueTime;
       return;
     }
     this.#trackHosts(nodes, at);

@@ -56,6 +56,8 @@ interface Options {
   readonly faults?: FaultPlan | undefined;
   /** Whether the events of all nodes arrive in order, and `tick` gets their time. */
   readonly isOrdered?: boolean;
+  /** Where the checks of a recording end. */
+  readonly checkedUntil?: TrueTime | undefined;
 }
 
 /** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
@@ -103,7 +105,7 @@ export class Monitor {
     clocks: ClockAssumptions,
     election?: ElectionConfig,
     mutex?: MutexConfig & MutexCheckerConfig,
-    { history = new HistoryRing(), origin, faults, isOrdered = false }: Options = {},
+    { history = new HistoryRing(), origin, faults, isOrdered = false, checkedUntil }: Options = {},
   ) {
     this.#origin = origin;
     this.history = history;
@@ -113,7 +115,11 @@ export class Monitor {
     this.ring = election?.ring;
     this.lock = mutex ?? mutexConfigOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
-    this.#checker = new LiveChecker({ clocks, election, mutex: mutex ?? null, faults }, this.nodes, isOrdered);
+    this.#checker = new LiveChecker(
+      { clocks, election, mutex: mutex ?? null, faults, checkedUntil },
+      this.nodes,
+      isOrdered,
+    );
     this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.#checker.verdicts());
   }
 
@@ -138,12 +144,20 @@ export class Monitor {
   }
 
   get runInfo(): RunInfo | undefined {
+    const {
+      checkedUntilUs,
+      snapshot: { atUs, up },
+    } = this;
+    const isAwaited = ({ id, stateSinceUs }: NodeRecord): boolean => !up.has(id) && stateSinceUs >= checkedUntilUs;
+    const isWaiting =
+      this.runtime !== 'browser' && up.size > 0 && (checkedUntilUs < atUs || this.nodes.some(isAwaited));
     return (
       this.#origin && {
         ...this.#origin,
         runtime: this.runtime,
         switches: this.#switches.all,
         caveats: this.#checker.caveats,
+        ...(isWaiting && { checkedUntilUs }),
       }
     );
   }

@@ -124,13 +124,13 @@ export class NodeStream {
     return [this.#start(0, until), this.#infer(0, until, crash)];
   }
 
-  /** Returns the history from `from`, up to which it was taken before, to `to`. */
-  take(from: TrueTime, to: TrueTime): readonly HistoryEvent[] {
+  /** Returns the history from `from`, up to which it was taken before, to `to`. Time advances while any node runs. */
+  take(from: TrueTime, to: TrueTime, isAdvancing: boolean): readonly HistoryEvent[] {
     const count = this.#queue.findIndex(({ trueUs }) => trueUs > to);
     const due = this.#queue.splice(0, count === -1 ? this.#queue.length : count);
     const { state, connected, gone } = this.node;
     // A node that has only lost its connection gets the time for which delivery waits.
-    const isDue = gone ? this.#endUs <= to : this.#endUs < to;
+    const isDue = gone && !isAdvancing ? this.#endUs <= to : this.#endUs < to;
     const isDead = (state === 'down' || state === 'starting') && !connected && this.#queue.length === 0 && isDue;
     const isReporting = this.reportedUs >= to;
     this.#setSilent(this.#told.isRunning && !isReporting && !isDead, from);

@@ -6,7 +6,7 @@ import { toOffset } from '../../../shared/core/offset.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
-import { type Duration, formatBound, formatOffset } from '../../../shared/core/time.ts';
+import { type Duration, formatBound, formatOffset, formatSpan } from '../../../shared/core/time.ts';
 import type { ClockAt } from '../../../shared/runtime/oracle.ts';
 import {
   describeDeclinedSwitch,
@@ -17,6 +17,7 @@ import {
 import { nameOf } from '../../../shared/simulation/report/transcript.ts';
 import {
   type CheckResult,
+  endOf,
   namesOf,
   type RunContext,
   type Scenario,
@@ -48,7 +49,13 @@ export function formatRunSummary(
   );
   const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
   const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];
+  const uncheckedUs = endOf(run) - (run.checkedUntil ?? endOf(run));
   const tail = [
+    ...(uncheckedUs > 0
+      ? wrap(
+          `The verdicts leave out the last ${formatSpan(uncheckedUs)}, for which the console was still waiting for a node.`,
+        )
+      : []),
     ...listOutlooks(result.verdicts).flatMap((outlook) => wrap(outlook)),
     ...declinedSwitches.flatMap((declined) => wrap(describeDeclinedSwitch(declined))),
     ...(expectations.length === 0 ? [] : ['Expectations:', ...expectations]),

@@ -32,10 +32,11 @@ export type EventPosition = Pick<HistoryEvent, 'trueUs' | 'seq'>;
 
 export const inTimeOrder = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted(compareEvents);
 
-/** Version 4 adds only the `state` of a silent node. Any other history is written as version 3, which older releases open. */
+/** Version 4 adds a silent node's `state`, and `checkedUntilUs`. Without them, version 3 is written, for older releases. */
 export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
-  const hasSilence = events.some((event) => 'state' in event && isSilent(event.state));
-  const header = { version: run !== undefined && hasSilence ? historyFormat.version : version, run };
+  const needsNewest =
+    run?.checkedUntilUs !== undefined || events.some((event) => 'state' in event && isSilent(event.state));
+  const header = { version: run !== undefined && needsNewest ? historyFormat.version : version, run };
   return events.map((event, i) => (i === 0 ? writeFirstLine(header, events.length, event) : writeLine(event))).join('');
 }
 
@@ -57,8 +58,10 @@ export interface HistorySpan {
 
 export function writeHistorySpan({ header, events, untilUs }: HistorySpan): string {
   const fromUs = events[0]?.trueUs ?? untilUs;
+  const checkedUs = header.run?.checkedUntilUs ?? fromUs;
+  const checkedUntilUs = fromUs < checkedUs && checkedUs <= untilUs ? checkedUs : undefined;
   return writeHistory(
-    header.run === undefined ? header : { ...header, run: { ...header.run, fromUs, untilUs } },
+    header.run === undefined ? header : { ...header, run: { ...header.run, fromUs, untilUs, checkedUntilUs } },
     events,
   );
 }

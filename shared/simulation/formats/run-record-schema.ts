@@ -116,5 +116,6 @@ export const runRecord: z.ZodType<RunRecord> = z.object({
   caveats: z.array(z.string()),
   fromUs: count,
   untilUs: integer,
+  checkedUntilUs: integer.optional(),
   scenario: scenario.exactOptional(),
 });

@@ -56,6 +56,8 @@ export interface RunInfo {
   readonly switches: readonly Switch[];
   /** Reasons why these events cannot prove a bug, such as events that the console never received. */
   readonly caveats: readonly string[];
+  /** Present if the console was still waiting for a node's events from this time on. The verdicts end here. */
+  readonly checkedUntilUs?: number | undefined;
 }
 
 export interface RunRecord extends RunInfo {

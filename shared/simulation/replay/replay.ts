@@ -78,6 +78,7 @@ export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[
       from,
       epoch: 0,
       jitter,
+      checkedUntil: record?.checkedUntilUs as TrueTime | undefined,
       hasUnknownFaults: record?.scenario?.timeline === undefined,
     },
     starts: inferStarts(recorded, fileScenario.nodes, record?.switches),

@@ -172,6 +172,8 @@ export interface RunContext {
   readonly jitter: Duration;
   /** Set if the run may have had faults that are not in the scenario's timeline. */
   readonly hasUnknownFaults?: boolean;
+  /** See `CheckedCluster`. */
+  readonly checkedUntil?: TrueTime | undefined;
 }
 
 export interface CheckResult {
@@ -252,14 +254,20 @@ export function nodeClockAssumptionsOf(
 }
 
 /** What the checkers need to know about a run before its first event. */
-export type RunStart = Pick<RunContext, 'scenario' | 'from' | 'jitter' | 'hasUnknownFaults'>;
+export type RunStart = Pick<RunContext, 'scenario' | 'from' | 'jitter' | 'hasUnknownFaults' | 'checkedUntil'>;
 
 interface ScenarioCluster extends CheckedCluster {
   readonly clocks: ClockAssumptions;
   readonly mutex: (MutexConfig & { readonly fencing: boolean }) | null;
 }
 
-export function checkedClusterOf({ scenario, from, jitter, hasUnknownFaults = false }: RunStart): ScenarioCluster {
+export function checkedClusterOf({
+  scenario,
+  from,
+  jitter,
+  hasUnknownFaults = false,
+  checkedUntil,
+}: RunStart): ScenarioCluster {
   const { nodes, delay, loss, links, timeline, mutex, fencing = true } = scenario;
   const election = scenario.election && electionConfigOf(scenario);
   const settings = { servers: 'leader' as const, ...configOf(scenario, 'member'), nodes, delays: delaysOf(scenario) };
@@ -269,6 +277,7 @@ export function checkedClusterOf({ scenario, from, jitter, hasUnknownFaults = fa
     election,
     mutex: mutex === undefined ? null : { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing },
     faults: { nodes, delay, loss, links, timeline, from, isComplete: jitter === 0 && !hasUnknownFaults, settings },
+    checkedUntil,
     isFromConsole: hasUnknownFaults,
     hasOlderChecks: scenario.hasOlderChecks === true,
     counting: isCounted ? countAsOneElection(delay.distribution === 'constant') : undefined,

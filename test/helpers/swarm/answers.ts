@@ -6,7 +6,6 @@ import { describeOutcome } from '../../../services/web/views/overview/election-d
 import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import { isNote } from '../../../shared/runtime/history.ts';
 import { headerOf, inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
 
@@ -18,8 +17,8 @@ function eventsOf({ history }) {
 }
 
 /** Saves the history up to `untilUs`, and opens the file as `replay` and as the web UI do. */
-function replay(monitor, untilUs, isLater = () => false) {
-  const events = eventsOf(monitor).filter((event) => event.trueUs <= untilUs && !isLater(event));
+function replay(monitor, untilUs) {
+  const events = eventsOf(monitor).filter((event) => event.trueUs <= untilUs);
   const { file } = readHistory(writeHistorySpan({ header: headerOf(monitor.runInfo), events, untilUs }), 'saved');
   const recording = new Recording(file);
   let state;
@@ -67,24 +66,13 @@ function compareViews({ snapshot: { state }, highlights: { election }, nodes }, 
   expect([inTable, arrows], context).toEqual([Number(delivered), Number(delivered)]);
 }
 
-/** `gone` are the nodes that the console knew to be gone at its last tick. */
-export function compareAnswers(monitor, gone, context) {
+export function compareAnswers(monitor, context) {
   compareViews(monitor, context);
   const { atUs, state } = monitor.snapshot;
   const saved = replay(monitor, atUs);
   expect(nodesIn(saved.state), context).toEqual(nodesIn(state));
+  expect(electionIn(saved.state), context).toEqual(electionIn(state));
+  expect(verdictsIn(saved.verdicts), context).toEqual(verdictsIn(state.verdicts));
+  expect(verdictsIn(saved.state.verdicts), context).toEqual(verdictsIn(state.verdicts));
   expect(splitByStanding(saved.verdicts).bugs, context).toEqual([]);
-  // While the console waits for a node, its verdicts describe an earlier instant, and the views say so.
-  const { checkedUntilUs = atUs } = monitor;
-  const later = eventsOf(monitor).filter(({ kind, trueUs }) => trueUs > checkedUntilUs && !isNote(kind));
-  // The checks wait just before a silence, unless the node is known to be gone. A crash follows the node's last event.
-  const isAwaited = ({ kind, state, node, incarnation, trueUs }) =>
-    kind === 'node.silent' &&
-    ((trueUs === checkedUntilUs && !gone.includes(node)) ||
-      (state === undefined && later.some((event) => event.node === node && event.incarnation === incarnation)));
-  const isCurrent = checkedUntilUs === atUs && state.nodes.every(({ up }) => up);
-  const checked = isCurrent ? saved : replay(monitor, checkedUntilUs, isAwaited);
-  expect(electionIn(checked.state), context).toEqual(electionIn(state));
-  expect(verdictsIn(checked.verdicts), context).toEqual(verdictsIn(state.verdicts));
-  expect(verdictsIn(checked.state.verdicts), context).toEqual(verdictsIn(state.verdicts));
 }

@@ -169,8 +169,6 @@ function playAndCompare(seed) {
   cluster.defersLinkFaults = true;
   const ids = cluster.nodes.map(({ id }) => id);
   const story = [];
-  let gone = [];
-  cluster.onTick = () => (gone = cluster.monitor.nodes.flatMap((node) => (node.gone ? [node.id] : [])));
   for (const id of ids) cluster.after(0.3 * random(), () => cluster.start(id));
   cluster.after(0.3 * random(), () => cluster.startConsole());
   cluster.run(3);
@@ -181,9 +179,12 @@ function playAndCompare(seed) {
     cluster.after(0, () => inject(cluster, id, lasts, pick));
     cluster.run(pick([1, 4, 9]) * random());
     if (left === 1 || random() < 0.3)
-      compareAnswers(cluster.monitor, gone, `at ${cluster.sim.now() / 1e6} s, after:\n${story.join('\n')}\n`);
+      compareAnswers(cluster.monitor, `at ${cluster.sim.now() / 1e6} s, after:\n${story.join('\n')}\n`);
   }
 }
+
+// A missed incarnation, a crash while a pause holds the snapshots back, and a history saved during a pause.
+it.each([23, 67, 132, 143, 286, 431])('the answers agree for seed %i', playAndCompare);
 
 it('the views, status and the replay of a saved history give the same answers', { timeout: 0 }, () => {
   swarm(Number(process.env.SEEDS ?? amount(20, 200)), playAndCompare);

@@ -1,5 +1,6 @@
 /** A verdict gives a measured time, and its time and its cause belong to the same violation. */
 import { expect, it } from 'vitest';
+import { compareAnswers } from '../../helpers/swarm/answers.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
 function startCluster() {
@@ -38,6 +39,13 @@ it('names the later of two jumps, with its own time', () => {
   cluster.after(25, () => cluster.step(2, 70_000));
   const { cause, atUs } = verdictOn(cluster.run(35), 'clock.bound');
   expect([cause.description, Math.floor(atUs / 1e6)]).toEqual(['the raw clock of mit jumped by 70.0 ms', 25]);
+});
+
+it('gives the same verdicts in a history that is saved during a pause of the leader', () => {
+  const cluster = startCluster();
+  cluster.after(3, () => cluster.pause(5));
+  expect(verdictOn(cluster.run(11), 'election.one-leader').ongoing).toBeDefined();
+  compareAnswers(cluster.monitor);
 });
 
 it('counts the messages that a paused leader gets afterwards as late', () => {

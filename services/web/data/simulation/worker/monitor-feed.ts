@@ -84,6 +84,7 @@ export class MonitorFeed {
       origin,
       faults,
       isOrdered: true,
+      checkedUntil: run.checkedUntil,
     });
   }
 

@@ -32,12 +32,17 @@ export class Recording implements RunSource {
 
   constructor(file: HistoryFile) {
     const replay = replayOf(file);
-    const { scenario, history, from } = replay.run;
+    const { scenario, history, from, checkedUntil } = replay.run;
     // Time in the web UI starts at zero, but a real cluster's time starts at the uptime of its host.
     const originUs = Math.min(from, history[0]?.trueUs ?? from) as TrueTime;
     const shiftTime = (trueUs: TrueTime): TrueTime => elapsed(originUs, trueUs) as number as TrueTime;
     const shift = (event: HistoryEvent): HistoryEvent => ({ ...event, trueUs: shiftTime(event.trueUs) });
-    this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
+    this.run = {
+      ...replay.run,
+      history: history.map(shift),
+      from: shiftTime(from),
+      checkedUntil: checkedUntil && shiftTime(checkedUntil),
+    };
     this.#replay = { ...replay, run: this.run };
     this.#file = file;
     // A switch before the first event gets time 0, because a stored time cannot be negative.
@@ -63,7 +68,17 @@ export class Recording implements RunSource {
     const { version, run } = this.#file;
     if (run === undefined) return { version };
     const { release, runtime, config } = run;
-    return { version, run: { release, runtime, config, switches: this.#switches, caveats: this.#replay.caveats } };
+    return {
+      version,
+      run: {
+        release,
+        runtime,
+        config,
+        switches: this.#switches,
+        caveats: this.#replay.caveats,
+        checkedUntilUs: this.run.checkedUntil,
+      },
+    };
   }
 
   check(): CheckResult {
