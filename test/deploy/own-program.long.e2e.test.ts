@@ -57,7 +57,7 @@ test('the program elects a new leader when the container of the old one is kille
   expect(await here.compose('logs', 'sols')).toContain('sends coordinator to kmc, mit, tapmi, master');
 
   const query = panelQueries.find(({ panel }) =>
-    panel.startsWith('lockstep-elections: Messages delivered in all elections'),
+    panel.startsWith('lockstep-elections: Election messages sent'),
   );
   const own = ['coordinator', 'election', 'ok'].map((type) => `program.election.${type}`);
   const answer = await eventually(

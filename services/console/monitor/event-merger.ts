@@ -89,10 +89,12 @@ export class EventMerger {
 }
 
 /** Returns how far delivery may proceed because of this node. No checker needs the start of a device in time. */
-function limitOf({ node: { role, connected, absentUntilUs }, reportedUs }: NodeStream, at: TrueTime): number {
+function limitOf({ node: { role, connected, gone, absentUntilUs }, reportedUs }: NodeStream, at: TrueTime): number {
   if (role === 'device' && !connected) return at;
-  if (absentUntilUs === undefined) return Math.max(reportedUs, at - silenceTimeoutUs);
-  return Math.max(reportedUs, absentUntilUs - listenWithinUs, at - startTimeoutUs);
+  // A crash comes just after the last report.
+  const knownUs = gone ? reportedUs + 1 : reportedUs;
+  if (absentUntilUs === undefined) return Math.max(knownUs, at - silenceTimeoutUs);
+  return Math.max(knownUs, absentUntilUs - listenWithinUs, at - startTimeoutUs);
 }
 
 /** Returns the other node that the event shows to have run, and when it ran. */

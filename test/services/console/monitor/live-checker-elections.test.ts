@@ -118,7 +118,7 @@ describe('a cluster with one leader', () => {
     const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     monitor.handleDisconnect(kmc.node);
-    advance(monitor, [mit, master], 5_100_000);
+    advance(monitor, [mit, master], 5_000_000);
     expect(verdictOf(monitor, 'election.agreement')?.detail).toContain('all 2 running nodes');
     kmc.node.connected = true;
     advance(monitor, [kmc, mit, master], 5_500_000);
