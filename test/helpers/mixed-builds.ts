@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
+const root = fileURLToPath(new URL('../..', import.meta.url));
 const changes: readonly (readonly [file: string, from: string, to: string])[] = [
   ['shared/runtime/wire/version.ts', `most: ${wireVersions.most} }`, `most: ${wireVersions.most + 1} }`],
   [
