@@ -161,7 +161,10 @@ function describeRecent({ nodes, faults, elections: { last, next } }: StateView)
     const result = describeWinners(last.winners);
     const starters = last.initiators.length > 3 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
     const text = `${result} the election${starters && ` that ${starters} started`}`;
-    events.push({ atUs: last.beganUs, text: `${text} (${pluralise(last.delivered, 'message')} delivered)` });
+    events.push({
+      atUs: last.beganUs + last.durationUs,
+      text: `${text} (${pluralise(last.delivered, 'message')} delivered)`,
+    });
   }
   return [
     ...(shown.length < faults.length ? [`${faults.length - shown.length} older faults are still active`] : []),

@@ -224,6 +224,9 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   function recordElected(event: EventOf<'election.elected'>): void {
     const { node, term, trueUs: at } = event;
     if (!cluster.members.has(node)) return;
+    // A candidate that was paused can win after the silence that seemed to end its election.
+    const isLateWin = event.seq !== 0 && event.leader === node && newestElection?.candidates.has(node);
+    if (isLateWin && newestElection?.config === configOf()) running ??= newestElection;
     if (event.seq !== 0) retain(event);
     running?.candidates.delete(node);
     running?.accepted.add(node);

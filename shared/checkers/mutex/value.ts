@@ -132,7 +132,8 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
       const [pending] = unreported.values();
       if (pending === undefined) return [findings.verdict(at, summary)];
       // An unreported write is not recorded yet, but like every lost update it took only an instant.
-      return [{ ...findings.verdict(at, summary, [pending]), ongoing: undefined, lastUs: pending.at }];
+      const lastUs = Math.max(pending.at, findings.verdict(at, summary).lastUs ?? 0);
+      return [{ ...findings.verdict(at, summary, [pending]), ongoing: undefined, lastUs }];
     },
   };
 }

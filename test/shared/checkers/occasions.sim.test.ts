@@ -60,3 +60,15 @@ it('counts the messages that a paused leader gets afterwards as late', () => {
   expect(highlights.election.messages).toHaveLength(delivered);
   for (const counts of Object.values(messages)) expect(counts.delivered).toBe(counts.attempted);
 });
+
+it('names the winner of an election that was paused while it waited for OK', () => {
+  const cluster = startCluster();
+  for (const id of [1, 2, 3, 5]) cluster.after(3, () => cluster.kill(id));
+  cluster.run(3);
+  while (!cluster.truth.get('4/1').some(({ kind, trueUs }) => kind === 'election.started' && trueUs > 3e6))
+    cluster.run(0.02);
+  cluster.after(0, () => cluster.pause(4));
+  cluster.after(4, () => cluster.resume(4));
+  const { leader, elections } = cluster.run(12).monitor.snapshot.state;
+  expect([leader, elections.last.winners]).toEqual(['sols', ['sols']]);
+});

@@ -87,7 +87,7 @@ function headingOf(election: ElectionSteps, atUs: number): string {
   const { toUs, isOver, isPartial } = election;
   if (atUs < toUs || (winsOf(election).length === 0 && !isOver)) return 'An election is running';
   const outcome = isPartial ? 'only a part of it was recorded' : describeOutcome(election, nameOf);
-  return `The last election, ${formatAge(atUs - toUs)}: ${outcome}`;
+  return `The last election, ${formatAge(atUs - election.fromUs - election.durationUs)}: ${outcome}`;
 }
 
 function Election({ election, atUs }: { readonly election: ElectionSteps; readonly atUs: number }) {
