@@ -6,7 +6,7 @@ import { notedState } from '../../../../shared/core/node-state.ts';
 import type { Term } from '../../../../shared/core/protocol.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, SetupView } from '../../../console/protocol/live-frames.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
 
 export interface Incident {
@@ -72,8 +72,13 @@ const belongsTo = (group: Group, event: ConsoleEvent): boolean =>
 const inOrder = (a: ConsoleEvent, b: ConsoleEvent): number =>
   a.trueUs - b.trueUs || Number(b.kind === 'node.heard') - Number(a.kind === 'node.heard');
 
-/** The incidents up to `atUs`, oldest first. `events` are in order of true time. */
-export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameOf: NameOf): readonly Incident[] {
+/** The incidents up to `atUs`, oldest first. `events` are in order of true time, and `setup` ran before them. */
+export function incidentsOf(
+  events: readonly ConsoleEvent[],
+  atUs: number,
+  nameOf: NameOf,
+  setup?: SetupView,
+): readonly Incident[] {
   const all = events.filter(isIncident);
   const found = all.filter((event) => !isImplied(event, all));
   const groups: Group[] = [];
@@ -90,7 +95,7 @@ export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameO
       : event.kind === 'election.elected';
     if (group !== undefined && (isRepeated || belongsTo(group, event))) group.push(event);
     else {
-      const next: [ConsoleEvent] = [isSwitch ? withoutUnchanged(event, lastSwitch) : event];
+      const next: [ConsoleEvent] = [isSwitch ? withoutUnchanged(event, lastSwitch ?? setup) : event];
       latest.set(topic, next);
       groups.push(next);
       if (isSwitch) lastSwitch = event;
@@ -111,7 +116,7 @@ function explainEqualNumber(event: ConsoleEvent, incidents: readonly ConsoleEven
   return `. This is not ${nameOf(first.node)}’s term ${number}: a term also includes its leader’s id`;
 }
 
-function withoutUnchanged(event: ConsoleEvent, before: ConsoleEvent | undefined): ConsoleEvent {
+function withoutUnchanged(event: ConsoleEvent, before: ConsoleEvent | SetupView | undefined): ConsoleEvent {
   const unchanged = switchedParts.filter((part) => event[part] === before?.[part]);
   return { ...event, ...Object.fromEntries(unchanged.map((part) => [part, undefined])) };
 }

@@ -99,7 +99,10 @@ function Incidents() {
   const status = currentStatusSentence();
   // This hook also keeps the displayed state up to date, which no playback control does in this view.
   const atUs = useCoarseInstant();
-  const incidents = incidentsOf(store.events.between(0, atUs), atUs, nameOf).slice(-maxIncidents);
+  const events = store.events.between(0, atUs);
+  const incidents = incidentsOf(events, atUs, nameOf, store.switches.setupAt(events[0]?.trueUs ?? 0)).slice(
+    -maxIncidents,
+  );
   return (
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>

@@ -106,3 +106,9 @@ it('tells each change of a node once, however late the console notices it', () =
     '10 a was running again',
     '11 a stopped',
   ]));
+
+it('does not call a restart of the lock a switch', () => {
+  const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
+  const [{ text }] = incidentsOf([event(1, 1, 'node.switched', setup)], 2e6, String, setup);
+  expect(text).toBe('The cluster restarted the lock');
+});
