@@ -56,9 +56,7 @@ test('the program elects a new leader when the container of the old one is kille
   await waitForLeader('sols');
   expect(await here.compose('logs', 'sols')).toContain('sends coordinator to kmc, mit, tapmi, master');
 
-  const query = panelQueries.find(({ panel }) =>
-    panel.startsWith('lockstep-elections: Election messages sent'),
-  );
+  const query = panelQueries.find(({ panel }) => panel.startsWith('lockstep-elections: Election messages sent'));
   const own = ['coordinator', 'election', 'ok'].map((type) => `program.election.${type}`);
   const answer = await eventually(
     "the program's types on the dashboard of the elections",
