@@ -153,3 +153,13 @@ export interface MessageCount {
   readonly dropped: number;
   readonly unanswered: number;
 }
+
+export const zeroCount: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+
+/** The count to which each event of a message adds. */
+export const messageOutcomes = {
+  'message.sent': 'attempted',
+  'message.received': 'delivered',
+  'message.dropped': 'dropped',
+  'message.unanswered': 'unanswered',
+} as const;

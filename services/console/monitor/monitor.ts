@@ -12,7 +12,7 @@ import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../../shared/checkers/clock.ts';
 import type { FaultPlan, PlannedEntry } from '../../../shared/checkers/faults.ts';
 import type { MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
-import { isSilent, type NodeState, nextNodeState, notedState } from '../../../shared/core/node-state.ts';
+import { isSilent, notedState } from '../../../shared/core/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent, Note } from '../../../shared/runtime/history.ts';
@@ -29,13 +29,13 @@ import { LiveChecker } from './live-checker.ts';
 import { MessageRows } from './message-rows.ts';
 import {
   createNodeRecord,
-  isUp,
   type NodeRecord,
   recordEvent,
   recordHello,
   recordSegment,
   recordWatermark,
 } from './node-record.ts';
+import { NodeStates } from './node-states.ts';
 import { RecentCurves } from './recent-curves.ts';
 import { sectionStateAt } from './sections.ts';
 import { nextSnapshotTime, type Snapshot, takeSnapshot } from './snapshot.ts';
@@ -62,10 +62,6 @@ interface Options {
 
 /** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
 const overdueUs = 300_000;
-/** A node that has not reported this long after its start was due is down. The members wait as long for each other. */
-const startWithinUs = 15_000_000;
-/** A pause shows within this time. */
-const silentWithinUs = 3_000_000;
 
 export class Monitor {
   readonly history: HistoryStore;
@@ -80,11 +76,7 @@ export class Monitor {
   /** The configured order of a ring election. */
   readonly ring: ElectionConfig['ring'];
   readonly #checker: LiveChecker;
-  /** The nodes that have run since the console started. */
-  readonly #seen = new Set<NodeRecord>();
-  /** When a command last paused each node. A pause from the host is no active fault, because the console cannot undo it. */
-  readonly #pausedUs = new Map<NodeRecord, number>();
-  #nowUs = 0;
+  readonly #states: NodeStates;
   /** The newest start of an election that any node has reported. */
   #electionStartUs = 0;
   readonly #violations = new Map<string, number>();
@@ -120,6 +112,11 @@ export class Monitor {
       this.nodes,
       isOrdered,
     );
+    this.#states = new NodeStates(this.activeFaults, runtime !== 'browser', (node, note) => {
+      const { id, state, stateSinceUs } = node;
+      if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);
+      this.#checker.recordState(id, state, stateSinceUs);
+    });
     this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.#checker.verdicts());
   }
 
@@ -168,7 +165,7 @@ export class Monitor {
       case 'hello': {
         const previousIncarnation = node.incarnation;
         if (previousIncarnation !== frame.incarnation && (node.state === 'running' || isSilent(node.state)))
-          this.#setState(node, 'down', this.#snapshot.atUs);
+          this.#states.set(node, 'down', this.#snapshot.atUs);
         recordHello(node, frame.bootId, frame.incarnation as Incarnation);
         for (const event of frame.summary ?? []) recordSegment(node, event);
         this.#checker.addHello(node, frame);
@@ -248,16 +245,14 @@ export class Monitor {
       kind,
     };
     this.history.append(note);
-    if (kind !== 'command.result' || fields.ok !== true) return;
-    if (fields.verb === 'pause') this.#pausedUs.set(node, this.#nowUs);
-    if (node.state !== 'running') node.expectedUntilUs = fields.verb === 'restart' ? this.#nowUs + startWithinUs : 0;
+    if (kind === 'command.result' && fields.ok === true) this.#states.recordCommand(node, fields.verb);
   }
 
   /** Takes a recording's note that a node's silence begins or ends. */
   replayNote(node: NodeRecord, note: HistoryEvent): void {
     this.#checker.addEvent(note);
     node.watermark = undefined;
-    this.#setState(node, notedState(note) ?? node.state, note.trueUs);
+    this.#states.set(node, notedState(note) ?? node.state, note.trueUs);
   }
 
   /** Adds entries to the timeline of a simulated cluster. */
@@ -273,9 +268,7 @@ export class Monitor {
   /** Takes the next snapshot and checks the history up to its time. */
   tick(nowUs: number): Snapshot {
     const atUs = nextSnapshotTime(this.nodes, this.#snapshot.atUs, nowUs);
-    this.#nowUs = nowUs;
-    const isAdvancing = this.nodes.some((node) => isUp(node, atUs, nowUs));
-    for (const node of this.nodes) this.#updateState(node, atUs, isAdvancing);
+    this.#states.update(this.nodes, atUs, nowUs);
     const snapshot = takeSnapshot(this.nodes, atUs, this.runtime, []);
     this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up, nowUs);
     this.suspicions.classifyDue(snapshot.atUs);
@@ -310,42 +303,6 @@ export class Monitor {
     this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
     this.#updateOverdue();
     return this.#snapshot;
-  }
-
-  /** The state is that at `atUs`. While a paused node holds the snapshots back, a later crash or start waits too. */
-  #updateState(node: NodeRecord, atUs: TrueTime, isAdvancing: boolean): void {
-    if (isAdvancing && node.state === 'running' && !node.connected && (node.watermark ?? 0) > atUs) return;
-    node.expectedUntilUs ??= this.runtime === 'browser' ? 0 : this.#nowUs + startWithinUs;
-    // A node starts again when its `kill` fault ends.
-    const isKilled = this.activeFaults.isKilled(node.name);
-    if (isKilled) node.expectedUntilUs = this.#nowUs + startWithinUs;
-    const state = nextNodeState(node.state, {
-      isReporting: isUp(node, atUs, this.#nowUs) && node.startedUs <= atUs,
-      isConnected: node.connected,
-      isGone: node.gone,
-      isPausedByCommand:
-        this.activeFaults.isPaused(node.name) || this.#nowUs - (this.#pausedUs.get(node) ?? -Infinity) < silentWithinUs,
-      isExpected: this.#nowUs < node.expectedUntilUs && !isKilled,
-    });
-    if (state !== node.state) this.#setState(node, state, atUs);
-  }
-
-  /** Also records the change in the history, so that `replay` need not guess it. */
-  #setState(node: NodeRecord, state: NodeState, atUs: number): void {
-    const { state: before, watermark = atUs, lastEventUs, resumedUs, stateSinceUs } = node;
-    // A node cannot report its own crash or pause, so they count from its last report.
-    const leftUs = before === 'running' ? Math.max(watermark, lastEventUs) : atUs;
-    const hasResumed = state === 'running' && isSilent(before) && resumedUs > stateSinceUs;
-    const sinceUs = Math.min(hasResumed ? resumedUs : leftUs, atUs);
-    node.state = state;
-    if (state === 'running') {
-      if (this.#seen.has(node)) this.recordNote(node, 'node.heard', {}, sinceUs);
-      this.#seen.add(node);
-      node.expectedUntilUs = 0;
-    } else if (before === 'down' || before === 'starting') return;
-    else this.recordNote(node, 'node.silent', isSilent(state) ? { state } : {}, sinceUs);
-    node.stateSinceUs = sinceUs;
-    this.#checker.recordState(node.id, state, sinceUs);
   }
 
   #updateOverdue(): void {

@@ -11,6 +11,7 @@ import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { zeroCount } from '../../../shared/runtime/history.ts';
 import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, Role, SetupView } from '../protocol/live-frames.ts';
 import {
@@ -219,7 +220,7 @@ export function sumMessageCounts(counts: readonly MessageCounts[]): MessageCount
   for (const count of counts) {
     for (const [name, { attempted, delivered, dropped, unanswered }] of Object.entries(count)) {
       const kind = Object.hasOwn(sums, name) ? name : countedNameOf(name, Object.keys(sums));
-      const sum = sums[kind] ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+      const sum = sums[kind] ?? zeroCount;
       sums[kind] = {
         attempted: sum.attempted + attempted,
         delivered: sum.delivered + delivered,

@@ -175,7 +175,7 @@ function toMutexView({ sections, awaits }: NodeRecord, nodes: readonly NodeRecor
 }
 
 /** The clock of a node that is down or has not reported yet. */
-const unknownClock: ClockView = {
+export const unknownClock: ClockView = {
   errorUs: null,
   offsetUs: null,
   trueOffsetUs: null,

@@ -7,8 +7,11 @@ import { compareTerms, parseTerm } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { NodeView, StateView } from './live-frames.ts';
 
-export const leadersOf = ({ nodes }: Pick<StateView, 'nodes'>): readonly NodeView[] =>
-  nodes.filter(({ name, up, leader }) => up && leader === name);
+/** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
+export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
+
+export const leadersOf = (state: Pick<StateView, 'nodes'> | undefined): readonly NodeView[] =>
+  state?.nodes.filter(isLeading) ?? [];
 
 /** The cluster's leader. A node that is down or has stepped down is none, even if its followers still believe so. */
 export const newestLeaderOf = (state: Pick<StateView, 'nodes'>): NodeView | undefined =>

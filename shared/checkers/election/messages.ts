@@ -6,35 +6,30 @@
 import { countedNameOf, fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { EventOf, MessageCount } from '../../runtime/history.ts';
+import { messageOutcomes, zeroCount } from '../../runtime/history.ts';
 
-const outcomes = {
-  'message.sent': 'attempted',
-  'message.received': 'delivered',
-  'message.dropped': 'dropped',
-  'message.unanswered': 'unanswered',
-} as const;
-export type MessageEvent = EventOf<keyof typeof outcomes>;
-
-export const zeroCounts: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+export type MessageEvent = EventOf<keyof typeof messageOutcomes>;
 
 export class ElectionMessages {
   readonly byKind = new Map<string, MessageCount>();
-  readonly totals = { ...zeroCounts };
   readonly late: EventOf<'message.received'>[] = [];
   /** The Lamport times of each node's sends. */
   readonly #sends = new Map<NodeId, Set<number>>();
 
+  total(outcome: keyof MessageCount): number {
+    return [...this.byKind.values()].reduce((sum, count) => sum + count[outcome], 0);
+  }
+
   /** Returns the events that now count for this election. */
   add(event: MessageEvent): readonly MessageEvent[] {
     const name = countedNameOf(fullNameOf(event.message), this.byKind.keys());
-    const before = this.byKind.get(name) ?? zeroCounts;
+    const before = this.byKind.get(name) ?? zeroCount;
     if (!this.#belongs(event, before)) {
       if (event.kind === 'message.received') this.late.push(event);
       return [];
     }
-    const outcome = outcomes[event.kind];
+    const outcome = messageOutcomes[event.kind];
     this.byKind.set(name, { ...before, [outcome]: before[outcome] + 1 });
-    this.totals[outcome] += 1;
     if (event.kind !== 'message.sent') return [event];
     const { node, to, lamport } = event;
     this.#sends.set(node, (this.#sends.get(node) ?? new Set<number>()).add(lamport));

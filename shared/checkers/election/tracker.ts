@@ -15,6 +15,7 @@ import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { decodeReason } from '../../core/reasons.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent, MessageCount } from '../../runtime/history.ts';
+import { zeroCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
@@ -28,7 +29,7 @@ import {
   expectedCountsOf,
   explainMissingMajority,
 } from './counts.ts';
-import { ElectionMessages, type MessageEvent, zeroCounts } from './messages.ts';
+import { ElectionMessages, type MessageEvent } from './messages.ts';
 
 /** What every view says about an election. */
 export interface ElectionOutcome {
@@ -266,8 +267,8 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       began,
       lasted: elapsed(began, followed),
       winners: terms.length === 0 && lastWin !== undefined ? [lastWin] : terms,
-      sent: messages.totals.attempted,
-      delivered: messages.totals.delivered,
+      sent: messages.total('attempted'),
+      delivered: messages.total('delivered'),
       late: [...messages.late],
     };
   }
@@ -322,7 +323,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     const initiators = members.filter((id) => initiating.some(({ node }) => node === id));
     const { byKind } = election.messages;
     const kinds = [...(algorithm === 'program' ? [] : electionKinds(algorithm, mode)), ...byKind.keys()];
-    const messages = Object.fromEntries(kinds.map((kind) => [kind, byKind.get(kind) ?? zeroCounts]));
+    const messages = Object.fromEntries(kinds.map((kind) => [kind, byKind.get(kind) ?? zeroCount]));
     const expected = expectedCountsOf({
       algorithm,
       mode,

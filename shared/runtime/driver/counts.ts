@@ -2,6 +2,7 @@
 
 import { countedNameOf } from '../../core/message-names.ts';
 import type { MessageCount } from '../history.ts';
+import { zeroCount } from '../history.ts';
 
 export type MessageOutcome = 'delivered' | 'dropped' | 'unanswered';
 
@@ -48,7 +49,7 @@ export class MessageCounter {
   #countOf(kind: string): { -readonly [K in keyof MessageCount]: number } {
     const known = this.#counts.get(kind);
     if (known !== undefined) return known;
-    const count = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+    const count = { ...zeroCount };
     this.#counts.set(kind, count);
     return count;
   }

@@ -3,7 +3,6 @@
  */
 import type { MessageCount } from '../../runtime/history.ts';
 
-export const zeroCount: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
 export const addCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
   attempted: a.attempted + b.attempted,
   delivered: a.delivered + b.delivered,

@@ -6,7 +6,8 @@
 import { moreSevere, type Verdict } from '../../checkers/verdict.ts';
 import { stream } from '../../core/random.ts';
 import type { MessageCount } from '../../runtime/history.ts';
-import { addCounts, zeroCount } from '../report/tally.ts';
+import { zeroCount } from '../../runtime/history.ts';
+import { addCounts } from '../report/tally.ts';
 import { mapSlices, type Sliced } from './slices.ts';
 
 export interface Repeated {

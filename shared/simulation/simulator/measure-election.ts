@@ -28,8 +28,8 @@ import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../core/time.ts';
 import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
+import { zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
-import { zeroCount } from '../report/tally.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,

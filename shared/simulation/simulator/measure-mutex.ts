@@ -31,8 +31,8 @@ import {
 } from '../../core/time.ts';
 import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
+import { zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
-import { zeroCount } from '../report/tally.ts';
 import { Waits } from '../report/waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {

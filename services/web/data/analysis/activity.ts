@@ -2,19 +2,15 @@
  * A node's most important activity at one instant, and whether it is a leader. Both are read from the node's bars in
  * services/web/data/history/lanes.ts. A bar is the time span of one activity, such as leading or holding the lock.
  */
-import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+
+import { isLeading } from '../../../console/protocol/leaders.ts';
+import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 
 export interface NodeActivity {
   readonly is: 'down' | 'electing' | 'inside' | 'wanting' | 'leading' | 'idle';
   readonly leads: boolean;
 }
-
-/** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
-export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
-
-export const leadersOf = (state: Pick<StateView, 'nodes'> | undefined): readonly NodeView[] =>
-  state?.nodes.filter(isLeading) ?? [];
 
 /**
  * Limits how long a node is shown as electing. If the leader stays the same, the node that started the election records

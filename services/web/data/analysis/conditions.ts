@@ -3,9 +3,9 @@
  * algorithm time to recover.
  */
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatRoughDuration } from '../../text/format.ts';
-import { leadersOf } from './activity.ts';
 import { deadlockedNodes } from './waits.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */

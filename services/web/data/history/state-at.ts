@@ -8,8 +8,9 @@
  */
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
 import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
+import { unknownClock } from '../../../console/monitor/snapshot.ts';
 import { newestLeaderOf } from '../../../console/protocol/leaders.ts';
-import type { ClockView, ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { type BarSource, drawnBarAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
 import type { TimedState } from './snapshots.ts';
@@ -17,18 +18,6 @@ import type { TimedState } from './snapshots.ts';
 export interface StateSource extends BarSource {
   readonly events: Events;
 }
-
-const unknownClock: ClockView = {
-  errorUs: null,
-  offsetUs: null,
-  trueOffsetUs: null,
-  boundUs: null,
-  status: 'unknown',
-  why: null,
-  driftPpm: null,
-  slewing: false,
-  clockUs: null,
-};
 
 /** Returns the snapshot's own state object if it needs no correction. */
 export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedState, atUs: number): StateView {

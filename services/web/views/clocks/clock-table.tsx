@@ -1,11 +1,11 @@
 /** One row for each clock: its state, its true error, and its offset from the leader. */
 
 import { describeClockReason } from '../../../../shared/core/offset.ts';
+import { isLeading } from '../../../console/protocol/leaders.ts';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { Term } from '../../components/widgets/term.tsx';
-import { isLeading } from '../../data/analysis/activity.ts';
 import { clocks, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay, formatTrueOffset } from '../../text/format.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';

@@ -11,8 +11,8 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { describeClockReason } from '../../../../shared/core/offset.ts';
 import type { CurvePoints } from '../../../console/protocol/curves.ts';
+import { isLeading } from '../../../console/protocol/leaders.ts';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
-import { isLeading } from '../../data/analysis/activity.ts';
 import {
   allanDeviationOf,
   type Deviation,

@@ -2,11 +2,11 @@
 import { useSignal } from '@preact/signals';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { spreadOf } from '../../../console/protocol/highlights.ts';
+import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
-import { leadersOf } from '../../data/analysis/activity.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { formatShortDuration } from '../../text/format.ts';

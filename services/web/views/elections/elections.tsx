@@ -1,10 +1,10 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { replaySlowly } from '../../components/input/actions.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { Term } from '../../components/widgets/term.tsx';
-import { leadersOf } from '../../data/analysis/activity.ts';
 import { findLeaderProblem } from '../../data/analysis/conditions.ts';
 import { killCommand } from '../../data/control/commands.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';

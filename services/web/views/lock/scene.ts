@@ -1,4 +1,6 @@
 /** Who is inside the critical section at one instant, who waits, and which entry is drawn. Times are in microseconds. */
+
+import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import type { Bar } from '../../data/history/lanes.ts';
 import type { Store } from '../../data/state/store.ts';
@@ -63,7 +65,7 @@ export function entriesUpTo(
   const known = (us: number): number => (us > nowUs ? never : us);
   const entries = state.nodes.flatMap(({ id, state: nodeState, mutex }) => {
     // An unreachable node may be paused too, and has not left.
-    const isPausedNow = nodeState === 'paused' || nodeState === 'unreachable';
+    const isPausedNow = isSilent(nodeState);
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
       acrossPauses(
         lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),

@@ -1,7 +1,7 @@
 /** The Lock view's title, and what it finds wrong with the lock. */
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { leadersOf } from '../../data/analysis/activity.ts';
 import { describeAbsent, findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
 import { formatRoughDuration } from '../../text/format.ts';

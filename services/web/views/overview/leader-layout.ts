@@ -2,8 +2,8 @@
 
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { ChangeView } from '../../../console/protocol/highlights.ts';
+import { isLeading } from '../../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
-import { isLeading } from '../../data/analysis/activity.ts';
 
 export interface Place {
   readonly node: NodeView;

@@ -1,8 +1,9 @@
 /** The Overview's picture of the members: who leads, who follows whom, and who is down. */
+
+import { isLeading, leadersOf } from '../../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
-import { isLeading, leadersOf } from '../../data/analysis/activity.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../../data/control/commands.ts';
 import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';

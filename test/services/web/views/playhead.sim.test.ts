@@ -4,8 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { eventsForViewers } from '../../../../services/console/monitor/viewer-data.ts';
+import { leadersOf } from '../../../../services/console/protocol/leaders.ts';
 import { sceneOf } from '../../../../services/web/components/spacetime/scene.ts';
-import { leadersOf, shownActivityOf } from '../../../../services/web/data/analysis/activity.ts';
+import { shownActivityOf } from '../../../../services/web/data/analysis/activity.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';

@@ -4,6 +4,7 @@ import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-na
 import { notedState } from '../../../../../shared/core/node-state.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
 import type { HistoryEvent, MessageCount } from '../../../../../shared/runtime/history.ts';
+import { messageOutcomes, zeroCount } from '../../../../../shared/runtime/history.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { settingsOf } from '../../../../../shared/runtime/node/setup.ts';
 import { electionConfigOf } from '../../../../../shared/runtime/tuning.ts';
@@ -134,10 +135,10 @@ export class Recording implements RunSource {
   }
 
   #count(event: HistoryEvent): void {
-    const outcome = outcomes[event.kind as keyof typeof outcomes];
+    const outcome = messageOutcomes[event.kind as keyof typeof messageOutcomes];
     if (outcome === undefined || !('message' in event) || typeof event.message !== 'object') return;
     const kind = countedNameOf(fullNameOf(event.message), this.#counts.keys());
-    const counted = this.#counts.get(kind) ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+    const counted = this.#counts.get(kind) ?? { ...zeroCount };
     counted[outcome] += 1;
     this.#counts.set(kind, counted);
   }
@@ -154,10 +155,3 @@ function hasIdleClocks({ scenario, history }: Run): boolean {
   const sent = history.filter((event) => event.kind === 'message.sent');
   return scenario.clock !== 'program' && sent.length > 0 && !sent.some(({ message }) => clockKinds.has(message.kind));
 }
-
-const outcomes = {
-  'message.sent': 'attempted',
-  'message.received': 'delivered',
-  'message.dropped': 'dropped',
-  'message.unanswered': 'unanswered',
-} as const;
