@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the GitHub workflows for mistakes (actionlint) and for security risks (zizmor), such as an action that is not pinned to a commit.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
 if ! command -v micromamba >/dev/null; then
   echo 'This check needs micromamba on the PATH, to get actionlint and zizmor from conda-forge.' >&2
