@@ -64,7 +64,7 @@ const leadership = timeline({
 
 const spread = stat({
   id: 3,
-  title: 'Clock spread now (limit: 10 ms)',
+  title: 'Spread of members (limit: 10 ms)',
   description:
     'The largest difference between the clocks of two members, measured at one instant by the console. The clocks agree if it is at most 10 ms.',
   queries: [

@@ -1,4 +1,5 @@
 /** PromQL expressions and panel settings that several dashboards share. */
+import { nodeStates } from '../../shared/core/node-state.ts';
 
 /** Matches the selected nodes. */
 export const node = 'node=~"$node"';
@@ -24,7 +25,7 @@ export const maxInSyncSeconds = 0.01;
 /**
  * The exact increase of a counter over ten seconds (eleven scrapes). PromQL's `increase` extrapolates, so it could
  * report 10 events when there were 9. For a process that started within the ten seconds, the increase is taken from
- * zero, so it includes the events before the first scrape.
+ * zero, so it includes the events before the first scrape. There is no value until Prometheus has watched for ten seconds.
  *
  * If a graph step (the time between two points of a graph) is longer than a second, the result is the maximum over the
  * step, so that zooming out hides nothing. Prometheus then evaluates the query for every second. To keep that cheap,
@@ -34,15 +35,16 @@ export function exactIncrease(counter: string, by?: string): string {
   const sum = by === undefined ? 'sum' : `sum by (${by})`;
   const wasRunning = '(last_over_time(process_start_time_seconds[11s]) < bool time() - 10)';
   const before = `${sum} (min_over_time(${counter}[11s]) * on (node) group_left() ${wasRunning})`;
-  return `max_over_time((${sum} (last_over_time(${counter}[11s])) - ${before})[$__interval:1s])`;
+  const hasWatched = 'last_over_time(process_start_time_seconds[1m] offset 10s)';
+  return `max_over_time((${sum} (last_over_time(${counter}[11s])) - ${before} and on () ${hasWatched})[$__interval:1s])`;
 }
 
 /**
  * The exact increase of a counter in the last minute, summed over all nodes. It adds up the increase of each second, so
- * a node that has restarted keeps what it counted before.
+ * a node that has restarted keeps what it counted before. The first scrape of a new process counts in full.
  */
 export const countInLastMinute = (counter: string): string =>
-  `sum_over_time(sum(clamp_min(${counter} - last_over_time(${counter}[1m] offset 1s), 0))[1m:1s])`;
+  `sum_over_time(sum(${counter} - last_over_time(${counter}[1m] offset 1s) >= 0 or last_over_time(${counter}[1s]) * on (node) group_left() (time() - process_start_time_seconds < bool 60))[1m:1s])`;
 
 /** Averages an expression over every second of a graph step. Otherwise only the last second would be shown. */
 export const averageOverStep = (expr: string): string => `avg_over_time((${expr})[$__interval:1s])`;
@@ -64,8 +66,18 @@ export function downTargets(matchers: string): string {
   return `(${up} == 0 and ${up} offset 1s == 0 unless (max_over_time(${up}[1m]) == 0 and count_over_time(${up}[1m]) < 30))`;
 }
 
+/** A gauge that the console has for each node, with the node's name as `node`. It bridges one missed scrape. */
+export const fromConsole = (gauge: string): string =>
+  `max by (node) (label_replace(${gauge} or ${gauge} offset 1s, "node", "$1", "peer", "(.*)"))`;
+
+/** The nodes that do not run, with the value 0. The scrapes decide only while the console has no answer. */
+export function notRunning(matchers: string): string {
+  const states = `(${fromConsole('lockstep_console_node_state')} and on (node) up{job="lockstep",${matchers}})`;
+  return `(0 * (${states} != ${nodeStates.indexOf('running')}) or (max by (node) ${downTargets(matchers)} unless ${states}))`;
+}
+
 /** Encodes the current state as its index in `states`. */
-export const stateOf = (metric: string, label: string, states: readonly string[], by: string, matchers = ''): string =>
+const stateOf = (metric: string, label: string, states: readonly string[], by: string, matchers: string): string =>
   states
     .map((state, value) => ({
       series: `${metric}{${[matchers, `${label}="${state}"`].filter((each) => each !== '').join(',')}}`,

@@ -39,7 +39,7 @@ const headline = [
   }),
   stat({
     id: 6,
-    title: 'Stale writes in 1 min',
+    title: 'Unsafe writes in 1 min',
     description:
       'Writes with an out-of-date fencing token that the ledger accepted in the last minute. This happens when fencing is off.',
     queries: [{ expr: countInLastMinute(writes('stale_accepted')), legend: 'stale' }],

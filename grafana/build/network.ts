@@ -1,21 +1,23 @@
 /** The network dashboard: can the members reach each other? */
+
+import { pluralise } from '../../shared/core/text/plural.ts';
 import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import { averageOverStep, downTargets, labelled, node, orNone } from './expressions.ts';
+import { averageOverStep, labelled, node, notRunning, orNone } from './expressions.ts';
 import { sideBySide } from './layout.ts';
 import { stat, timeline, timeSeries } from './panels.ts';
 import { down, lastEvent, partitionCommand } from './shared-panels.ts';
 
 const faults = stat({
   id: 5,
-  title: 'Active faults',
+  title: 'Lasting link or clock faults',
   description:
-    'The faults of links, processes and clocks that were injected with `lockstep` or the web UI, and still last. A container that Docker has stopped is listed under "Not running". A jump of a clock does not last, and is shown under "Last event". While the console is down, the faults are unknown.',
+    'The faults of links and clocks that were injected with `lockstep` or the web UI, and still last. A node that is killed or paused is listed under "Not running". A jump of a clock does not last, and is shown under "Last event". While the console is down, the faults are unknown.',
   // A console that has restarted no longer knows the faults inside a node, so the nodes are asked too.
   queries: [
     {
       expr: orNone(
-        `sum by (kind) (lockstep_console_faults_active > 0) or sum by (kind) (lockstep_faults_active{kind!="loss"} > 0) or ${labelled('absent(lockstep_console_faults_active)', 'kind', 'unknown')}`,
+        `sum by (kind) (lockstep_console_faults_active{kind!~"kill|wipe|pause"} > 0) or sum by (kind) (lockstep_faults_active{kind!="loss"} > 0) or ${labelled('absent(lockstep_console_faults_active)', 'kind', 'unknown')}`,
         'kind',
       ),
       legend: '{{kind}}',
@@ -29,9 +31,9 @@ const messageRate = (matchers: string): string => `sum(cluster:lockstep_messages
 
 const loss = stat({
   id: 4,
-  title: 'Messages lost in 5 s',
+  title: 'Lost on links in 5 s',
   description:
-    'The share of the messages in the last five seconds that packet loss or a cut link dropped. Heartbeats are not counted.',
+    'The share of the messages in the last five seconds that packet loss or a cut link dropped. Heartbeats and messages to a crashed node are not counted.',
   queries: [
     { expr: `${messageRate('outcome="dropped"')} / clamp_min(${messageRate('outcome!=""')}, 0.001)`, legend: 'lost' },
   ],
@@ -52,14 +54,14 @@ const reach = timeline({
     'A member cannot reach a peer if it has no connection to it, or suspects it. After a crash, every member misses one peer. In a partition, each member misses those on the other side.',
   queries: [
     {
-      expr: `clamp_max(${unreachable}, ${mostUnreachable}) or max by (node) (${downTargets(`role="member",${node}`)}) + ${mostUnreachable + 1}`,
+      expr: `${notRunning(`role="member",${node}`)} + ${mostUnreachable + 1} or clamp_max(${unreachable}, ${mostUnreachable})`,
       legend: '{{node}}',
     },
   ],
   states: [
     { text: 'reaches all', color: 'dark-green' },
     ...Array.from({ length: mostUnreachable }, (_, i) => ({
-      text: `cannot reach ${i + 1}`,
+      text: `misses ${pluralise(i + 1, 'peer')}`,
       color: i % 2 === 0 ? 'yellow' : 'super-light-yellow',
     })),
     { text: 'not running', color: 'dark-orange' },

@@ -213,5 +213,8 @@ export const commandToTry = (id: number, purpose: string, command: string): Pane
   type: 'text',
   title: '',
   targets: [],
-  options: { mode: 'markdown', content: `${purpose}: \`${command}\`` } satisfies Options<'text'>,
+  options: {
+    mode: 'markdown',
+    content: `Values can be 2 s old. ${purpose}: \`${command}\``,
+  } satisfies Options<'text'>,
 });

@@ -1,19 +1,22 @@
 /** Panels that appear on several dashboards. Each function takes the panel's id on its dashboard. */
 import { nodeStates } from '../../shared/core/node-state.ts';
-import { downTargets, labelled, node, orNone, stateOf, verdictsOn } from './expressions.ts';
+import { downTargets, fromConsole, labelled, node, notRunning, orNone, verdictsOn } from './expressions.ts';
 import { absent, commandToTry, type Query, stat, timeline } from './panels.ts';
 import type { Panel } from './schema.ts';
+
+/** The console knows all nodes at one instant. While it is down, each node answers for itself. */
+const leads = `(${fromConsole('lockstep_console_node_leads')} or max by (node) (lockstep_election_is_leader))`;
 
 export const leader = (id: number): Panel =>
   stat({
     id,
     title: 'Leader',
     description:
-      'The node that considers itself the leader. Two names, in orange, mean a network partition, or a change of leader that has not reached every node.',
+      'The running node that considers itself the leader. Two names, in orange, mean a network partition, or a change of leader that has not reached every node.',
     // The value is the number of leaders, which decides the colour.
     queries: [
       {
-        expr: orNone('(lockstep_election_is_leader == 1) * scalar(sum(lockstep_election_is_leader))'),
+        expr: orNone(`(${leads} == 1) * scalar(sum(${leads}))`),
         legend: '{{node}}',
       },
     ],
@@ -21,7 +24,7 @@ export const leader = (id: number): Panel =>
     shows: 'name',
   });
 
-const notRunning = (['paused', 'unreachable', 'down'] as const)
+const namedStates = (['paused', 'unreachable', 'down'] as const)
   .map(
     (state) =>
       `label_replace(clamp_max(lockstep_console_node_state == ${nodeStates.indexOf(state)}, 1), "node", "$1 ${state}", "peer", "(.*)")`,
@@ -38,7 +41,7 @@ export const down = (id: number): Panel =>
       'The nodes that are down, paused or unreachable now. A name without a state does not answer Prometheus.',
     queries: [
       {
-        expr: orNone(`${notRunning} or (${notAnswering})`),
+        expr: orNone(`${namedStates} or (${notAnswering})`),
         legend: '{{node}}',
       },
     ],
@@ -46,52 +49,29 @@ export const down = (id: number): Panel =>
     shows: 'name',
   });
 
-const up = 'up{job="lockstep"}';
-const startTime = 'process_start_time_seconds{job="lockstep"}';
-const started = `min(${startTime})`;
-const stalls = 'lockstep_stalls_total';
-const seenByConsole = 'label_replace(lockstep_console_clock_state @ end() >= 0, "node", "$1", "peer", "(.*)")';
-const steps = 'lockstep_clock_faults_total{kind=~"step|flip"}';
-/** The other faults make a node go down, which is an event of its own. */
-const faults = 'lockstep_console_faults_active{kind!~"kill|wipe|pause"}';
+const age = 'lockstep_console_last_event_age_seconds';
+/** The console's last event covers the other faults. */
+const faults = 'lockstep_console_faults_active{kind!~"kill|wipe|pause|partition"}';
+const flips = 'lockstep_clock_faults_total{kind="flip"}';
 
-/**
- * Each condition holds in the second of its event. `$1` is the value of `label`. On a busy machine a running node misses
- * scrapes, so they alone are no event. A node went down only if it is still down, also for the console. It came back if
- * it has a new process, and it resumed if it has measured a pause. The cluster's first 30 seconds belong to its start.
- */
+/** Each condition holds in the second of its event. `$1` is the kind of fault. */
 const events = [
-  {
-    text: '$1 last ran',
-    label: 'node',
-    when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1 and ${up} @ end() == 0 unless on (node) ${seenByConsole}`,
-  },
-  {
-    text: '$1 came back',
-    label: 'node',
-    when: `${startTime} unless ${startTime} == last_over_time(${startTime}[10m] offset 1s) and on () time() - ${started} > 30`,
-  },
-  {
-    text: '$1 resumed',
-    label: 'node',
-    when: `${stalls} - last_over_time(${stalls}[10m] offset 1s) > 0 and on (node) max_over_time(${up}[2s] offset 1s) == 0 and on () time() - ${started} > 30`,
-  },
-  { text: 'clocks set apart', label: 'kind', when: `${steps} - last_over_time(${steps}[10s] offset 1s) > 0` },
-  { text: '$1 began', label: 'kind', when: `${faults} > ${faults} offset 1s` },
-  { text: '$1 ended', label: 'kind', when: `${faults} < ${faults} offset 1s` },
-].map(({ text, label, when }) => `max by (event) (label_replace(${when}, "event", "${text}", "${label}", "(.*)"))`);
+  { text: 'Clocks were set apart', when: `${flips} - last_over_time(${flips}[10s] offset 1s) > 0` },
+  { text: '$1 began', when: `${faults} > ${faults} offset 1s` },
+  { text: '$1 ended', when: `${faults} < ${faults} offset 1s` },
+].map(({ text, when }) => `max by (event) (label_replace(${when}, "event", "${text}", "kind", "(.*)"))`);
 
-const eventTimes = `max_over_time(timestamp(${events.join(' or ')})[10m:1s]) or ${labelled(started, 'event', 'cluster started')}`;
+const eventTimes = `max by (event) (timestamp(${age}) - (${age} >= 0) or max_over_time(timestamp(${events.join(' or ')})[10m:1s]))`;
 
 export const lastEvent = (id: number): Panel =>
   stat({
     id,
     title: 'Last event',
     description:
-      'The last of these events: the cluster started, a node last ran, came back or resumed after a pause, clocks were set apart by `step` or `scramble`, or an injected fault began or ended.',
+      'The last of these events: the cluster started, the state of a node changed, clocks were set apart, algorithms were switched, or an injected fault began or ended. The console reports them, so it knows none from before its own start.',
     queries: [
       {
-        expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none for')}`,
+        expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none known for')}`,
         legend: '{{event}}',
       },
     ],
@@ -108,9 +88,11 @@ export const roleStates = [
   { text: 'not running', color: 'dark-orange' },
 ] as const;
 
+const members = `role="member",${node}`;
+
 /** The index in `roleStates` of each member's role. */
 export const roles: Query = {
-  expr: `max by (node) (${stateOf('lockstep_election_state', 'state', ['follower', 'leader', 'candidate'], 'node', node)} or on (node) ${downTargets(`role="member",${node}`)} + 3)`,
+  expr: `${notRunning(members)} + 3 or ((${leads} == 1 or 2 * max by (node) (lockstep_election_state{state="candidate"}) or ${leads}) and on (node) up{job="lockstep",${members}})`,
   legend: '{{node}}',
 };
 

@@ -127,6 +127,11 @@ class Meter {
     const isExported = this.#hasFreeLabels || this.#exported.has(key);
     if (metric instanceof Gauge) {
       if (!isExported || Object.is(this.#values.get(key), value)) return;
+      // A gauge with free labels has one series.
+      if (this.#hasFreeLabels) {
+        metric.reset();
+        this.#values.clear();
+      }
       this.#setGauge(metric, key, labels, value);
     } else if (metric instanceof Counter) {
       if (value === 0) return;

@@ -14,6 +14,7 @@
 
 import type { RawData, WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/core/backoff.ts';
+import { isSilent } from '../../shared/core/node-state.ts';
 import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../common/cluster.ts';
 import { createLogThrottle, sanitise } from '../common/log.ts';
 import { createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../common/net/handshake.ts';
@@ -268,7 +269,8 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
   function sendCommand(node: NodeRecord, verb: string, args: Command['args']): Promise<Result> {
     const socket = connections.get(node);
     const errors = deliveryErrorsOf(node.name);
-    if (socket === undefined) return Promise.resolve({ ok: false, error: errors.down });
+    if (socket === undefined)
+      return Promise.resolve({ ok: false, error: isSilent(node.state) ? errors.silent : errors.down });
     commandCount += 1;
     const id = `console-${commandCount}`;
     return new Promise((resolve) => {

@@ -39,7 +39,7 @@ export class Silences {
       observer.recordExternal(
         'no-long-pause',
         [node],
-        `${observer.cluster.name(node)} was ${state}, and so kept its old beliefs`,
+        `${observer.cluster.name(node)} was ${state}, and did not react to any message`,
         since,
         forever,
       );

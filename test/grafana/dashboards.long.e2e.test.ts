@@ -265,7 +265,7 @@ describe('a run', () => {
       'Furthest ahead in the graph',
       'Failure detection time',
     ]);
-    await expectLastEvent(screen, 'cluster started', 0, started + 5);
+    await expectLastEvent(screen, 'The cluster started', 0, started + 5);
     // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
     const [furthest] = Object.values(screen.figuresOf('Furthest ahead in the graph'));
     const kmc = observed.answers.map((state) => named(state, 'kmc')).filter(({ leader }) => leader === 'master');
@@ -363,7 +363,7 @@ describe('a run', () => {
   test('in which the panels agree with the console when all is calm, and none is red', async () => {
     const screen = await readAgreeingPanels(began + rangeSeconds);
     expect(redPanels(screen)).toEqual([]);
-    expect(Object.keys(screen.figuresOf('Clock spread now (limit: 10 ms)'))).toEqual(['clocks agree']);
+    expect(Object.keys(screen.figuresOf('Spread of members (limit: 10 ms)'))).toEqual(['clocks agree']);
   });
 
   test('in which the leader is killed, the leadership series shows it within two scrapes, and the panels agree', async () => {
@@ -402,7 +402,7 @@ describe('a run', () => {
     const screen = await readAgreeingPanels(killed + 10);
     expect([screen.figuresOf('Leader'), screen.figuresOf('Not running')]).toEqual([{ sols: 1 }, { 'master down': 1 }]);
     expect(redPanels(screen)).toContain('Not running');
-    await expectLastEvent(screen, 'master last ran', killing, killed + 5);
+    await expectLastEvent(screen, 'master crashed', killing, killed + 5);
   });
 
   test('in which it returns, and a minute later the panels agree with the console and none is red', async () => {
@@ -412,7 +412,7 @@ describe('a run', () => {
     const returned = now();
     const screen = await readAgreeingPanels(returned + 62);
     expect(redPanels(screen)).toEqual([]);
-    await expectLastEvent(screen, 'master came back', starting, returned + 5);
+    await expectLastEvent(screen, 'master restarted', starting, returned + 5);
   });
 
   test('in which a node lies, its clock is moved, and critical sections are entered', async () => {
@@ -520,7 +520,7 @@ describe('faults that break the error bounds and the election', () => {
     await command('scramble');
     const scrambled = now();
     const screen = await readAgreeingPanels(scrambled + 20);
-    await expectLastEvent(screen, 'clocks set apart', scrambling, scrambled + 5);
+    await expectLastEvent(screen, 'Clocks were set apart', scrambling, scrambled + 5);
     expectFurthestAhead(screen, 'kmc', observed.answers.slice(first));
     expect(findShapeError(clocksDiffer, await prometheus.range(clocksDiffer.expr, scrambling, now()))).toBeUndefined();
     await waitForLeader('master');
@@ -534,8 +534,8 @@ describe('faults that break the error bounds and the election', () => {
     const cut = now();
     const screen = await readAgreeingPanels(cut + 15);
     expect(screen.figuresOf('Leader')).toEqual({ tapmi: 2, master: 2 });
-    expect(screen.figuresOf('Active faults')).toEqual({ partition: 1 });
-    await expectLastEvent(screen, 'partition began', cutting, cut + 5);
+    expect(screen.figuresOf('Lasting link or clock faults')).toEqual({ partition: 1 });
+    await expectLastEvent(screen, 'The network was split', cutting, cut + 5);
   });
 });
 

@@ -205,7 +205,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
         ),
       ).toBe('ok');
       const late = { [sent]: '_x20 700x30', [began]: '_x20 -1000x30' };
-      expect(checkResults(live, late, { '21500ms': bully(0), '31500ms': bully(0) })).toBe('ok');
+      expect(checkResults(live, late, { '21500ms': {}, '31500ms': bully(0) })).toBe('ok');
     });
   });
 
@@ -256,35 +256,53 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     expect(checkResults(`max by (node) ${downTargets('node!=""')}`, scrapes, expected)).toBe('ok');
   });
 
-  test('names the last event with its age, and takes neither a slow start nor failed scrapes for an event', () => {
+  test('names the last event with the age that the console gives it, also between two scrapes', () => {
     const scrapes = {
-      'process_start_time_seconds{job="lockstep",node="kmc"}': '0x900',
-      'process_start_time_seconds{job="lockstep",node="mit"}': '_x5 4x54 stale _x19 79x820',
-      // sols misses scrapes from 40 s, and is paused from 160 s.
-      'process_start_time_seconds{job="lockstep",node="sols"}': '1x39 stale _x4 1x114 stale _x4 1x735',
-      'up{job="lockstep",node="sols"}': '1x39 0x4 1x114 0x4 1x735',
-      'lockstep_stalls_total{node="sols"}': '0x39 stale _x4 0x114 stale _x4 1x735',
-      'lockstep_console_clock_state{peer="sols"}': '1x159 NaN NaN NaN NaN NaN 1x735',
-      'up{job="lockstep",node="kmc"}': '1x39 0 1x860',
-      'up{job="lockstep",node="mit"}': '0x4 1x4 0x4 1x44 0x19 1x820',
-      'lockstep_clock_faults_total{node="kmc",kind="step"}': '0x99 1x800',
-      'lockstep_console_faults_active{kind="partition"}': '0x119 1x19 0x760',
+      'lockstep_console_last_event_age_seconds{node="console",event="The cluster started"}': '3+1x59 stale',
+      'lockstep_console_last_event_age_seconds{node="console",event="mit crashed"}': '_x60 1+1x840',
+      'lockstep_clock_faults_total{node="kmc",kind="flip"}': '0x99 1x800',
+      'lockstep_console_faults_active{kind="delay"}': '0x119 1x19 0x760',
     };
     const event = (name: string, age: number) => ({ [`{event="${name}"}`]: age });
     expect(
       checkResults(queryOf('Last event'), scrapes, {
-        '44s': event('cluster started', 44),
-        '50s': event('cluster started', 50),
-        '70s': event('mit last ran', 9),
-        '90s': event('mit came back', 10),
-        '110s': event('clocks set apart', 10),
-        '130s': event('partition began', 10),
-        '150s': event('partition ended', 10),
-        '164s': event('sols last ran', 3),
-        '175s': event('sols resumed', 10),
-        '800s': event('none for', -1),
+        '44500ms': event('The cluster started', 47.5),
+        '70s': event('mit crashed', 11),
+        '110s': event('Clocks were set apart', 10),
+        '130s': event('delay began', 10),
+        '150s': event('delay ended', 10),
+        '800s': event('none known for', -1),
       }),
     ).toBe('ok');
+  });
+
+  test('takes roles from the console, whatever the scrapes say, and from the nodes while the console is down', () => {
+    // mit misses scrapes from 10 s, and is killed at 20 s. The console is down from 30 s.
+    const scrapes = {
+      'up{job="lockstep",role="member",node="kmc"}': '1x50',
+      'up{job="lockstep",role="member",node="mit"}': '1x9 0x4 1x5 0x30',
+      'lockstep_election_is_leader{node="kmc"}': '0x19 1x30',
+      'lockstep_election_is_leader{node="mit"}': '1x9 stale _x4 1x5 stale',
+      'lockstep_console_node_leads{peer="kmc"}': '0x19 1x9 stale',
+      'lockstep_console_node_leads{peer="mit"}': '1x19 0x9 stale',
+      'lockstep_console_node_state{peer="kmc"}': '1x29 stale',
+      'lockstep_console_node_state{peer="mit"}': '1x19 4x9 stale',
+    };
+    const [kmc, mit] = ['{node="kmc"}', '{node="mit"}'];
+    const roles = { '13s': { [kmc]: 0, [mit]: 1 }, '20s': { [kmc]: 1, [mit]: 3 }, '40s': { [kmc]: 1, [mit]: 3 } };
+    expect(checkResults(queryOf('Role of each member'), scrapes, roles)).toBe('ok');
+    const leaders = { '13s': { [mit]: 1 }, '20s': { [kmc]: 1 }, '40s': { [kmc]: 1 } };
+    expect(checkResults(queryOf('Leader'), scrapes, leaders)).toBe('ok');
+  });
+
+  test('counts the entries before the first scrape, but only of a process that has just started', () => {
+    const scrapes = {
+      'lockstep_mutex_entries_total{node="kmc"}': '_x10 6x20',
+      'process_start_time_seconds{node="kmc"}': '_x10 1x20',
+      'lockstep_mutex_entries_total{node="mit"}': '_x10 500x20',
+      'process_start_time_seconds{node="mit"}': '_x10 -1000x20',
+    };
+    expect(checkResults(queryOf('Entries in 1 min'), scrapes, { '25s': { '{}': 6 } })).toBe('ok');
   });
 
   test('shows a clock that is ahead of the leader as positive', () => {

@@ -22,7 +22,7 @@ const verdicts = 'Invariants';
 
 /** The present title of each released panel that has stayed under another title. */
 const renamed: Readonly<Record<string, string>> = {
-  'Clock spread': 'Clock spread now (limit: 10 ms)',
+  'Clock spread': 'Spread of members (limit: 10 ms)',
   'Invariant violations': 'Bugs',
   'Clock error': 'Clock error (above zero: ahead of true time)',
   'Offset from the leader': 'Offset from the leader (above zero: ahead of the leader)',
@@ -36,17 +36,21 @@ const renamed: Readonly<Record<string, string>> = {
   'Election messages delivered in the last 10 s': 'Election messages sent in the last 10 s and not known to be lost',
   'Suspected failures': 'Suspected failures in the last 10 s',
   'Election invariants': verdicts,
+  'Clock spread now (limit: 10 ms)': 'Spread of members (limit: 10 ms)',
+  'Active faults': 'Lasting link or clock faults',
+  'Messages lost in 5 s': 'Lost on links in 5 s',
+  'Stale writes in 1 min': 'Unsafe writes in 1 min',
   Down: 'Not running',
   'Who led, and who was down': 'Who led, and who was not running',
   Entries: 'Entries in 1 min',
   Overlaps: 'Overlaps in 1 min',
   'Stale writes rejected': 'Writes refused in 1 min',
-  'Stale writes accepted': 'Stale writes in 1 min',
+  'Stale writes accepted': 'Unsafe writes in 1 min',
   'Entries per second': 'Entries of each member in the last 10 s',
   'Lock incidents': 'Lock incidents in the last 10 s',
   'Overlaps over time': 'Overlaps and stale writes in the last 10 s',
   'Mutual exclusion invariants': verdicts,
-  'Message loss': 'Messages lost in 5 s',
+  'Message loss': 'Lost on links in 5 s',
   'One-way delay by link': 'One-way delay from each node',
 };
 

@@ -43,7 +43,8 @@ export class ChangeRecorder {
       const isSame = this.#incarnations.get(id) === incarnation;
       if (up.has(id) && !isKnown) {
         if (this.hasJustStarted(id, atUs)) this.#add('started', atUs, id);
-      } else if (up.has(id) && !(isSame && before.up.has(id))) this.#add(isSame ? 'resumed' : 'restarted', atUs, id);
+      } else if (up.has(id) && !(isSame && before.up.has(id)))
+        this.#add(isSame ? 'resumed' : 'restarted', stateSinceUs, id);
       else if (isSilent(nodeState) && stateBefore === 'running') this.#add('silent', stateSinceUs, id);
       else if (nodeState === 'down' && (stateBefore === 'running' || isSilent(stateBefore)))
         this.#add(this.#left.delete(id) ? 'stopped' : 'crashed', stateSinceUs, id);

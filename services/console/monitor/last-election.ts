@@ -40,6 +40,7 @@ export function toElectionView(
     messages: Object.fromEntries(messages),
     delivered: election.delivered,
     late: election.late.length,
+    ...(election.isPartial && { isPartial: true }),
     expected: toLimitsView(isProgram ? anyCount : totalDelivered(election.expected)),
     verdict,
   };

@@ -10,8 +10,7 @@ import { countedNameOf } from '../../../shared/core/message-names.ts';
 import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { zeroCount } from '../../../shared/runtime/history.ts';
+import { type HistoryEvent, zeroCount } from '../../../shared/runtime/history.ts';
 import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, Role, SetupView } from '../protocol/live-frames.ts';
 import {

@@ -57,13 +57,13 @@ export class NodeStates {
   }
 
   set(node: NodeRecord, state: NodeState, atUs: number): void {
-    const { state: before, watermark = atUs, lastEventUs, resumedUs, stateSinceUs } = node;
+    const { state: before, watermark = atUs, lastEventUs, resumedUs, startedUs, stateSinceUs } = node;
     node.state = state;
     if (state !== 'running' && (before === 'down' || before === 'starting')) return;
     // A node cannot report its own crash or pause, so they count from its last report.
     const leftUs = before === 'running' ? Math.max(watermark, lastEventUs) : atUs;
-    const hasResumed = state === 'running' && isSilent(before) && resumedUs > stateSinceUs;
-    node.stateSinceUs = Math.min(hasResumed ? resumedUs : leftUs, atUs);
+    const backUs = isSilent(before) ? resumedUs : this.#seen.has(node) ? startedUs : 0;
+    node.stateSinceUs = Math.min(state === 'running' && backUs > stateSinceUs ? backUs : leftUs, atUs);
     if (state === 'running') {
       this.#onChange(node, this.#seen.has(node) ? 'node.heard' : undefined);
       this.#seen.add(node);

@@ -122,7 +122,7 @@ const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): re
   );
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
-  const { id, name, role, state, failure } = node;
+  const { id, name, role, state, stateSinceUs, failure } = node;
   const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
   if (segment === undefined)
     return {
@@ -130,6 +130,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
       name,
       role,
       state,
+      stateSinceUs,
       up: up.has(id),
       leader: null,
       term: null,
@@ -157,6 +158,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     name,
     role,
     state,
+    stateSinceUs,
     up: true,
     leader: leader?.name ?? null,
     term: segment.term,

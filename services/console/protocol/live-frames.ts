@@ -56,6 +56,8 @@ export interface NodeView {
   readonly name: string;
   readonly role: Role;
   readonly state: NodeState;
+  /** When the state began; `down` and `starting` count as one. The console of an older release does not send it. */
+  readonly stateSinceUs?: number;
   /** Whether the state is `running`. */
   readonly up: boolean;
   /** The name of the leader that this node follows. */
@@ -152,6 +154,8 @@ export interface ElectionView {
   readonly expected: LimitsView;
   /** The messages of an earlier election that arrived during this one. No other count includes them. */
   readonly late: number;
+  /** Set if the console may have missed some of its events. */
+  readonly isPartial?: true;
   readonly verdict: VerdictView;
 }
 

@@ -22,6 +22,8 @@ import { createMeters, type Meters, type MetricText } from '../../common/metrics
 import type { Scrape } from '../../common/net/http.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import { maxHostSkewUs } from '../protocol/caveats.ts';
+import { describeChange } from '../protocol/changes.ts';
+import { isLeading } from '../protocol/leaders.ts';
 import type { ElectionView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import type { Live } from './live.ts';
 
@@ -42,7 +44,8 @@ export function consoleMetrics(
   let { running } = monitor;
   let labels = currentLabels();
   const peers = monitor.nodes.filter(({ role }) => role !== 'ledger').map(({ name }) => name);
-  const registry = createMeters('console', { ...labels, peers, members: [] }, processMetrics);
+  const members = monitor.nodes.filter(({ role }) => role === 'member').map(({ name }) => name);
+  const registry = createMeters('console', { ...labels, peers, members }, processMetrics);
   const lastTotals = new Map<string, number>();
   let expectedByKind: Readonly<Record<string, number>> = {};
   registry.set(
@@ -70,6 +73,7 @@ export function consoleMetrics(
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
     setNodeStates(registry, state);
+    setLastEvent(registry, monitor);
     setLastElection(registry, elections.last);
     for (const kind of lastingFaults)
       registry.set('lockstep_console_faults_active', { kind }, faults.filter(({ verb }) => verb === kind).length);
@@ -118,10 +122,22 @@ export function consoleMetrics(
 function setNodeStates(registry: Meters, cluster: StateView): void {
   for (const node of cluster.nodes) {
     registry.set('lockstep_console_node_state', { peer: node.name }, nodeStates.indexOf(node.state));
+    registry.set('lockstep_console_node_leads', { peer: node.name }, Number(isLeading(node)));
     const shown = node.up ? shownStatusOf(node, cluster) : undefined;
     const index = (shownClockStates as readonly unknown[]).indexOf(shown);
     registry.set('lockstep_console_clock_state', { peer: node.name }, index < 0 ? Number.NaN : index);
   }
+}
+
+function setLastEvent(registry: Meters, { highlights: { change, convergence }, snapshot, runInfo }: Monitor): void {
+  const switchUs = runInfo?.switches.at(-1)?.trueUs ?? 0;
+  const [last = { event: 'none', atUs: Number.NaN }] = [
+    ...(change === null ? [] : [{ event: describeChange(change, snapshot.state.nodes), atUs: change.fromUs }]),
+    ...(convergence?.cause === 'jump' ? [{ event: 'Clocks were set apart', atUs: convergence.fromUs }] : []),
+    ...(switchUs > 0 ? [{ event: 'The last switch was', atUs: switchUs }] : []),
+  ].sort((a, b) => b.atUs - a.atUs);
+  const ageUs = Math.max(0, snapshot.atUs - last.atUs);
+  registry.set('lockstep_console_last_event_age_seconds', { event: last.event }, ageUs / 1e6);
 }
 
 function setLastElection(registry: Meters, last: ElectionView | null): void {

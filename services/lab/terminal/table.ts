@@ -163,7 +163,9 @@ function describeRecent({ nodes, faults, elections: { last, next } }: StateView)
     const text = `${result} the election${starters && ` that ${starters} started`}`;
     events.push({
       atUs: last.beganUs + last.durationUs,
-      text: `${text} (${pluralise(last.delivered, 'message')} delivered)`,
+      text: last.isPartial
+        ? 'an election, of which only a part was recorded'
+        : `${text} (${pluralise(last.delivered, 'message')} delivered)`,
     });
   }
   return [

@@ -12,6 +12,8 @@ export interface Change {
   readonly tone: Tone;
   /** The short form, which is the topic of the log entry. */
   readonly label: string;
+  /** When it happened, if that is known. */
+  readonly atUs?: number | undefined;
 }
 
 const tones: Readonly<Record<NodeState, Tone>> = {
@@ -26,13 +28,24 @@ export function changesBetween(before: StateView, after: StateView): readonly Ch
   const earlier = new Map(before.nodes.map(({ name, state }) => [name, state]));
   const nodeChanges = after.nodes
     .filter(({ name, state }) => earlier.has(name) && earlier.get(name) !== state)
-    .map(({ name, state }): Change => ({ text: `${name} is ${state}`, tone: tones[state], label: `${name} ${state}` }));
+    .map(
+      ({ name, state, stateSinceUs }): Change => ({
+        text: `${name} is ${state}`,
+        tone: tones[state],
+        label: `${name} ${state}`,
+        atUs: [state, earlier.get(name)].every((one) => one === 'starting' || one === 'down')
+          ? undefined
+          : stateSinceUs,
+      }),
+    );
   return [...nodeChanges, ...leaderChanges(before, after)];
 }
 
 function leaderChanges(before: StateView, after: StateView): readonly Change[] {
   if (before.leader === after.leader && formatTermNumber(before.term) === formatTermNumber(after.term)) return [];
-  if (after.leader === null) return [{ text: 'There is no leader', tone: 'warn', label: 'no leader' }];
+  const lost = after.nodes.find(({ name, up }) => name === before.leader && !up);
+  if (after.leader === null)
+    return [{ text: 'There is no leader', tone: 'warn', label: 'no leader', atUs: lost?.stateSinceUs }];
   return [
     {
       text: `${after.leader} is the leader, term ${formatTermNumber(after.term)}`,

@@ -50,9 +50,6 @@ export function formatLimits({ least, most }: LimitsView): string {
   return least === 0 ? `≤${gap}${formatCount(most)}` : `${formatCount(least)} to ${formatCount(most)}`;
 }
 
-/** Shortens a fencing token to its term number and count, which identify it within one cluster. */
-export const formatShortToken = (text: string | null): string => text?.replace(/^(\d+)\.\d+\.\d+\//, '$1/') ?? dash;
-
 /** Shortens a term to its number, without the node and the incarnation that make it unique. */
 export const formatTermNumber = (text: string | null): string => text?.split('.')[0] ?? dash;
 

@@ -14,7 +14,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'clock.steady': {
     statement:
-      'Accuracy at steady rates: a node may report a second error bound, narrower than that of clock.bound. It holds while the oscillators of the node and its leader keep their rates.',
+      'Accuracy at steady rates: a node may report a second error bound, at most as wide as that of clock.bound. It holds while the oscillators of the node and its leader keep their rates.',
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': {
@@ -24,7 +24,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'clock.progress': {
     statement:
-      'Liveness of synchronisation: every running follower is corrected at least once in five synchronisation periods (the time between two rounds or readings).',
+      'Liveness of synchronisation: every running follower is corrected at least once in five synchronisation periods (the time between two rounds or readings). The first correction may come later, because a new cluster waits for Prometheus.',
     source: 'after Cristian 1989',
   },
   'clock.convergence': {
@@ -124,7 +124,8 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Kleppmann 2016',
   },
   'ledger.value': {
-    statement: 'No lost updates: each critical section adds one to the ledger’s value, and no addition is overwritten.',
+    statement:
+      'No lost updates: each critical section whose write is accepted adds one to the ledger’s value, and no addition is overwritten.',
     source: 'Kleppmann 2016',
   },
 };

@@ -5,8 +5,7 @@
 
 import { countedNameOf, fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import type { EventOf, MessageCount } from '../../runtime/history.ts';
-import { messageOutcomes, zeroCount } from '../../runtime/history.ts';
+import { type EventOf, type MessageCount, messageOutcomes, zeroCount } from '../../runtime/history.ts';
 
 export type MessageEvent = EventOf<keyof typeof messageOutcomes>;
 

@@ -14,8 +14,7 @@ import type { Assumption } from '../../core/assumptions.ts';
 import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { decodeReason } from '../../core/reasons.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../core/time.ts';
-import type { EventOf, HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { zeroCount } from '../../runtime/history.ts';
+import { type EventOf, type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
@@ -41,6 +40,8 @@ export interface ElectionOutcome {
   readonly sent: number;
   readonly delivered: number;
   readonly late: readonly EventOf<'message.received'>[];
+  /** Whether the observer may have missed some of its events. */
+  readonly isPartial: boolean;
 }
 
 export interface FinishedElection extends ElectionOutcome {
@@ -63,8 +64,6 @@ export interface LatestElection extends ElectionOutcome {
   /** Its starts, results and messages, in order. Of a very long election, these are only the first. */
   readonly events: readonly HistoryEvent[];
   readonly isOver: boolean;
-  /** Whether the observer may have missed some of its events. */
-  readonly isPartial: boolean;
 }
 
 export interface Setting {
@@ -270,6 +269,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       sent: messages.total('attempted'),
       delivered: messages.total('delivered'),
       late: [...messages.late],
+      isPartial: election.isPartial,
     };
   }
 

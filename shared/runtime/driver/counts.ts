@@ -1,8 +1,7 @@
 /** Counts messages by kind and outcome. Messages are counted only at the point where they are passed to the link. */
 
 import { countedNameOf } from '../../core/message-names.ts';
-import type { MessageCount } from '../history.ts';
-import { zeroCount } from '../history.ts';
+import { type MessageCount, zeroCount } from '../history.ts';
 
 export type MessageOutcome = 'delivered' | 'dropped' | 'unanswered';
 

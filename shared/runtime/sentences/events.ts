@@ -6,7 +6,7 @@
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { isSilent } from '../../core/node-state.ts';
 import { describeClockReason } from '../../core/offset.ts';
-import type { FencingToken, NodeId } from '../../core/protocol.ts';
+import { describeToken, type FencingToken, type NodeId } from '../../core/protocol.ts';
 import { decodeReason } from '../../core/reasons.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { Duration } from '../../core/time.ts';
@@ -65,8 +65,7 @@ const sayWithDetail = (tone: Tone, brief: string, detail: string): EventSentence
 
 const reasonOf = ({ why }: { readonly why: string }, g: Grammar): string => describeReason(decodeReason(why), g.nameOf);
 
-const describeToken = (token: FencingToken | null): string =>
-  token ? `token ${token.term.number}/${token.count}` : 'no token';
+const nameToken = (token: FencingToken | null): string => (token ? `token ${describeToken(token)}` : 'no token');
 
 const describeCrash = (g: Grammar): EventSentence => say('bad', g.does('crash'));
 
@@ -186,7 +185,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
     sayWithDetail(
       'plain',
       `${g.does('enter')} the critical section`,
-      ` with ${describeToken(e.token)}, after waiting ${g.formatSpan(e.waited)}`,
+      ` with ${nameToken(e.token)}, after waiting ${g.formatSpan(e.waited)}`,
     ),
   'mutex.written': (e, g) => say('plain', `${g.does('write')} ${e.value} to the ledger`),
   'mutex.exited': (e, g) =>
@@ -206,18 +205,18 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
   'mutex.skipped': (_, g) =>
     sayWithDetail('warn', `${g.does('continue')} without the permission of ${g.objects}`, ', which seems to be down'),
   'mutex.lapsed': (e, g) =>
-    say('warn', `${g.possessive} lease expired while it was in the critical section (${describeToken(e.token)})`),
+    say('warn', `${g.possessive} lease expired while it was in the critical section (${nameToken(e.token)})`),
   'mutex.reclaimed': (e, g) =>
-    say('warn', `${g.does('take')} the lock back from ${g.nameOf(e.from)}`, {
+    say('warn', `${g.does('take')} the lock back from ${g.nameOf(e.from)}${e.from === e.node ? ' (itself)' : ''}`, {
       reason: e.why === 'crashed' ? 'it seems to be down' : 'its lease expired',
     }),
   // The `term` of this event counts the lock's tokens. It is not the leader's term.
   'mutex.regenerated': (e, g) =>
     sayWithDetail(e.instead === null ? 'plain' : 'warn', `${g.does('create')} a new token`, ' for the lock'),
   'mutex.fenced': (e, g) =>
-    say('warn', `the ledger ${g.conjugate('reject')} ${g.possessive} write with ${describeToken(e.token)}`, {
+    say('warn', `the ledger ${g.conjugate('reject')} ${g.possessive} write with ${nameToken(e.token)}`, {
       brief: `the ledger ${g.conjugate('reject')} ${g.possessive} write: it has seen a newer fencing token`,
-      reason: `the ledger has already seen ${describeToken(e.highest)}`,
+      reason: `the ledger has already seen ${nameToken(e.highest)}`,
     }),
   'mutex.unwritten': (_, g) =>
     say('bad', `${g.does('leave')} the critical section without writing`, { reason: 'the ledger does not answer' }),
@@ -225,12 +224,12 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
     e.stale
       ? say(
           'bad',
-          `${g.subject}accepted a stale write from ${g.nameOf(e.from)} with ${describeToken(e.token)}, because fencing is off`,
+          `${g.subject}accepted a stale write from ${g.nameOf(e.from)} with ${nameToken(e.token)}, because fencing is off`,
         )
       : say('plain', `${g.subject}accepted a write from ${g.nameOf(e.from)}`),
   'ledger.refused': (e, g) =>
-    say('warn', `${g.subject}rejected a stale write from ${g.nameOf(e.from)} with ${describeToken(e.token)}`, {
-      reason: `it has already seen ${describeToken(e.highest)}`,
+    say('warn', `${g.subject}rejected a stale write from ${g.nameOf(e.from)} with ${nameToken(e.token)}`, {
+      reason: `it has already seen ${nameToken(e.highest)}`,
     }),
 
   'clock.fault': describeClockFault,
@@ -254,7 +253,12 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
       reason: e.why === 'frozen' ? 'its clock has stopped' : 'its clock is too far from the others',
     }),
   'berkeley.readmitted': (_, g) => say('good', `${g.does('include')} ${g.objects} in the average again`),
-  'cristian.read': (e, g) => describeCorrection(e, g, `, after a round trip of ${g.formatSpan(e.roundTrip)}`),
+  'cristian.read': (e, g) =>
+    describeCorrection(
+      e,
+      g,
+      `, after a round trip of ${g.formatSpan(e.roundTrip)}${e.samples > 1 ? ` (the shortest of ${e.samples})` : ''}`,
+    ),
   'cristian.failed': (e, g) =>
     say('warn', `${g.subject}could not read the clock of ${g.nameOf(e.of)}`, { reason: readingFailures[e.reason] }),
   'cristian.disproved': (e, g) =>

@@ -27,8 +27,7 @@ import type { Verdict } from '../../checkers/verdict.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../../core/protocol.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../core/time.ts';
 import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
-import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { zeroCount } from '../../runtime/history.ts';
+import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {

@@ -30,8 +30,7 @@ import {
   type TrueTime,
 } from '../../core/time.ts';
 import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
-import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { zeroCount } from '../../runtime/history.ts';
+import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
 import { Waits } from '../report/waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';

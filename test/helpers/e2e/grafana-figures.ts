@@ -125,7 +125,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Clock status': {
     figures: (state) => byNode(runningClocks(state), (node) => statusTexts[shownStatusOf(node, state)]),
   },
-  'Clock spread now (limit: 10 ms)': {
+  'Spread of members (limit: 10 ms)': {
     tolerance: 0.0002,
     figures: ({ spreadUs }) =>
       spreadUs === null ? {} : { [spreadUs <= maxInSyncUs ? 'clocks agree' : 'clocks differ']: spreadUs / 1e6 },
@@ -167,15 +167,15 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Entries in 1 min': minuteCount('entries', ({ mutex }) => mutex?.entries),
   'Overlaps in 1 min': minuteCount('overlaps', ({ ledger }) => ledger?.overlaps),
   'Writes refused in 1 min': minuteCount('refused', ({ ledger }) => ledger?.refused),
-  'Stale writes in 1 min': minuteCount('stale', ({ ledger }) => ledger?.stale),
-  'Active faults': {
+  'Unsafe writes in 1 min': minuteCount('stale', ({ ledger }) => ledger?.stale),
+  'Lasting link or clock faults': {
     figures: ({ faults }) =>
       named(
         faults.map(({ verb }) => verb),
         1,
       ),
   },
-  'Messages lost in 5 s': {
+  'Lost on links in 5 s': {
     period: 5,
     // The panel divides two rates, which Prometheus extrapolates.
     tolerance: 0.02,
@@ -190,7 +190,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
       byNode(membersOf(state), ({ name, up }) => {
         const side = sidesOf(state).find((each) => each.includes(name));
         const missed = membersOf(state).filter((peer) => !peer.up || side?.includes(peer.name) === false).length;
-        return !up ? 'not running' : missed === 0 ? 'reaches all' : `cannot reach ${missed}`;
+        return !up ? 'not running' : missed === 0 ? 'reaches all' : `misses ${missed} peer${missed > 1 ? 's' : ''}`;
       }),
   },
 };

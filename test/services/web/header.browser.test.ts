@@ -55,6 +55,6 @@ it('reports a lost connection to the console, and still fits', async () => {
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
   await page.locator('.now .sentence', { hasText: 'Lockstep does not answer' }).waitFor();
-  await page.locator('.instant', { hasText: /last update \d.* ago/ }).waitFor();
+  await page.locator('.instant', { hasText: /connection lost \d.* ago/ }).waitFor();
   for (const width of widths) expect(await overflowAt(width), `${width}`).toBeLessThanOrEqual(0);
 });

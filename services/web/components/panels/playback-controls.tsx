@@ -110,7 +110,7 @@ function PlayheadTime() {
   );
 }
 
-/** Shows the time since the connection was lost, which is the age of the displayed data. */
+/** Shows the time since the connection was lost. */
 function LastUpdate() {
   const since = useSignal({ lostMs: performance.now(), nowMs: performance.now() });
   useEffect(() => {
@@ -119,7 +119,7 @@ function LastUpdate() {
   }, []);
   return (
     <span class="unheard">
-      last update {format.formatRoughDuration((since.value.nowMs - since.value.lostMs) * 1_000)} ago
+      connection lost {format.formatRoughDuration((since.value.nowMs - since.value.lostMs) * 1_000)} ago
     </span>
   );
 }

@@ -98,6 +98,9 @@ export function SpaceTimeDiagram() {
     <section class="strip" aria-label="Space-time diagram" ref={host}>
       <div class="tools">
         <MessageFilter />
+        {store.playback.motion.value === 'live' && (
+          <span class="soft lag-note">The texts above can be half a second behind this diagram.</span>
+        )}
         <button
           type="button"
           class="axis-choice"

@@ -69,17 +69,18 @@ interface FaultyLinkLineProps {
   readonly to: Point;
 }
 
-/** A cut link has a gap in the middle. A degraded link is a double line. */
+/** A cut link has a gap beside the middle, because other links cross there. A degraded link is a double line. */
 function FaultyLinkLine({ link: { is }, from, to }: FaultyLinkLineProps) {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const gap = length / 10;
   return (
     <g class={is} transform={`translate(${middle.x.toFixed(1)} ${middle.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}>
       {is === 'cut' ? (
         <>
-          <path d={`M${-length / 2} 0H-12M12 0H${length / 2}`} />
-          <path class="scissors-mark" d="M-5 -7L5 7M5 -7L-5 7" />
+          <path d={`M${-length / 2} 0H${gap - 12}M${gap + 12} 0H${length / 2}`} />
+          <path class="scissors-mark" transform={`translate(${gap} 0)`} d="M-5 -7L5 7M5 -7L-5 7" />
         </>
       ) : (
         <path d={`M${-length / 2} -2.5H${length / 2}M${-length / 2} 2.5H${length / 2}`} />

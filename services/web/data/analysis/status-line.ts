@@ -4,7 +4,13 @@
  * follows in a second sentence.
  */
 
-import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
+import {
+  type Problem,
+  problemsOf,
+  type Severity,
+  splitByStanding,
+  worstOf,
+} from '../../../../shared/checkers/standing.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { describeFault } from '../../text/faults.ts';
@@ -59,8 +65,9 @@ function describePresent(
   // Slow links give error bounds so wide that clocks can stay far apart within them.
   if ((spreadUs ?? 0) > maxInSyncUs)
     return { text: `${leader} is the leader, and the clocks are ${spread} apart.`, tone: 'plain' };
+  const { atRisk, undecided } = splitByStanding(state.verdicts);
   return {
-    text: `All is well: ${leader} is the leader, and the members’ clocks agree within ${spread}.`,
+    text: `${atRisk.length + undecided.length === 0 ? 'All is well: ' : ''}${leader} is the leader, and the members’ clocks agree within ${spread}.`,
     tone: 'good',
   };
 }

@@ -7,11 +7,11 @@
  */
 
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
-import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
+import { describeToken, type FencingToken, formatTerm, type Term } from '../../../../shared/core/protocol.ts';
 import { isNote } from '../../../../shared/runtime/history.ts';
 import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { describeFault } from '../../text/faults.ts';
-import { formatShortToken, formatTermNumber } from '../../text/format.ts';
+import { formatTermNumber } from '../../text/format.ts';
 import { lastUpTo, retentionUs } from './series.ts';
 
 export const barKinds = ['up', 'leads', 'election', 'round', 'wanted', 'held', 'lapsed', 'stalled'] as const;
@@ -153,6 +153,8 @@ export class Lanes {
           this.bars(id, 'leads').length === 0 && last !== null && last.term === nodeTerm
             ? last.beganUs + last.durationUs
             : atUs;
+        // The events can be ahead of the snapshot, and may have ended this leadership already.
+        if (leader === name && this.at(id, 'leads', atUs)?.term === nodeTerm) continue;
         if (leader === name)
           this.#open(id, 'leads', Math.min(atUs, ledSinceUs), `term ${formatTermNumber(nodeTerm)}`, nodeTerm);
         else if (leader !== null) this.#endLeadership(id, atUs);
@@ -243,7 +245,7 @@ export class Lanes {
       if (last !== undefined && this.#incarnations.get(node) === incarnation)
         for (const kind of barKinds) {
           const bar = this.bars(node, kind).at(-1);
-          if (kind !== 'up' && bar?.toUs === last.toUs)
+          if (kind !== 'up' && kind !== 'stalled' && bar?.toUs === last.toUs)
             this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
         }
       this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '' });
@@ -311,16 +313,11 @@ export class Lanes {
     const lane = this.#bars.get(bar.node) ?? new Map<BarKind, Bar[]>();
     const bars = lane.get(bar.kind) ?? [];
     this.#bars.set(bar.node, lane.set(bar.kind, bars));
-    bars.splice(lastUpTo(bars, bar.fromUs, startOf) + 1, 0, bar);
+    const index = lastUpTo(bars, bar.fromUs, startOf) + 1;
+    bars.splice(index, 0, { ...bar, toUs: Math.min(bar.toUs, bars[index]?.fromUs ?? bar.toUs) });
     const old = bars.findIndex(({ toUs }) => toUs > bar.fromUs - retentionUs);
     if (old > 50) bars.splice(0, old);
   }
 }
 
-function tokenLabel(value: unknown): string {
-  const { term: of, count } = (value ?? {}) as {
-    readonly term?: { readonly number: number; readonly node: number; readonly incarnation: number };
-    readonly count?: number;
-  };
-  return of === undefined ? '' : formatShortToken(`${of.number}.${of.node}.${of.incarnation}/${count}`);
-}
+const tokenLabel = (token: unknown): string => (token == null ? '' : describeToken(token as FencingToken));

@@ -31,7 +31,7 @@ export function rowsOf(
   while (rows.length < maxRows && (e >= 0 || m >= 0)) {
     const [event, message] = [events.get(e), messages?.get(m)];
     let row: Row;
-    if (message === undefined || (event !== undefined && event.trueUs >= message.sentUs)) {
+    if (message === undefined || (event !== undefined && event.trueUs > message.sentUs)) {
       if (event === undefined) break;
       e -= 1;
       row = { atUs: event.trueUs, node: event.node, kind: event.kind, text: describe.event(event), event };

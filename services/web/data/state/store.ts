@@ -173,8 +173,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       updateDisplay(nowMs);
   }
 
-  function reportChange({ text, tone, label }: Change, atUs: number): void {
-    logHistory.add({ atUs, topic: `change.${label}`, text, tone });
+  function reportChange({ text, tone, label, atUs }: Change, seenUs: number): void {
+    logHistory.add({ atUs: atUs ?? seenUs, topic: `change.${label}`, text, tone });
     // A simulated run is computed ahead, so its changes are announced only when they are shown.
     if (!isSimulatedRun()) announcement.value = text;
   }

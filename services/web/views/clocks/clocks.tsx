@@ -23,7 +23,9 @@ import './clocks.css';
 
 /** Whether a clock is on its way to a large adjustment that it has received. */
 const isSlewing = ({ nodes }: StateView): boolean =>
-  nodes.some(({ clock }) => clock.slewing && Math.abs(clock.offsetUs ?? 0) > maxInSyncUs / 2);
+  nodes.some(
+    ({ clock }) => clock.slewing && (clock.status === 'catching-up' || Math.abs(clock.offsetUs ?? 0) > maxInSyncUs / 2),
+  );
 
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;

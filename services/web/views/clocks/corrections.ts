@@ -85,13 +85,13 @@ export function lastApartUs({ events, highlights }: Pick<Store, 'events' | 'high
  * for the last one in any case. Of several small corrections, that of `preferred` is taken.
  */
 export function findCorrection(
-  { events, highlights }: Pick<Store, 'events' | 'highlights'>,
+  { events, highlights, switches }: Pick<Store, 'events' | 'highlights' | 'switches'>,
   { nodes }: Pick<StateView, 'nodes'>,
   algorithm: string,
   atUs: number,
   { preferred, isLast = false }: { readonly preferred?: number | undefined; readonly isLast?: boolean } = {},
 ): Correction | undefined {
-  const fromUs = lastApartUs({ events, highlights }, atUs);
+  const fromUs = Math.max(lastApartUs({ events, highlights }, atUs), switches.lastUs('clock', atUs));
   const { togetherUs = 0 } = highlights.convergences.at(atUs) ?? {};
   const isApart = togetherUs === null || togetherUs > atUs;
   const sinceUs = Math.min(atUs - lookBackUs.inSync, isApart ? Math.max(fromUs, atUs - lookBackUs.apart) : atUs);
@@ -100,7 +100,7 @@ export function findCorrection(
   );
   const last = all.at(-1);
   if (last === undefined || (isRefusal(last) && algorithm === 'berkeley')) return last;
-  // A large correction from before the clocks last moved apart answered another fault.
+  // A large correction from before the clocks last moved apart, or before a switch, does not explain the present.
   const large = isLast ? [] : all.filter((one) => isLarge(one) && one.event.trueUs >= fromUs);
   // The corrections that follow one fault come within a few periods.
   const latest = large.filter(({ event }) => event.trueUs > (large.at(-1)?.event.trueUs ?? 0) - 5_000_000);

@@ -2,6 +2,7 @@
 
 import { toOffset } from '../../../../shared/core/offset.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { ConsoleEvent, NodeView } from '../../../console/protocol/live-frames.ts';
 import { agreeingClocks } from '../../data/analysis/agreeing-clocks.ts';
 import { markAt, type OffsetRow, type Picture } from '../../lessons/pictures.ts';
@@ -54,7 +55,9 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const averageUs = rule === 'mean' ? meanOf(terms, Number(event.average)) : round(event.average);
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
   const leftOut =
-    terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
+    terms.length < read.length
+      ? ' If most clocks agree, one that is far from them, or is not yet trusted, is left out.'
+      : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,
@@ -172,7 +175,12 @@ export function explainOffsets(subject: string, outcome: string, clocks: readonl
   return {
     subject,
     outcome,
-    picture: { kind: 'offsets', reference: 'the leader’s clock', rows, minRangeUs },
+    picture: {
+      kind: 'offsets',
+      reference: leadersOf({ nodes: clocks }).length > 1 ? 'the clock of each node’s own leader' : 'the leader’s clock',
+      rows,
+      minRangeUs,
+    },
     working: [],
     key: 'These are the true offsets now. A clock that is ahead has a positive offset.',
   };

@@ -12,6 +12,7 @@ import type { Store } from '../../data/state/store.ts';
 import { arrowsOf } from '../../lessons/pictures.ts';
 import { familyOf } from '../../styles/message-style.ts';
 import { messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
+import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatShortDuration } from '../../text/format.ts';
 import { type Entry, hasEnded, hasEntered, type Scene } from './scene.ts';
 
@@ -134,10 +135,13 @@ export function entryDiagramOf(
   const bars = entries.flatMap((entry): readonly Bar[] => {
     const { node, requestUs, enterUs, endUs } = entry;
     const text = entry === subject && scene.inside.length > 1 ? '' : 'inside';
-    const wait = { node, kind: 'waits', fromUs: requestUs, untilUs: until(Math.min(enterUs, endUs)) } as const;
+    // The last arrow can end after the subject's exit, and let the next node in.
+    const isLetIn =
+      enterUs <= toUs || arrows.some((arrow) => arrow.to === node && Math.abs(arrow.endUs - enterUs) < sameStepUs);
+    const wait = { node, kind: 'waits', fromUs: requestUs, untilUs: isLetIn ? enterUs : until(endUs) } as const;
     return [
       ...(enterUs > Math.max(requestUs, fromUs) ? [wait] : []),
-      ...(enterUs <= toUs ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const] : []),
+      ...(isLetIn ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const] : []),
     ];
   });
   const absences = lanes.flatMap(({ id }): readonly Bar[] => {
@@ -186,13 +190,10 @@ export function describeEntry(
 }
 
 /** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. `age` is a text such as `3 s ago`. */
-export function describeRecovery(
-  { kind, node, instead, from, why }: ConsoleEvent,
-  nameOf: (id: unknown) => string,
-  age: string,
-): string {
-  if (kind === 'mutex.reclaimed')
-    return `${nameOf(node)} took the lock back from ${nameOf(from)} ${age}, because ${why === 'lapsed' ? 'the lease had expired' : 'it suspected a crash'}.`;
+export function describeRecovery(event: ConsoleEvent, nameOf: (id: unknown) => string, age: string): string {
+  const { kind, node, instead } = event;
+  const { brief, reason } = toWebSentence(event, nameOf) ?? {};
+  if (kind === 'mutex.reclaimed') return `${brief} ${age}: ${reason}.`;
   return instead === null
     ? `The lock began without a token, so ${nameOf(node)} created the first one ${age}.`
     : `No node that answered had the token, so ${nameOf(node)} created a new one ${age}.`;

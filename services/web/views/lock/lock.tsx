@@ -125,6 +125,12 @@ function LockPictures({
         }
       >
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
+        {!isByTimestamp && scene.inside.some(({ token }) => token !== '') && (
+          <p class="key">
+            A fencing token is shown in short. The ledger also compares the last switch and the issuer, so the numbers
+            can begin again.
+          </p>
+        )}
       </Picture>
       {scene.subject === undefined || scene.subject.requestUs < switchUs ? (
         <Picture
@@ -195,7 +201,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
       </div>
       <p class="key">
         Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
-        serves another node. A dashed arrow did not arrive, and is not counted.
+        serves another node; not all of those are drawn. A dashed arrow did not arrive, and is not counted.
       </p>
     </Picture>
   );

@@ -3,6 +3,7 @@
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
+import { describeChange } from '../../../console/protocol/changes.ts';
 import { type ChangeView, type ConvergenceView, spreadOf } from '../../../console/protocol/highlights.ts';
 import { niceStep } from '../../components/spacetime/scale.ts';
 import { type Size, useSize } from '../../components/widgets/use-size.ts';
@@ -11,21 +12,20 @@ import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatRoughDuration, formatShortDuration, formatShortOffset } from '../../text/format.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples, spreadOut } from './clock-curves.ts';
-import { describeChange } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
-/** The difference of the chart's rounded labels, if only rounding separates it from the largest spread. */
-function labelledPeakOf({ samples, peakUs }: ClockCurves): number {
+/** The difference of the chart's rounded labels. */
+function labelledSpreadOf({ samples }: ClockCurves): number {
   const firsts = (samples[0]?.errorsUs ?? []).map(
     (_, i) => samples.find(({ errorsUs }) => errorsUs[i] != null)?.errorsUs[i] ?? null,
   );
-  const spreadUs = spreadOf(firsts.map((us) => us && Math.round(us / 1_000) * 1_000));
-  return Math.abs(spreadUs - peakUs) <= 2_000 ? spreadUs : peakUs;
+  return spreadOf(firsts.map((us) => us && Math.round(us / 1_000) * 1_000));
 }
 
 function describePast({ cause, nodes, fromUs }: ConvergenceView, curves: ClockCurves, atUs: number): string {
-  if (curves.peakUs <= maxInSyncUs) return '';
-  const [apart, age] = [`${formatShortDuration(labelledPeakOf(curves))} apart`, formatAge(atUs - fromUs)];
+  const spreadUs = labelledSpreadOf(curves);
+  if (spreadUs <= maxInSyncUs) return '';
+  const [apart, age] = [`${formatShortDuration(spreadUs)} apart`, formatAge(atUs - fromUs)];
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
   if (cause === 'jump' && nodes.length > 1) return `They were scrambled ${age}, to ${apart}.`;
@@ -35,6 +35,8 @@ function describePast({ cause, nodes, fromUs }: ConvergenceView, curves: ClockCu
 /** The chart can show the work of an algorithm that no longer runs. */
 function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
   const drawn = store.switches.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
+  if (name === 'berkeley' && drawn === name && convergence?.nodes.length === 1)
+    return `${describeRule(name)} It can leave out a clock that is far from the others.`;
   if (name === undefined || name === 'program' || drawn === name) return describeRule(name);
   const past = drawn === undefined ? '' : `That was with ${titleOf(drawn)}. `;
   return `${past}Now the cluster runs ${describeRule(name)} Scramble the clocks to see it.`;

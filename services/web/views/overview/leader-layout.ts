@@ -1,7 +1,6 @@
 /** Places the members in the Overview's picture of the leader, and writes its sentences. Lengths are in pixels. */
 
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import type { ChangeView } from '../../../console/protocol/highlights.ts';
 import { isLeading } from '../../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 
@@ -82,18 +81,4 @@ export function describeLeaders(leaders: readonly NodeView[]): string {
   return leaders.length === 1
     ? `${names} is the leader`
     : `${leaders.length === 2 ? 'Two' : leaders.length} leaders: ${names}`;
-}
-
-const maxNames = 3;
-
-/** A clause in the past tense, such as `master crashed`. */
-export function describeChange({ kind, nodes }: ChangeView, all: readonly NodeView[]): string {
-  if (kind === 'partitioned') return 'The network was split';
-  if (kind === 'healed') return 'The network was healed';
-  if (kind === 'started' && nodes.length > 1) return 'The cluster started';
-  const changed = nodes.flatMap((node) => all.filter(({ id }) => id === node));
-  const subject = nodes.length > maxNames ? `${nodes.length} nodes` : formatAll(changed.map(({ name }) => name));
-  if (kind !== 'silent') return `${subject} ${kind}`;
-  const isPause = changed.every(({ state }) => state === 'paused');
-  return `${subject} ${isPause ? `${nodes.length === 1 ? 'was' : 'were'} paused` : 'became unreachable'}`;
 }

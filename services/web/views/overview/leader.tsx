@@ -1,5 +1,6 @@
 /** The Overview's picture of the members: who leads, who follows whom, and who is down. */
 
+import { describeChange } from '../../../console/protocol/changes.ts';
 import { isLeading, leadersOf } from '../../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
@@ -9,7 +10,7 @@ import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
-import { describeChange, describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
+import { describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 import { timeLeft } from './timeouts.ts';
 
@@ -136,7 +137,10 @@ function Members({
       {timeouts.some((left) => left >= 0) && <p class="timeouts-note">No heartbeat: the time-outs run down.</p>}
       {hostCommand !== undefined && (down.length === 0 || hasOwnButtons) && (
         <p class="restart-all">
-          To bring it back, type <code>{hostCommand}</code>
+          {places[hostCommands.indexOf(hostCommand)]?.node.state === 'unreachable'
+            ? 'If you paused it'
+            : 'To bring it back'}
+          , type <code>{hostCommand}</code>
         </p>
       )}
       {down.length > 0 && !hasOwnButtons && (

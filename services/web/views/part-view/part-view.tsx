@@ -5,6 +5,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import type { Part } from '../../data/history/log.ts';
 import { openView, store } from '../../data/state/model.ts';
@@ -75,6 +76,7 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
     <div class={`part-status ${tone}`}>
       <p>
         <Icon /> <strong>{status.text}</strong> {describeFaults(state)}
+        {status.violated.length > 0 && ` ${describeCheckDelay(state)}`}
       </p>
       {verdicts !== undefined && (
         <button type="button" onClick={() => openView('verdicts')}>

@@ -91,7 +91,7 @@ export function Cause({ verdict, cause, isPast }: Judgement & { readonly isPast?
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
   const label =
     verdict === 'inconclusive'
-      ? 'Undecided, because'
+      ? 'It is not known whether there is a bug, because'
       : verdict === 'at-risk'
         ? 'But'
         : isPast

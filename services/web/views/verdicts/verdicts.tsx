@@ -1,5 +1,6 @@
 /** The Verdicts view: what is wrong now, what went wrong earlier and what holds, beside the faults that led to it. */
 
+import { recurrenceGap } from '../../../../shared/checkers/limits.ts';
 import { type Problem, problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
@@ -13,6 +14,8 @@ import { verdictLineOf } from '../overview/summary-lines.ts';
 import { incidentsOf } from './incidents.ts';
 import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
+
+const recurrenceNote = `A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it.`;
 
 export function Verdicts() {
   const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
@@ -28,10 +31,11 @@ export function Verdicts() {
           <Icon /> {text}
         </h2>
         <p class="soft">
-          An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break.{' '}
-          {describeCheckDelay({ checkDelayUs })}
+          An invariant is a promise of an algorithm, so a switch changes the list. Each depends on assumptions, which a
+          fault can break. {describeCheckDelay({ checkDelayUs })}
         </p>
         <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
+        {problems.some(({ when }) => when === 'now') && <p class="soft">{recurrenceNote}</p>}
         <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
         {problems.some(({ when, of }) => when === 'earlier' && of.rule.startsWith('election.')) && (
           <p class="soft">Every election interrupts election.agreement, so it is listed only while it does not hold.</p>

@@ -3,6 +3,7 @@
  * algorithm.
  */
 import { describe, expect, it } from 'vitest';
+import { describeChange } from '../../../../services/console/protocol/changes.ts';
 import { spreadOf } from '../../../../services/console/protocol/highlights.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
@@ -17,7 +18,7 @@ import {
   keyOf,
   selectMessages,
 } from '../../../../services/web/views/overview/election-diagram.ts';
-import { describeChange, layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
+import { layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';

@@ -3,8 +3,12 @@
 import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
 import { notedState } from '../../../../../shared/core/node-state.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
-import type { HistoryEvent, MessageCount } from '../../../../../shared/runtime/history.ts';
-import { messageOutcomes, zeroCount } from '../../../../../shared/runtime/history.ts';
+import {
+  type HistoryEvent,
+  type MessageCount,
+  messageOutcomes,
+  zeroCount,
+} from '../../../../../shared/runtime/history.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { settingsOf } from '../../../../../shared/runtime/node/setup.ts';
 import { electionConfigOf } from '../../../../../shared/runtime/tuning.ts';

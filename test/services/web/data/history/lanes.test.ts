@@ -138,3 +138,22 @@ describe('a web UI that receives old events between snapshots', () => {
     ]);
   });
 });
+
+it('ends a leadership at its event, although an older snapshot arrives afterwards', () => {
+  at(100, 'election.elected', { leader: 1, term });
+  at(300, 'election.elected', { leader: 1, term: { ...term, number: 3 } });
+  at(400, 'election.stepped-down');
+  lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' })] }), 200, 0);
+  expect(bars('leads')).toEqual([
+    [100, 300, 'term 2'],
+    [300, 400, 'term 3'],
+  ]);
+});
+
+it('does not continue a stall after the next silence', () => {
+  at(100, 'clock.status');
+  at(900, 'heartbeat.stalled', { gap: 500 });
+  at(900, 'node.silent', { state: 'unreachable' });
+  at(2_000, 'clock.status');
+  expect(bars('stalled')).toEqual([[400, 900, 'stalled']]);
+});
