@@ -116,6 +116,7 @@ export const ntp: Calculation = {
         '',
         `The client adds the offset, so at T4 it sets its clock to ${newTime}.`,
         `The true offset is between ${signed(best.back)} and ${signed(best.there)}.`,
+        "This is NTP's offset: the server's clock minus the client's.",
         ...(combined === undefined
           ? []
           : [
