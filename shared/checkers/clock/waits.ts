@@ -113,7 +113,8 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
    */
   function findPause(nodes: readonly NodeId[], since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
     const paused = nodes.find((node) => {
-      const clock = faults.isComplete || cluster.detectorStateOf(node).size > 0 ? undefined : clocks.get(node);
+      const hasHeartbeats = cluster.members.has(node) && cluster.detectorStateOf(node).size > 0;
+      const clock = faults.isComplete || hasHeartbeats ? undefined : clocks.get(node);
       return clock !== undefined && (isSilent(node, clock, at) || (clock.lastSilentAt ?? since - 1) >= since);
     });
     if (paused === undefined) return undefined;

@@ -300,3 +300,17 @@ describe('a file that does not name clock.progress or clock.convergence', () => 
     expect(play({ ...cutOff, expect: { verdicts } }).held).toBe(held),
   );
 });
+
+it('finds no bug in a real device that falls silent, even if its history has an event of a failure detector', () => {
+  const run = runScenario(scenarioOf({ ...device, election: 'bully', span: '60s' }));
+  const { id } = run.scenario.nodes.find(({ name }) => name === 'd');
+  const last = run.history.findLast(({ node, trueUs }) => node === id && trueUs < seconds(20));
+  const history = run.history
+    .filter(({ node, trueUs }) => node !== id || trueUs <= last.trueUs)
+    .flatMap((event) => (event === last ? [event, { ...event, kind: 'heartbeat.trusted', peer: 1 }] : [event]));
+  const { verdicts } = checkRun({ ...run, history, hasUnknownFaults: true });
+  expect(verdicts.find(({ rule }) => rule === 'clock.progress')).toMatchObject({
+    verdict: 'expected-violation',
+    cause: { assumption: 'no-long-pause' },
+  });
+});
