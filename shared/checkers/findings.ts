@@ -12,6 +12,7 @@
  */
 
 import type { Assumption } from '../core/assumptions.ts';
+import type { NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
 import { type BrokenAssumption, type BrokenAssumptions, type Cause, isInferredRestart } from './broken-assumptions.ts';
@@ -34,6 +35,8 @@ export interface Violation extends Cause {
   readonly or?: Cause | undefined;
   /** The cause, if the checker knows it, or the reason why the checker cannot decide whether this is a violation. */
   readonly unsure?: BrokenAssumption | undefined;
+  /** If a false suspicion is the cause, it is best named as that of this node about this peer. */
+  readonly suspicion?: readonly [by: NodeId, of: NodeId];
   readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
@@ -230,7 +233,11 @@ export class Findings {
     const damage = findLastingDamage(at);
     const first =
       disturbance === undefined || (own !== undefined && own.until >= at) ? (own ?? damage) : (damage ?? disturbance);
-    const best = first && isInferredRestart(first) && own !== undefined && !isInferredRestart(own) ? own : first;
+    const real = first && isInferredRestart(first) && own !== undefined && !isInferredRestart(own) ? own : first;
+    const isSuspicion = real?.assumption === 'accurate-detector';
+    const isDecisive = ({ of }: BrokenAssumption): boolean => of.join() === violation.suspicion?.join();
+    const best =
+      (isSuspicion && brokenAssumptions.findExplanation([real.assumption], violation, [], isDecisive)) || real;
     // No event records a setting or a planned fault, so its effect is the evidence.
     const shown = best?.proof.length === 0 ? { ...best, proof: own?.proof ?? [] } : best;
     return unsure ?? findBroken(orderingAssumptions) ?? shown ?? findBroken(observerAssumptions);

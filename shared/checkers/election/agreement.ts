@@ -133,7 +133,17 @@ export function agreement(
       algorithm === 'program' ? (lastAgreedAt ?? 0) : since,
     ) as TrueTime;
     const disturbed = { at, since: disturbedSince, about: cluster.ids, assumptions: disturbances };
-    return [{ at, since, calm, or: disturbed, description: says, proof: [] }];
+    return [
+      {
+        at,
+        since,
+        calm,
+        or: disturbed,
+        suspicion: [Math.max(...dissenting) as NodeId, leader],
+        description: says,
+        proof: [],
+      },
+    ];
   }
 
   return {

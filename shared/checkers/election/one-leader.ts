@@ -28,7 +28,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     if (first === undefined || second === undefined) return { longest: maxOverlap, violations: [] };
     const overlap = elapsed(second.trueUs, at);
     const times = occasions + (isCounted ? 0 : 1);
-    const often = times > 1 ? `; there were several leaders ${formatTimes(times)} in all` : '';
+    const often = times > 1 ? `; this invariant was violated ${formatTimes(times)} in all` : '';
     const description = `${cluster.formatLeader(first)} and ${cluster.formatLeader(second)} both led for ${formatSpan(overlap)}${often}`;
     const when = { at, since: second.trueUs };
     // A fault between the two leaders is the better cause. On a ring, any other fault can be the cause too.
@@ -36,6 +36,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
       ...when,
       of: [first.node, second.node],
       or: when,
+      suspicion: [second.node, first.node],
       calm: 'trusted',
       description,
       proof: [first, second],

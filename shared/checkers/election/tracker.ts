@@ -91,6 +91,8 @@ interface RunningElection {
   readonly down: readonly NodeId[];
   /** A running node that another node suspected when the election began. A ring election skips such a node. */
   readonly skipped: NodeId | undefined;
+  /** Whether it has the number of a disturbed election, in which a node still waits for the result. */
+  readonly isContinuation: boolean;
   last: TrueTime;
   followed: TrueTime | undefined;
   /** Whether some node accepted a new term. */
@@ -194,6 +196,11 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       began: at,
       down: cluster.down,
       skipped: cluster.falselySuspected,
+      isContinuation:
+        finished?.verdict.verdict === 'expected-violation' &&
+        newestElection !== undefined &&
+        !isDecided(newestElection) &&
+        newestElection.starts.some((start) => start.number === number),
       last: at,
       followed: undefined,
       hasNewTerm: false,
@@ -299,6 +306,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     // has ended.
     if (outstanding > 0) return exemption('bounded-delay', 'messages are still in flight');
     if (outstanding < 0) return exemption('no-duplication', 'messages arrived twice');
+    if (election.isContinuation) return exemption('one-election', 'an earlier election had not finished');
     // A higher node challenged the winner although there was no fault. So the wrong node won, and the extra messages
     // must count as a violation.
     if (isChallenged) return undefined;

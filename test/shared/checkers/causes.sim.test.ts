@@ -47,6 +47,21 @@ it.each([
     { nodes: 3, election: 'bully', timeline: ['3s partition kmc,mit/tapmi', '3.1s lose all 0.02'], span: '10s' },
     /is cut$/,
   ],
+  [
+    'the suspicion that made the second leader, not the opposite one, which lasted longer',
+    'election.one-leader',
+    {
+      nodes: 3,
+      election: 'bully',
+      timeline: [
+        '3s partition tapmi:kmc,mit --for 8s',
+        '3s partition mit:tapmi --for 10s',
+        '3s partition kmc:tapmi --for 9s',
+      ],
+      span: '15s',
+    },
+    /^mit suspected tapmi/,
+  ],
 ])('names %s', (_, rule, fields, cause) =>
   expect(verdictOn(rule, fields)).toMatchObject({
     verdict: 'expected-violation',

@@ -8,6 +8,7 @@ it.each([
   ['ring', 251, 'p4 was up, but was believed to be down'],
   ['bully', 661, 'p7 started'],
   ['bully', 598, 'which was running'],
+  ['chang-roberts', 40900005, 'an earlier election had not finished'],
 ] as const)('%s, seed %i: %s', (algorithm, seed, why) => {
   const costs = electionCostVerdicts(algorithm, seed);
   expect(costs.filter((cost) => bugPattern.test(cost))).toEqual([]);
