@@ -22,6 +22,9 @@ export const kindOf = (choice: AlgorithmVariable): string =>
 /** Clocks that are further apart than this are not in sync. It equals `maxInSyncUs` of the console. */
 export const maxInSyncSeconds = 0.01;
 
+/** A subquery over each second of a range. Without the offset, Prometheus 2 would include both ends. */
+const everySecondOf = (range: string): string => `[${range}:1s] offset -1ms`;
+
 /**
  * The exact increase of a counter over ten seconds (eleven scrapes). PromQL's `increase` extrapolates, so it could
  * report 10 events when there were 9. For a process that started within the ten seconds, the increase is taken from
@@ -36,7 +39,7 @@ export function exactIncrease(counter: string, by?: string): string {
   const wasRunning = '(last_over_time(process_start_time_seconds[11s]) < bool time() - 10)';
   const before = `${sum} (min_over_time(${counter}[11s]) * on (node) group_left() ${wasRunning})`;
   const hasWatched = 'last_over_time(process_start_time_seconds[1m] offset 10s)';
-  return `max_over_time((${sum} (last_over_time(${counter}[11s])) - ${before} and on () ${hasWatched})[$__interval:1s])`;
+  return `max_over_time((${sum} (last_over_time(${counter}[11s])) - ${before} and on () ${hasWatched})${everySecondOf('$__interval')})`;
 }
 
 /**
@@ -44,10 +47,10 @@ export function exactIncrease(counter: string, by?: string): string {
  * a node that has restarted keeps what it counted before. The first scrape of a new process counts in full.
  */
 export const countInLastMinute = (counter: string): string =>
-  `sum_over_time(sum(${counter} - last_over_time(${counter}[1m] offset 1s) >= 0 or last_over_time(${counter}[1s]) * on (node) group_left() (time() - process_start_time_seconds < bool 60))[1m:1s])`;
+  `sum_over_time(sum(${counter} - last_over_time(${counter}[1m] offset 1s) >= 0 or last_over_time(${counter}[1s]) * on (node) group_left() (time() - process_start_time_seconds < bool 60))${everySecondOf('1m')})`;
 
 /** Averages an expression over every second of a graph step. Otherwise only the last second would be shown. */
-export const averageOverStep = (expr: string): string => `avg_over_time((${expr})[$__interval:1s])`;
+export const averageOverStep = (expr: string): string => `avg_over_time((${expr})${everySecondOf('$__interval')})`;
 
 /** Sets a label of every series to a fixed text. */
 export const labelled = (expr: string, label: string, text: string): string =>

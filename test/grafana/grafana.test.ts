@@ -63,7 +63,7 @@ describe('expressions', () => {
       if (type === 'stat') return;
       for (const { expr } of targets) {
         // An event between two steps is lost, unless a subquery samples every second or the range is in minutes.
-        const [, over = expr] = /^(?:max|avg)_over_time\((.+)\[\$__interval:1s\]\)$/.exec(expr) ?? [];
+        const [, over = expr] = /^(?:max|avg)_over_time\((.+)\[\$__interval:1s\] offset -1ms\)$/.exec(expr) ?? [];
         if (over === expr) expect(expr).not.toMatch(/\[\d+s\]/);
         // `increase` extrapolates.
         expect(over).not.toContain('increase(');

@@ -128,13 +128,16 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
         '15300ms': bully(0),
         '21700ms': bully(9),
         '25s': bully(9),
-        '30999ms': bully(9),
+        '30998ms': bully(9),
         '32200ms': bully(0),
       };
       expect(checkResults(live, scrapes, exactly)).toBe('ok');
       const estimated = 'sum by (kind) (increase(lockstep_messages_total[10s]))';
       expect(checkResults(estimated, scrapes, { '25300ms': bully(9) })).toContain('"bully.election"} 1E+01');
     });
+
+    test('does not reach back to the previous point of the graph', () =>
+      expect(checkResults(live, { [sent]: '100x20 109x60', [began]: old }, { '32s': bully(0) })).toBe('ok'));
 
     test('sums several nodes', () => {
       const others = {

@@ -10,7 +10,7 @@ import type { LimitsView } from '../../console/protocol/live-frames.ts';
 const dash = '–';
 /** A no-break space keeps a number and its unit on one line. */
 const gap = '\u00a0';
-const unbroken = (text: string): string => text.replace(' ', gap);
+export const unbroken = (text: string): string => text.replace(' ', gap);
 
 /** Larger numbers get fewer decimals, so that they have the same width. Microseconds do not matter at half a second. */
 const decimalsOf = (ms: number): number => (ms >= 99.95 ? 1 : 2);

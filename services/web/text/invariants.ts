@@ -42,7 +42,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Chandra and Toueg 1996',
   },
   'election.one-leader': {
-    statement: 'Unique leader: two nodes never both act as leader for longer than an election takes.',
+    statement: 'Unique leader: two nodes never both believe that they lead for longer than an election takes.',
     source: 'Garcia-Molina 1982',
   },
   'election.one-lease': {

@@ -74,7 +74,7 @@ function FaultyLinkLine({ link: { is }, from, to }: FaultyLinkLineProps) {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const gap = length / 10;
+  const gap = length / 25;
   return (
     <g class={is} transform={`translate(${middle.x.toFixed(1)} ${middle.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}>
       {is === 'cut' ? (

@@ -82,7 +82,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. An offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. Here an offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 

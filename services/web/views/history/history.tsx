@@ -24,7 +24,7 @@ const formatters = {
   event: (event: ConsoleEvent): string =>
     toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
   message: ({ kind, to, delayUs, outcome }: Message): string =>
-    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome} (${kind})${kind === 'ledger.write' ? '. An entry sends two: the first only reads the value.' : ''}`,
+    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome} (${kind})${kind === 'ledger.write' ? '. The first WRITE of an entry only reads the value.' : ''}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */

@@ -1,6 +1,7 @@
 /** The Overview's picture of the clocks: one line for each clock's error. Lengths are in pixels. */
 
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { formatWholeSpan } from '../../../../shared/core/time.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { describeChange } from '../../../console/protocol/changes.ts';
@@ -212,13 +213,25 @@ function Chart({
   ].filter(({ x, text }, i, all) =>
     all.slice(0, i).every((other) => Math.abs(other.x - x) > textWidth(text + other.text, 12) / 2 + 4),
   );
+  // The two halves of the axis have different scales.
+  const scaleText =
+    gap === undefined || gap.lengthUs < 1e6 ? 'time not to scale' : `${formatWholeSpan(gap.lengthUs)} left out`;
+  const changeText = change && describeChange(change, store.shown.value?.nodes ?? []);
   const notes = [
-    ...(change === undefined || changePosition === undefined
+    ...(changeText === undefined || changePosition === undefined
       ? []
-      : [{ x: xOf(changePosition), text: describeChange(change, store.shown.value?.nodes ?? []) }]),
-    ...(gap === undefined || gap.lengthUs < 1e6
-      ? []
-      : [{ x: xOf(gap.position), text: `${formatRoughDuration(gap.lengthUs).replace(/\.\d/, '')} left out` }]),
+      : [
+          {
+            x: Math.max(
+              xOf(changePosition),
+              gap !== undefined && changePosition > gap.position
+                ? xOf(gap.position) + textWidth(changeText, 12) / 2 + 12
+                : 0,
+            ),
+            text: changeText,
+          },
+        ]),
+    { x: xOf(gap?.position ?? 0.5) - textWidth(scaleText, 12) / 2 + 4, text: scaleText },
   ]
     .map(({ x, text }) => ({
       text,

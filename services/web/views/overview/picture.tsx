@@ -1,6 +1,7 @@
 /** What the three pictures of the Overview share: their frame, their button, and the instant that they show. */
 
 import type { ComponentChildren } from 'preact';
+import { formatWholeSpan } from '../../../../shared/core/time.ts';
 import { SendButton } from '../../components/widgets/send-button.tsx';
 import { simulatorApi } from '../../data/connection/api.ts';
 import type { OperatorCommand } from '../../data/control/commands.ts';
@@ -9,7 +10,7 @@ import { runProgress } from '../../data/playback/run-progress.ts';
 import { store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
-import { formatRoughDuration } from '../../text/format.ts';
+import { unbroken } from '../../text/format.ts';
 import './overview.css';
 
 interface Props {
@@ -41,8 +42,7 @@ export function useCoarseInstant(): number {
   return Math.max(store.playback.at(performance.now()), store.shownUs());
 }
 
-export const formatAge = (us: number): string =>
-  us < 1e6 ? 'just now' : `${formatRoughDuration(us).replace(/\.\d/, '')} ago`;
+export const formatAge = (us: number): string => (us < 1e6 ? 'just now' : `${unbroken(formatWholeSpan(us))} ago`);
 
 const isAtEnd = (atUs: number): boolean => isSimulated && runProgress.isOver && atUs >= runProgress.uptoUs;
 
