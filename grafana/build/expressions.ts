@@ -73,9 +73,9 @@ export function downTargets(matchers: string): string {
 export const fromConsole = (gauge: string): string =>
   `max by (node) (label_replace(${gauge} or ${gauge} offset 1s, "node", "$1", "peer", "(.*)"))`;
 
-/** The nodes that do not run, with the value 0. The scrapes decide only while the console has no answer. */
+/** The nodes that do not run, with the value 0. The scrapes decide only while the console is down, or awaits the node. */
 export function notRunning(matchers: string): string {
-  const states = `(${fromConsole('lockstep_console_node_state')} and on (node) up{job="lockstep",${matchers}})`;
+  const states = `(${fromConsole('lockstep_console_node_state')} != ${nodeStates.indexOf('starting')} and on (node) up{job="lockstep",${matchers}})`;
   return `(0 * (${states} != ${nodeStates.indexOf('running')}) or (max by (node) ${downTargets(matchers)} unless ${states}))`;
 }
 

@@ -5,7 +5,7 @@ import { absent, commandToTry, type Query, stat, timeline } from './panels.ts';
 import type { Panel } from './schema.ts';
 
 /** The console knows all nodes at one instant. While it is down, each node answers for itself. */
-const leads = `(${fromConsole('lockstep_console_node_leads')} or max by (node) (lockstep_election_is_leader))`;
+const leads = `(${fromConsole('lockstep_console_node_leads')} >= 0 or max by (node) (lockstep_election_is_leader))`;
 
 export const leader = (id: number): Panel =>
   stat({

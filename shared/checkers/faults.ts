@@ -430,7 +430,7 @@ function describeEffect(rule: LinkRule): string {
   const frames = rule.message === undefined ? 'messages' : `${rule.message} messages`;
   switch (rule.does) {
     case 'cut':
-      return 'is cut';
+      return 'was cut';
     case 'burst':
       return `loses bursts of ${frames}`;
     case 'hold':

@@ -298,7 +298,7 @@ describe('the console, without access to the engine', () => {
       verdicts.find(({ rule }) => rule === 'election.one-leader');
     await eventually('the verdict names the cut', DEADLINE, observed.latest, (state) => {
       const found = oneLeaderVerdict(state);
-      return found?.verdict === 'expected-violation' && found.detail.includes('is cut');
+      return found?.verdict === 'expected-violation' && found.detail.includes('was cut');
     });
     const healed = performance.now();
     await sendCommand('heal');

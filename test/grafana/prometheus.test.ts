@@ -280,19 +280,24 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
   });
 
   test('takes roles from the console, whatever the scrapes say, and from the nodes while the console is down', () => {
-    // mit misses scrapes from 10 s, and is killed at 20 s. The console is down from 30 s.
+    // The console first hears mit at 2 s. mit misses scrapes from 10 s, and is killed at 20 s. The console is down from 30 s.
     const scrapes = {
       'up{job="lockstep",role="member",node="kmc"}': '1x50',
       'up{job="lockstep",role="member",node="mit"}': '1x9 0x4 1x5 0x30',
       'lockstep_election_is_leader{node="kmc"}': '0x19 1x30',
       'lockstep_election_is_leader{node="mit"}': '1x9 stale _x4 1x5 stale',
       'lockstep_console_node_leads{peer="kmc"}': '0x19 1x9 stale',
-      'lockstep_console_node_leads{peer="mit"}': '1x19 0x9 stale',
+      'lockstep_console_node_leads{peer="mit"}': 'NaN NaN 1x17 0x9 stale',
       'lockstep_console_node_state{peer="kmc"}': '1x29 stale',
-      'lockstep_console_node_state{peer="mit"}': '1x19 4x9 stale',
+      'lockstep_console_node_state{peer="mit"}': '0 0 1x17 4x9 stale',
     };
     const [kmc, mit] = ['{node="kmc"}', '{node="mit"}'];
-    const roles = { '13s': { [kmc]: 0, [mit]: 1 }, '20s': { [kmc]: 1, [mit]: 3 }, '40s': { [kmc]: 1, [mit]: 3 } };
+    const roles = {
+      '1s': { [kmc]: 0, [mit]: 1 },
+      '13s': { [kmc]: 0, [mit]: 1 },
+      '20s': { [kmc]: 1, [mit]: 3 },
+      '40s': { [kmc]: 1, [mit]: 3 },
+    };
     expect(checkResults(queryOf('Role of each member'), scrapes, roles)).toBe('ok');
     const leaders = { '13s': { [mit]: 1 }, '20s': { [kmc]: 1 }, '40s': { [kmc]: 1 } };
     expect(checkResults(queryOf('Leader'), scrapes, leaders)).toBe('ok');

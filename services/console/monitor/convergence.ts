@@ -48,7 +48,7 @@ export class ConvergenceRecorder {
     const isSettled = view?.togetherUs != null && atUs - view.togetherUs > settledUs;
     if (view === null || previous === undefined) {
       const isStart = nodes.every(({ id, up }) => !up || changes.hasJustStarted(id, atUs));
-      this.#begin(isStart ? 'start' : 'console', [], sample);
+      this.#begin(isStart ? 'start' : 'console', [], sample, isStart ? Math.min(atUs, changes.firstStartUs) : atUs);
     } else if (isApart && stepped.length > 0) {
       const same = view.cause === 'jump' && atUs - view.fromUs < sameJumpUs ? view : undefined;
       this.#begin('jump', [...new Set([...(same?.nodes ?? []), ...stepped])], sample, same?.fromUs);
@@ -56,7 +56,10 @@ export class ConvergenceRecorder {
       this.#peakUs = Math.max(this.#peakUs, spreadOf(errorsUs));
       const togetherUs = isApart ? null : (view.togetherUs ?? atUs);
       const samples = this.#withSample(view, previous, sample);
-      if (togetherUs !== view.togetherUs || samples !== view.samples) this.view = { ...view, togetherUs, samples };
+      // A node that connects later may have started earlier.
+      const fromUs = view.cause === 'start' ? Math.min(view.fromUs, changes.firstStartUs) : view.fromUs;
+      if (togetherUs !== view.togetherUs || samples !== view.samples)
+        this.view = { ...view, fromUs, togetherUs, samples };
     } else if (
       spreadOf(errorsUs) > minRestartSpreadUs &&
       returned.length > 0 &&

@@ -19,13 +19,19 @@ export class ChangeRecorder {
   readonly #left = new Set<number>();
   /** When each node last started, if the console has that event. */
   readonly #startedUs = new Map<number, number>();
-  #start: ChangeView | undefined;
+  /** The last start of nodes, and when the console last saw a node join it. */
+  #start: (ChangeView & { readonly seenUs: number }) | undefined;
+  /** The earliest start that the console knows. */
+  firstStartUs = Number.POSITIVE_INFINITY;
   /** When a node last won an election. Changes on both sides of it stay apart. */
   #wonUs = 0;
 
   addEvent({ kind, how, node, leader, trueUs }: ConsoleEvent): void {
     if (kind === 'election.elected' && leader === node) this.#wonUs = Math.max(this.#wonUs, trueUs);
-    if (kind === 'node.started') this.#startedUs.set(node, trueUs);
+    if (kind === 'node.started') {
+      this.#startedUs.set(node, trueUs);
+      this.firstStartUs = Math.min(this.firstStartUs, trueUs);
+    }
     if (kind === 'node.stopped' && how === 'left') this.#left.add(node);
     // A quick restart falls between two snapshots, and its stop must not explain a later crash.
     else if (kind === 'node.started') this.#left.delete(node);
@@ -61,18 +67,19 @@ export class ChangeRecorder {
     const { view } = this;
     const start = this.#start;
     const isStarting =
-      start !== undefined && atUs - start.fromUs < startUs && (view?.kind === 'started' || view?.kind === 'silent');
+      start !== undefined && atUs - start.seenUs < startUs && (view?.kind === 'started' || view?.kind === 'silent');
     const isPartOfStart = isStarting && (kind === 'started' || kind === 'resumed');
     const others = isPartOfStart
       ? start.nodes
       : view?.kind === kind && atUs - view.fromUs < sameChangeUs && !(view.fromUs < this.#wonUs && this.#wonUs <= atUs)
         ? view.nodes
         : [];
+    const ownUs = kind === 'started' ? (this.#startedUs.get(node) ?? atUs) : atUs;
     this.view = {
       kind: isPartOfStart ? 'started' : kind,
-      fromUs: Math.max(atUs, view?.fromUs ?? 0),
+      fromUs: isPartOfStart ? Math.min(start.fromUs, ownUs) : Math.max(ownUs, view?.fromUs ?? 0),
       nodes: [...new Set([...others, node])],
     };
-    if (this.view.kind === 'started') this.#start = this.view;
+    if (this.view.kind === 'started') this.#start = { ...this.view, seenUs: atUs };
   }
 }

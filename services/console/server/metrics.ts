@@ -122,7 +122,11 @@ export function consoleMetrics(
 function setNodeStates(registry: Meters, cluster: StateView): void {
   for (const node of cluster.nodes) {
     registry.set('lockstep_console_node_state', { peer: node.name }, nodeStates.indexOf(node.state));
-    registry.set('lockstep_console_node_leads', { peer: node.name }, Number(isLeading(node)));
+    registry.set(
+      'lockstep_console_node_leads',
+      { peer: node.name },
+      node.state === 'starting' ? Number.NaN : Number(isLeading(node)),
+    );
     const shown = node.up ? shownStatusOf(node, cluster) : undefined;
     const index = (shownClockStates as readonly unknown[]).indexOf(shown);
     registry.set('lockstep_console_clock_state', { peer: node.name }, index < 0 ? Number.NaN : index);

@@ -5,7 +5,7 @@ import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { formatBound, formatOffset, formatWholeSpan } from '../../../shared/core/time.ts';
-import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
+import { maxInSyncUs, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { caveatsOf, describeCheckDelay } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';
@@ -47,6 +47,8 @@ const columns: readonly Column[] = [
   },
 ];
 
+const syncKey = `In sync: within ${maxInSyncUs / 1e3} ms of the leader (a Berkeley leader: of most members).`;
+
 /**
  * Fits the state into the layout. First the verdicts get shorter, and then the table leaves out nodes. `hint` ends the
  * last line.
@@ -67,13 +69,19 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
       .filter((line) => line !== '')
       .flatMap(wrap),
   );
-  // The table has its titles, and an empty line on each side.
+  // The table has its titles, and a line on each side.
   const freeRows = rows - head.length - 3 - recent.length - held.length;
   const problemRows = freeRows - state.nodes.length;
   const problems = indent(formatProblems(state.verdicts, { columns: width, rows: problemRows, paint }));
   const nodeRows = Math.max(minNodeRows, freeRows - problems.length);
   const nodes = nodeRows < state.nodes.length ? sortByImportance(state) : state.nodes;
-  const top = [...head, '', ...truncateList(nodeLines(state, nodes, paint), nodeRows + 1, 'nodes'), ''];
+  const hasKey = syncKey.length <= width && nodes.some((node) => shownStatusOf(node, state) === 'catching-up');
+  const top = [
+    ...head,
+    '',
+    ...truncateList(nodeLines(state, nodes, paint), nodeRows + 1, 'nodes'),
+    hasKey ? paint('dim', `  ${syncKey}`) : '',
+  ];
   const verdicts = [...problems, ...held];
   const hasRoom = top.length + recent.length + verdicts.length <= rows;
   return [...top, ...(hasRoom ? recent : []), ...verdicts].slice(0, rows);

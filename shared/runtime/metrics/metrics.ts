@@ -172,9 +172,13 @@ export const metrics = {
     'State of the peer as the console shows it: 0 starting, 1 running, 2 paused, 3 unreachable, 4 down.',
     { peer: 'peers' },
   ),
-  lockstep_console_node_leads: gauge(consoleOnly, '1 if the member runs and leads, as the console shows it.', {
-    peer: 'members',
-  }),
+  lockstep_console_node_leads: gauge(
+    consoleOnly,
+    '1 if the member runs and leads, as the console shows it. NaN while it is starting.',
+    {
+      peer: 'members',
+    },
+  ),
   lockstep_console_last_event_age_seconds: gauge(
     consoleOnly,
     "Time since the last change of a node's state, partition, heal, jump of a clock or switch. The label is a text for people. NaN if there was none.",

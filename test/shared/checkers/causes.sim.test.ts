@@ -45,7 +45,7 @@ it.each([
     'a partition, not a slight loss that began later',
     'election.agreement',
     { nodes: 3, election: 'bully', timeline: ['3s partition kmc,mit/tapmi', '3.1s lose all 0.02'], span: '10s' },
-    /is cut$/,
+    /was cut$/,
   ],
   [
     'the suspicion that made the second leader, not the opposite one, which lasted longer',

@@ -68,7 +68,7 @@ it('finds no cut at the start of a run, and a recorded cut in either direction',
   expect(faults.findCut(instant(1), [1], [2])).toBeUndefined();
   faults.on['link.shaped']({ node: 2, verb: 'partition', to: [1], lasts: null, trueUs: 0 }, 2, 0);
   expect(faults.findSilenceCause(instant(1), 1, 2)).toBeUndefined();
-  expect(faults.findCut(instant(1), [1], [2])?.description).toBe('the link from mit to kmc is cut');
+  expect(faults.findCut(instant(1), [1], [2])?.description).toBe('the link from mit to kmc was cut');
 });
 
 it.each([
@@ -84,5 +84,5 @@ it.each([
 
 it('names a fault that is still active before a later one that has ended', () => {
   const faults = faultsOf({ timeline: ['1s partition kmc / mit', '2s pause kmc 1s'] });
-  expect(faults.findDisturbance({ since: 0, at: 5e6 }, [1, 2], () => true)?.description).toMatch(/is cut$/);
+  expect(faults.findDisturbance({ since: 0, at: 5e6 }, [1, 2], () => true)?.description).toMatch(/was cut$/);
 });

@@ -51,19 +51,25 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const vote =
     voteUs === 0
       ? ''
-      : ` ${master.name} is a new leader, so its share of the sum is the group’s time, ${signed(voteUs)}.`;
+      : ` ${master.name} is a new leader, and does not trust its own clock yet. So the sum has its estimate of the group’s time, ${signed(voteUs)}, in place of 0.`;
   const averageUs = rule === 'mean' ? meanOf(terms, Number(event.average)) : round(event.average);
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
   const leftOut =
     terms.length < read.length
       ? ' If most clocks agree, one that is far from them, or is not yet trusted, is left out.'
       : '';
+  const target =
+    voteUs !== 0
+      ? 'the group’s time'
+      : terms.length < read.length
+        ? `the ${rule} of ${terms.length} of them`
+        : `their ${rule}`;
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,
     outcome: isOwn
       ? `${master.name} adjusted the other clocks to its own`
-      : `${master.name} adjusted ${read.length} clocks to ${terms.length < read.length ? `the ${rule} of ${terms.length} of them` : `their ${rule}`}`,
+      : `${master.name} adjusted ${read.length} clocks to ${target}`,
     picture: {
       kind: 'offsets',
       reference: `the clock of ${master.name}`,

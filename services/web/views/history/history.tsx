@@ -24,7 +24,7 @@ const formatters = {
   event: (event: ConsoleEvent): string =>
     toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
   message: ({ kind, to, delayUs, outcome }: Message): string =>
-    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome} (${kind})${kind === 'ledger.write' ? '. The first WRITE of an entry only reads the value.' : ''}`,
+    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome} (${kind})${kind === 'ledger.write' ? '. A WRITE either reads the value, or stores the next.' : ''}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
@@ -71,7 +71,7 @@ export function History() {
     <section class="panel history" aria-labelledby="history-title">
       <div class="panel-head">
         <h2 id="history-title">
-          History <span class="soft">up to the playhead, newest first</span>
+          History <span class="soft">up to the playhead, newest first, updated once a second</span>
         </h2>
         <input
           type="search"

@@ -125,7 +125,7 @@ function LockPictures({
         }
       >
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
-        {!isByTimestamp && scene.inside.some(({ token }) => token !== '') && (
+        {!isByTimestamp && scene.entries.some(({ token }) => token !== '') && (
           <p class="key">
             A fencing token is shown in short. The ledger also compares the last switch and the issuer, so the numbers
             can begin again.

@@ -47,7 +47,7 @@ export function Violation({ problem }: { readonly problem: Problem }) {
             </span>
           </span>{' '}
           <span>
-            {isPast && atUs !== undefined && `${ageOf(atUs)}: `}
+            {isPast && atUs !== undefined && `${(of.lastUs ?? atUs) > atUs ? 'For example, ' : ''}${ageOf(atUs)}: `}
             {toSentence(finding)}
           </span>{' '}
           <Cause {...problem} isPast={isPast} />

@@ -15,7 +15,7 @@ import { incidentsOf } from './incidents.ts';
 import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
-const recurrenceNote = `A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it.`;
+const recurrenceNote = `A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it. An overlap in the critical section also counts while its cause lasts.`;
 
 export function Verdicts() {
   const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};

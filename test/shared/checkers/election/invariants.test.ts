@@ -292,7 +292,7 @@ describe('detector.suspicions', () => {
     const cut = (lasts: number | null) =>
       new ElectionHistory().emit(2, 'link.shaped', { verb: 'partition', to: [1], lasts });
     const detailOf = (e: ElectionHistory): string => e.suspects(1, 2).verdict('agreement').detail;
-    const cutText = 'p1 suspected p2, which was running: the link from p2 to p1 is cut';
+    const cutText = 'p1 suspected p2, which was running: the link from p2 to p1 was cut';
     expect(detailOf(cut(null).after(60_000))).toContain(cutText);
     expect(detailOf(cut(1e6).after(60_000))).not.toContain(cutText);
     expect(
