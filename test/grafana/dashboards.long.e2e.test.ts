@@ -521,7 +521,9 @@ describe('faults that break the error bounds and the election', () => {
     const scrambled = now();
     const screen = await readAgreeingPanels(scrambled + 20);
     await expectLastEvent(screen, 'Clocks were set apart', scrambling, scrambled + 5);
-    expectFurthestAhead(screen, 'kmc', observed.answers.slice(first));
+    // A scramble reverses its steps if the group is far ahead of true time, as it can be after a slow start.
+    const isReversed = named(observed.answers[first - 1], 'master').clock.errorUs > 40_000;
+    expectFurthestAhead(screen, isReversed ? 'mit' : 'kmc', observed.answers.slice(first));
     expect(findShapeError(clocksDiffer, await prometheus.range(clocksDiffer.expr, scrambling, now()))).toBeUndefined();
     await waitForLeader('master');
     const fired = await prometheus.range('ALERTS{alertname=~"LockstepClock.+",alertstate="firing"}', scrambling, now());
