@@ -22,7 +22,7 @@ const duration = stat({
 
 const cost = stat({
   id: 19,
-  title: 'Last election: messages',
+  title: 'Last election: delivered',
   description: 'The messages that were delivered in the last election. Messages to a crashed node are not counted.',
   queries: [{ expr: ifKnown('lockstep_last_election_messages'), legend: 'delivered' }],
   whenAbsent: 'none yet',
@@ -49,12 +49,12 @@ const leadership = timeline({
 
 const messages = timeSeries({
   id: 12,
-  title: 'Election messages sent in the last 10 s and not known to be lost',
+  title: 'Election messages sent in the last 10 s',
   description:
-    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type. Elections that are less than ten seconds apart add up, and messages to a paused node count too. So the graph can be higher than the count of the last election.',
+    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type. Elections that are less than ten seconds apart add up, and lost messages count too. So the graph can be higher than the count of the last election.',
   queries: [
     {
-      expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kindOf('election')}}`, 'kind'),
+      expr: exactIncrease(`lockstep_messages_total{${kindOf('election')}}`, 'kind'),
       legend: '{{kind}}',
     },
   ],

@@ -37,7 +37,9 @@ const everySecondOf = (range: string): string => `[${range}:1s] offset -1ms`;
 export function exactIncrease(counter: string, by?: string): string {
   const sum = by === undefined ? 'sum' : `sum by (${by})`;
   const wasRunning = '(last_over_time(process_start_time_seconds[11s]) < bool time() - 10)';
-  const before = `${sum} (min_over_time(${counter}[11s]) * on (node) group_left() ${wasRunning})`;
+  // After a pause, the value from before it is older than the ten seconds.
+  const lowest = `min_over_time(${counter}[11s])`;
+  const before = `${sum} ((last_over_time(${counter}[10m] offset 10s) <= ${lowest} or ${lowest}) * on (node) group_left() ${wasRunning})`;
   const hasWatched = 'last_over_time(process_start_time_seconds[1m] offset 10s)';
   return `max_over_time((${sum} (last_over_time(${counter}[11s])) - ${before} and on () ${hasWatched})${everySecondOf('$__interval')})`;
 }
@@ -47,7 +49,7 @@ export function exactIncrease(counter: string, by?: string): string {
  * a node that has restarted keeps what it counted before. The first scrape of a new process counts in full.
  */
 export const countInLastMinute = (counter: string): string =>
-  `sum_over_time(sum(${counter} - last_over_time(${counter}[1m] offset 1s) >= 0 or last_over_time(${counter}[1s]) * on (node) group_left() (time() - process_start_time_seconds < bool 60))${everySecondOf('1m')})`;
+  `sum_over_time(sum(${counter} - last_over_time(${counter}[10m] offset 1s) >= 0 or last_over_time(${counter}[1s]) * on (node) group_left() (time() - process_start_time_seconds < bool 60))${everySecondOf('1m')})`;
 
 /** Averages an expression over every second of a graph step. Otherwise only the last second would be shown. */
 export const averageOverStep = (expr: string): string => `avg_over_time((${expr})${everySecondOf('$__interval')})`;

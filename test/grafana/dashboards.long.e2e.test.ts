@@ -320,8 +320,7 @@ describe('a run', () => {
     expect(await changes(), 're-electing the leader is not a change of leader').toBe(changed);
     const panel = panelQueries.find(
       ({ panel, legend }) =>
-        panel === 'lockstep-elections: Election messages sent in the last 10 s and not known to be lost' &&
-        legend === '{{kind}}',
+        panel === 'lockstep-elections: Election messages sent in the last 10 s' && legend === '{{kind}}',
     );
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(

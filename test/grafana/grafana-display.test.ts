@@ -149,7 +149,7 @@ describe('colours', () => {
   });
 
   test.each(electionNames)('each message kind of %s has its own colour', (name) => {
-    const panel = titled('Election messages sent in the last 10 s and not known to be lost');
+    const panel = titled('Election messages sent in the last 10 s');
     const colours = kindsOfElection(name).flatMap((kind) => fixedColourOf(panel, kind) ?? []);
     expect(new Set(colours).size).toBe(kindsOfElection(name).length);
   });

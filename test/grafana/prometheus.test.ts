@@ -185,12 +185,13 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
           '22500ms': bully(0),
           '25500ms': bully(3),
           '30500ms': bully(3),
-          '32500ms': bully(0),
+          '34500ms': bully(3),
+          '35500ms': bully(0),
         }),
       ).toBe('ok');
       const long = { [sent]: '500x20 stale _x28 503x2 505x30', [began]: '-1000x20 stale _x28 -1000x33' };
       expect(
-        checkResults(live, long, { '40500ms': {}, '50500ms': bully(0), '55500ms': bully(2), '65500ms': bully(0) }),
+        checkResults(live, long, { '40500ms': {}, '50500ms': bully(3), '55500ms': bully(5), '65500ms': bully(0) }),
       ).toBe('ok');
     });
 

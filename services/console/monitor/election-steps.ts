@@ -22,6 +22,8 @@ export class ElectionRecorder {
   #view: ElectionSteps | null = null;
   /** What `#view` was made from. */
   #source = '';
+  /** When the election before that of `#view` began. A pause that had ended by then led to that one. */
+  #previousUs = 0;
   /** The last few periods in which each member was down or silent. A member is down until it starts. */
   readonly #absences: ReadonlyMap<number, Absence[]>;
   /** The suspicion from which each node may start an election next. */
@@ -77,6 +79,7 @@ export class ElectionRecorder {
     const source = [fromUs, lasted, events.length, sent, delivered, late.length, winners, isOver, isPartial].join();
     if (source === this.#source) return this.#view;
     this.#source = source;
+    if (this.#view !== null && this.#view.fromUs < fromUs) this.#previousUs = this.#view.fromUs;
     // A sender may give up on a dead peer long after the election was decided.
     const toUs = events.findLast(({ kind }) => kind !== 'message.unanswered')?.trueUs ?? fromUs;
     this.#view = {
@@ -90,7 +93,10 @@ export class ElectionRecorder {
         .slice(-maxSent),
       absences: [...this.#absences.values()].flatMap((absences) => {
         const latestBefore = absences.findLastIndex((absence) => (absence.fromUs ?? fromUs) <= fromUs);
-        return absences.slice(Math.max(0, latestBefore)).flatMap((absence) => clip(absence, fromUs - causeUs, toUs));
+        return absences
+          .slice(Math.max(0, latestBefore))
+          .filter(({ state, toUs: endUs }) => !isSilent(state) || endUs === null || endUs > this.#previousUs)
+          .flatMap((absence) => clip(absence, fromUs - causeUs, toUs));
       }),
       messages: messagesIn(events),
       messageCount: sent,

@@ -5,7 +5,7 @@ import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { formatBound, formatOffset, formatWholeSpan } from '../../../shared/core/time.ts';
-import { maxInSyncUs, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
+import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { caveatsOf, describeCheckDelay } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';
@@ -47,7 +47,7 @@ const columns: readonly Column[] = [
   },
 ];
 
-const syncKey = `In sync: within ${maxInSyncUs / 1e3} ms of the leader (a Berkeley leader: of most members).`;
+const syncKey = `A follower is compared with its leader, a Berkeley leader with most members.`;
 
 /**
  * Fits the state into the layout. First the verdicts get shorter, and then the table leaves out nodes. `hint` ends the

@@ -13,6 +13,7 @@ import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from 
 import type { Assumption } from '../../core/assumptions.ts';
 import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { decodeReason } from '../../core/reasons.ts';
+import { pluralise } from '../../core/text/plural.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../core/time.ts';
 import { type EventOf, type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
@@ -295,6 +296,12 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions,
       during,
     );
+    const lost = messages.total('dropped');
+    const isOfAnotherPart = broken?.proof.some(
+      (event) => event.kind === 'message.dropped' && !isElectionKind(event.message.kind),
+    );
+    if (broken !== undefined && isOfAnotherPart && lost > 0)
+      return { ...broken, description: `the links lost ${pluralise(lost, 'message')} of the election` };
     if (broken !== undefined) return broken;
     if (messages.late.length > 0) return exemption('one-election', 'messages of an earlier election arrived late');
     const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);

@@ -156,7 +156,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
     tolerance: 1e-9,
     figures: ({ elections }) => ({ duration: scaled(elections.last?.durationUs, 1e-6) ?? 'none yet' }),
   },
-  'Last election: messages': { figures: ({ elections }) => ({ delivered: elections.last?.delivered ?? 'none yet' }) },
+  'Last election: delivered': { figures: ({ elections }) => ({ delivered: elections.last?.delivered ?? 'none yet' }) },
   'Most messages predicted': {
     figures: ({ elections: { last } }) => ({
       predicted:

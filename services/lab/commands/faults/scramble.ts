@@ -19,7 +19,7 @@ Examples:
   npx lockstep status --watch    watch the clocks synchronise
 `;
 
-const note = 'These steps are clock faults, made one after another, so clock.bound shows expected-violation';
+const note = 'These steps are clock faults, made a few ms apart, so clock.bound shows expected-violation';
 
 export function registerScramble(program: Command): void {
   addLiveOptions(

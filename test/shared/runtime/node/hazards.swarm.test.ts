@@ -109,7 +109,7 @@ const withLock = (timeline: readonly TimelineEntry[], mutex: Partial<MutexConfig
   fiveMembers(timeline, { mutex, span: seconds(20) });
 
 const hazards: Readonly<Record<string, Hazard>> = {
-  'a partition': hazardOf('split-classic', 'split-safe', 'election.one-leader', /is cut/),
+  'a partition': hazardOf('split-classic', 'split-safe', 'election.one-leader', /was cut/),
   'a paused leader': {
     without: fiveMembers(pausedLeader, { election: { mode: 'classic' } }),
     hardened: fiveMembers(pausedLeader, { election: { mode: 'safe' } }),
@@ -144,7 +144,7 @@ const hazards: Readonly<Record<string, Hazard>> = {
         election: { ...election, backoff: { ...election.backoff, streak: 0 } },
       })),
     ),
-    cause: /is cut/,
+    cause: /was cut/,
   },
   'a late write': hazardOf('holder-paused-unfenced', 'holder-paused', 'ledger.value', /fencing is off/),
   'a holder that is falsely suspected': {
