@@ -8,7 +8,7 @@ export const caveatsOf = ({ builds, hosts }: Pick<StateView, 'builds' | 'hosts'>
 
 /** The checks wait for the events of a node that does not report. The text is empty if they are up to date. */
 export const describeCheckDelay = ({ checkDelayUs }: Pick<StateView, 'checkDelayUs'>): string =>
-  checkDelayUs > 0 ? `The verdicts are ${checkDelayUs / 1e6} s old.` : '';
+  checkDelayUs > 0 ? `The verdicts are at least ${checkDelayUs / 1e6} s old.` : '';
 
 /**
  * Returns the most by which two hosts can disagree about true time, in microseconds: the sum of the two largest error

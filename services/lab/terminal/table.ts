@@ -47,7 +47,7 @@ const columns: readonly Column[] = [
   },
 ];
 
-const syncKey = `A follower is compared with its leader, a Berkeley leader with most members.`;
+const syncKey = `Status compares a follower with its leader, a Berkeley leader with the rest.`;
 
 /**
  * Fits the state into the layout. First the verdicts get shorter, and then the table leaves out nodes. `hint` ends the

@@ -37,7 +37,7 @@ function describePast({ cause, nodes, fromUs }: ConvergenceView, curves: ClockCu
 function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
   const drawn = store.switches.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
   if (name === 'berkeley' && drawn === name && convergence?.nodes.length === 1)
-    return `${describeRule(name)} It can leave out a clock that is far from the others.`;
+    return `${describeRule(name)} It can leave out a clock that is far from the others. A device follows the leader’s clock.`;
   if (name === undefined || name === 'program' || drawn === name) return describeRule(name);
   const past = drawn === undefined ? '' : `That was with ${titleOf(drawn)}. `;
   return `${past}Now the cluster runs ${describeRule(name)} Scramble the clocks to see it.`;
