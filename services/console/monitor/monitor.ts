@@ -322,9 +322,12 @@ export class Monitor {
   }
 
   /** Returns the nodes in the critical section and the state of the ledger. */
-  #mutexState({ atUs, state }: Snapshot): Pick<StateView, 'mutex' | 'ledger'> {
+  #mutexState({ atUs }: Snapshot): Pick<StateView, 'mutex' | 'ledger'> {
     const { mutex: algorithm } = this.running;
-    const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
+    // A silent node has not left, as for the checkers.
+    const holders = this.nodes.flatMap(({ name, state, sections }) =>
+      (state === 'running' || isSilent(state)) && sectionStateAt(sections, atUs).state === 'held' ? [name] : [],
+    );
     const entries = this.nodes.reduce((sum, { sections }) => sum + sectionStateAt(sections, atUs).entries, 0);
     const ledger = this.nodes.find(({ role }) => role === 'ledger')?.ledger;
     return {

@@ -43,9 +43,18 @@ export function changesBetween(before: StateView, after: StateView): readonly Ch
 
 function leaderChanges(before: StateView, after: StateView): readonly Change[] {
   if (before.leader === after.leader && formatTermNumber(before.term) === formatTermNumber(after.term)) return [];
-  const lost = after.nodes.find(({ name, up }) => name === before.leader && !up);
+  const former = after.nodes.find(({ name }) => name === before.leader);
+  // A node that has just restarted can win before the console hears from it.
+  if (after.leader === null && former?.up && former.leader !== null && former.leader !== former.name) return [];
   if (after.leader === null)
-    return [{ text: 'There is no leader', tone: 'warn', label: 'no leader', atUs: lost?.stateSinceUs }];
+    return [
+      {
+        text: 'There is no leader',
+        tone: 'warn',
+        label: 'no leader',
+        atUs: former?.up ? undefined : former?.stateSinceUs,
+      },
+    ];
   return [
     {
       text: `${after.leader} is the leader, term ${formatTermNumber(after.term)}`,

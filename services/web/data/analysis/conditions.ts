@@ -2,6 +2,8 @@
  * What is visibly wrong with the cluster now, as clauses. An invariant may still hold, because a checker gives the
  * algorithm time to recover.
  */
+
+import { isSilent } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
@@ -25,8 +27,14 @@ export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | und
   return leaders.length === 0 ? 'there is no leader' : `${formatAll(leaders)} lead at the same time`;
 }
 
-export function findOverlap({ nodes }: Pick<StateView, 'nodes'>): string | undefined {
-  const holders = nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
+/** A running node's own state is newer than the list of holders, but a silent node has none. */
+export const holdersOf = ({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>): readonly string[] =>
+  nodes
+    .filter((node) => (isSilent(node.state) ? mutex?.holders.includes(node.name) : node.mutex?.state === 'held'))
+    .map(({ name }) => name);
+
+export function findOverlap(state: Pick<StateView, 'nodes' | 'mutex'>): string | undefined {
+  const holders = holdersOf(state);
   return holders.length > 1 ? `${formatAll(holders)} hold the lock at the same time` : undefined;
 }
 

@@ -20,11 +20,17 @@ const rowHeights = { phone: 44, desktop: 26 };
 const overscanRows = 6;
 const refreshMs = 1_000;
 
+/** What a reader who recomputes the rows must know about a kind. */
+const remarks: Readonly<Record<string, string>> = {
+  'ledger.write': '. A WRITE either reads the value, or stores the next.',
+  'berkeley.round-finished': '. A new leader may count the group’s time in place of its own.',
+};
+
 const formatters = {
   event: (event: ConsoleEvent): string =>
-    toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
+    `${toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? ''}${remarks[event.kind] ?? ''}`,
   message: ({ kind, to, delayUs, outcome }: Message): string =>
-    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome} (${kind})${kind === 'ledger.write' ? '. A WRITE either reads the value, or stores the next.' : ''}`,
+    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome} (${kind})${remarks[kind] ?? ''}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */

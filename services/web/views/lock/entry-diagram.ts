@@ -58,7 +58,8 @@ function serves(
   { entries }: Pick<Scene, 'entries'>,
 ): boolean {
   const isWaiting = (one: Entry): boolean =>
-    one.requestUs <= sentUs + sameStepUs && sentUs < Math.min(one.enterUs, one.endUs);
+    one.requestUs <= sentUs + (purposeOf(kind) === 'token' ? delayUs : 0) + sameStepUs &&
+    sentUs < Math.min(one.enterUs, one.endUs);
   const isForOther = (node: number): boolean =>
     entries.some((one) => one !== entry && one.node === node && isWaiting(one));
   // The purposes of a program's messages are unknown.

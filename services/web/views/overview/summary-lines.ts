@@ -2,7 +2,7 @@
 
 import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { findOverlap } from '../../data/analysis/conditions.ts';
+import { findOverlap, holdersOf } from '../../data/analysis/conditions.ts';
 import { describePast, subjectOf } from '../../text/problems.ts';
 
 export interface SummaryLine {
@@ -12,11 +12,10 @@ export interface SummaryLine {
 
 export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>): SummaryLine {
   if (mutex === null) return { text: 'This cluster runs no lock.', tone: 'plain' };
-  const namesIn = (state: string): readonly string[] =>
-    nodes.filter((node) => node.mutex?.state === state).map(({ name }) => name);
-  const [holders, waiting] = [namesIn('held'), namesIn('wanted').length];
+  const holders = holdersOf({ nodes, mutex });
+  const waiting = nodes.filter((node) => node.mutex?.state === 'wanted').length;
   const queue = waiting === 0 ? '' : `, and ${waiting === 1 ? '1 node waits' : `${waiting} nodes wait`} for it`;
-  const overlap = findOverlap({ nodes });
+  const overlap = findOverlap({ nodes, mutex });
   if (overlap !== undefined) return { text: `${overlap}${queue}.`, tone: 'bad' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }

@@ -10,3 +10,10 @@ it('dates a pause and the loss of the leader by their beginning, so that they co
     { label: 'no leader', atUs: 700 },
   ]);
 });
+
+it('reports no time without a leader if the old one follows a node that the console has not heard yet', () => {
+  const mit = nodeView('mit', {}, { up: false, state: 'down' });
+  const before = stateView({ leader: 'kmc', nodes: [nodeView('kmc', {}, { leader: 'kmc' }), mit] });
+  const after = stateView({ leader: null, nodes: [nodeView('kmc', {}, { leader: 'mit' }), mit] });
+  expect(changesBetween(before, after)).toEqual([]);
+});
