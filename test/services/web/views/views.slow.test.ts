@@ -15,6 +15,7 @@ import {
 } from '../../../../services/web/views/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene, recentScene } from '../../../../services/web/views/lock/scene.ts';
 import { describeScene, lockProblemOf } from '../../../../services/web/views/lock/sentences.ts';
+import { lockLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults, partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
@@ -204,6 +205,9 @@ describe('the Lock view', () => {
     const { fromUs } = store.lanes.bars(1, 'held').find((bar) => bar.fromUs > 7e6);
     const edits = ['7s enter kmc', `${fromUs + 10_000}us pause kmc 3s`];
     expect(lockOf(runUntil(8, edits)).problem).toBe('kmc is paused inside the critical section');
+    const { state } = runUntil(9, edits);
+    expect(state.mutex.holders).toContain('kmc');
+    expect(lockLineOf(state).text).toMatch(/^kmc /);
     const { entries } = lockOf(runUntil(12, edits));
     expect(entries.find(({ enterUs }) => enterUs === fromUs).endUs).toBeGreaterThan(fromUs + 3e6);
   });
