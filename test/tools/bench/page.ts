@@ -257,12 +257,12 @@ async function tab(browser: Browser): Promise<void> {
       );
     const isDown = `document.querySelector('.node.down') !== null`;
     for (let i = 0; i < trials; i += 1) {
-      await page.getByText('Result', { exact: true }).waitFor();
+      await page.getByText('Result of the whole run').waitFor();
       await sleep(1_000);
       done.push(
         await after(`document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', bubbles: true }))`, isDown),
       );
-      await page.getByText('Result', { exact: true }).waitFor();
+      await page.getByText('Result of the whole run').waitFor();
       await sleep(1_000);
       undone.push(
         await after(
