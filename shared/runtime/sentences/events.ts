@@ -207,7 +207,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
   'mutex.lapsed': (e, g) =>
     say('warn', `${g.possessive} lease expired while it was in the critical section (${nameToken(e.token)})`),
   'mutex.reclaimed': (e, g) =>
-    say('warn', `${g.does('take')} the lock back from ${g.nameOf(e.from)}${e.from === e.node ? ' (itself)' : ''}`, {
+    say('warn', `${g.does('take')} the lock back from ${g.nameOf(e.from)}`, {
       reason: e.why === 'crashed' ? 'it seems to be down' : 'its lease expired',
     }),
   // The `term` of this event counts the lock's tokens. It is not the leader's term.

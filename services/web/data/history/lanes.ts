@@ -225,7 +225,7 @@ export class Lanes {
         break;
       case 'mutex.entered':
         this.#close(node, 'wanted', trueUs);
-        this.#open(node, 'held', trueUs, tokenLabel(event.token));
+        this.#open(node, 'held', trueUs, tokenLabel(event.token as FencingToken | null));
         break;
       case 'mutex.lapsed':
         this.#open(node, 'lapsed', trueUs, 'lease expired');
@@ -320,4 +320,4 @@ export class Lanes {
   }
 }
 
-const tokenLabel = (token: unknown): string => (token == null ? '' : describeToken(token as FencingToken));
+const tokenLabel = (token: FencingToken | null): string => (token?.term === undefined ? '' : describeToken(token));

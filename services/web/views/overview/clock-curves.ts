@@ -19,8 +19,6 @@ export interface ClockCurves {
   readonly positionOf: (atUs: number) => number | undefined;
   /** Where the axis leaves out time, if it does. */
   readonly gap: { readonly position: number; readonly lengthUs: number } | undefined;
-  /** The largest spread while the clocks came together. */
-  readonly peakUs: number;
   /** Since when the clocks have agreed, if they had been apart. */
   readonly togetherUs: number | undefined;
 }
@@ -66,7 +64,6 @@ export function clockCurvesOf(
     samples: samples.map((sample) => ({ ...sample, position: positionOf(sample.atUs) ?? 0 })),
     positionOf,
     gap: hasGap ? { position: firstShare, lengthUs: resumeUs - splitUs } : undefined,
-    peakUs,
     togetherUs: peakUs > maxInSyncUs ? togetherUs : undefined,
   };
 }

@@ -32,7 +32,7 @@ export function Verdicts() {
         </h2>
         <p class="soft">
           An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break. It is listed
-          once there is something to check, so the list can grow.{describeCheckDelay({ checkDelayUs })}
+          once there is something to check, so the list can grow. {describeCheckDelay({ checkDelayUs })}
         </p>
         <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
         {problems.some(({ when }) => when === 'now') && <p class="soft">{recurrenceNote}</p>}
