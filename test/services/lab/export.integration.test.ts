@@ -25,6 +25,8 @@ it('replay finds no bug in the export of a cluster that was switched and lost a 
   await cluster.send('kill', 'tapmi');
   const { mutex } = await cluster.until(({ leader }) => leader === 'mit');
   await cluster.until((state) => state.mutex.entries > mutex.entries);
+  // While a node is down, the checks are behind the state, and `replay` ends its checks where the console's are.
+  await cluster.until(({ verdicts }) => verdicts.some(({ rule }) => rule === 'mutex.exclusion'));
 
   const path = join(temporaryFolder(), 'history.jsonl');
   expect(await cluster.lockstep('export', '--jsonl', '--to', path)).toMatchObject({ code: 0 });
