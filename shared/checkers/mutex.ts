@@ -32,7 +32,7 @@ import { checkOtherWait } from './mutex/progress.ts';
 import { recoveryTimeOf } from './mutex/run.ts';
 import { checkLedgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
-import { mergeVerdicts, type Verdict } from './verdict.ts';
+import { mergeVerdicts, type Verdict, verdictOf } from './verdict.ts';
 
 export interface MutexCheckerConfig extends Partial<MutexConfig> {
   /** Whether the ledger refuses stale writes. Defaults to true. */
@@ -54,6 +54,8 @@ export class MutexChecker {
   #current: LockCheckers | undefined;
   #previous: LockCheckers | undefined;
   #earlier: readonly Verdict[] = [];
+  /** The verdicts of the permanent checkers at the last switch, each with the lock under which it was violated. */
+  #atSwitch: readonly Verdict[] = [];
 
   /**
    * `config` is the initial lock, or undefined if no lock runs at first. `heartbeat` is the heartbeat interval.
@@ -151,13 +153,21 @@ export class MutexChecker {
     const ongoing = [...this.#fencing.endlessRefusal(), ...waits];
     const stalled = this.#progress.count + ongoing.length === 0 ? [] : [this.#progress.verdict(now, '', ongoing)];
     if (observer.cluster.requested.size === 0) return stalled;
-    const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
+    const current = [...this.#permanentVerdicts(now), ...(this.#current?.verdicts(now) ?? [])];
     const earlier = [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])];
     // `mergeVerdicts` takes the present from the last verdict on an invariant in its first argument.
     const past = current.filter(({ rule, isViolated }) => isViolated && rule === 'mutex.progress');
     return ongoing.length > 0
       ? mergeVerdicts([...current, ...stalled], [...past, ...earlier])
       : mergeVerdicts(current, [...stalled, ...earlier]);
+  }
+
+  /** A violation from before a switch names the lock of that time, so that the present one is not blamed. */
+  #permanentVerdicts(at: TrueTime): readonly Verdict[] {
+    return this.#permanent.verdicts(at).map((found) => {
+      const under = this.#atSwitch.find(({ rule, atUs }) => rule === found.rule && atUs === found.atUs)?.under;
+      return under === undefined ? found : verdictOf({ ...found, under });
+    });
   }
 
   #routeToCurrentLock(kind: EventKind, messageKind: string | undefined): readonly Handler[] {
@@ -181,6 +191,9 @@ export class MutexChecker {
 
   #switchLock({ kind, trueUs: at }: SetupEvent): void {
     this.#earlier = mergeVerdicts([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
+    this.#atSwitch = this.#permanentVerdicts(at)
+      .filter(({ isViolated }) => isViolated)
+      .map((found) => ({ under: this.#current?.algorithm, ...found }));
     this.#previous = this.#current;
     this.#previous?.close(at);
     this.#current = this.#createLockCheckers();

@@ -38,6 +38,7 @@ export function createLockCheckers(
   const checkers: readonly LockChecker[] = [progress, bypassChecker, checkEntries(run), ...specific, costChecker];
   const { handlers, verdicts } = combineCheckers(checkers);
   return {
+    algorithm: lock.algorithm,
     route: routeTo([...handlers, run.on]),
     verdicts,
     tokens,

@@ -313,3 +313,11 @@ it('a critical section whose start is not in the history is not checked', () => 
   expect(verdictOf(history, 'mutex.entries')).toBe('holds');
   expect(verdictOf(history.runsSection(1, 2).leaves(1, 2), 'mutex.entries')).toBe('bug');
 });
+
+it('names the lock of an overlap once a switch has replaced that lock', () => {
+  const history = under('ricart-agrawala').requests(1, 1).requests(2, 1).enters(1, 1).after(1).enters(2, 1);
+  history.after(1).leaves(1, 1).leaves(2, 1);
+  expect(history.verdict('mutex.exclusion').under).toBeUndefined();
+  switched(switched(history, 'lamport'), 'raymond', [1, 2, 3], 2);
+  expect(history.verdict('mutex.exclusion')).toMatchObject({ isViolated: true, under: 'ricart-agrawala' });
+});
