@@ -47,7 +47,13 @@ const columns: readonly Column[] = [
   },
 ];
 
-const syncKey = `Status compares a follower with its leader, a Berkeley leader with the rest.`;
+const tableKey = 'error: clock - true time. offset: clock - leader, as the node estimates it.';
+
+/** A leader's offset is zero, so its row does not show why it is catching up. */
+const explainLeaders = (state: StateView): readonly string[] =>
+  leadersOf(state)
+    .filter((node) => shownStatusOf(node, state) === 'catching-up')
+    .map(({ name }) => `${name} is catching up with the group. Its followers are compared with it.`);
 
 /**
  * Fits the state into the layout. First the verdicts get shorter, and then the table leaves out nodes. `hint` ends the
@@ -60,7 +66,9 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const wrap = (text: string): readonly string[] => wrapLine(text, width);
   const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
   const head = formatHead(state, width, paint, ' (members only)');
-  const recent = indent([...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap));
+  const recent = indent(
+    [...explainLeaders(state), ...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap),
+  );
   const held = indent(
     [
       ...listOutlooks(state.verdicts),
@@ -72,15 +80,16 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   // The table has its titles, and a line on each side.
   const freeRows = rows - head.length - 3 - recent.length - held.length;
   const problemRows = freeRows - state.nodes.length;
-  const problems = indent(formatProblems(state.verdicts, { columns: width, rows: problemRows, paint }));
+  const problems = indent(
+    formatProblems(state.verdicts, { columns: width, rows: problemRows, paint }, 'now', timeOf(state)),
+  );
   const nodeRows = Math.max(minNodeRows, freeRows - problems.length);
   const nodes = nodeRows < state.nodes.length ? sortByImportance(state) : state.nodes;
-  const hasKey = syncKey.length <= width && nodes.some((node) => shownStatusOf(node, state) === 'catching-up');
   const top = [
     ...head,
     '',
     ...truncateList(nodeLines(state, nodes, paint), nodeRows + 1, 'nodes'),
-    hasKey ? paint('dim', `  ${syncKey}`) : '',
+    tableKey.length <= width ? paint('dim', `  ${tableKey}`) : '',
   ];
   const verdicts = [...problems, ...held];
   const hasRoom = top.length + recent.length + verdicts.length <= rows;
@@ -157,12 +166,17 @@ const verdictLine = ({ rule: invariant, verdict, detail }: VerdictView, paint: P
 
 const formatFault = ({ verb, args }: StateView['faults'][number]): string => [verb, ...args].join(' ');
 
+/** A state has no time of its own, but a clock minus its error is true time. */
+const timeOf = ({ nodes }: StateView): number | undefined =>
+  nodes.flatMap(({ clock: { clockUs, errorUs } }) =>
+    clockUs === null || errorUs === null ? [] : clockUs - errorUs,
+  )[0];
+
 /** The newest active faults and the last election, oldest first. */
-function describeRecent({ nodes, faults, elections: { last, next } }: StateView): readonly string[] {
-  // A state has no time of its own, but a clock minus its error is true time.
-  const [nowUs] = nodes.flatMap(({ clock: { clockUs, errorUs } }) =>
-    clockUs === null || errorUs === null ? [] : [clockUs - errorUs],
-  );
+function describeRecent(state: StateView): readonly string[] {
+  const { faults } = state;
+  const { last, next } = state.elections;
+  const nowUs = timeOf(state);
   const shown = faults.slice(faults.length > maxFaults ? 1 - maxFaults : 0);
   const events = shown.map((fault) => ({ atUs: fault.sinceUs, text: formatFault(fault) }));
   if (last !== null && !next) {

@@ -4,6 +4,7 @@ import { type Problem, problemsOf, splitByStanding } from '../../../shared/check
 import { type Verdict, type VerdictKind, verdictOf } from '../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
+import { formatWholeSpan } from '../../../shared/core/time.ts';
 import { type Layout, type Style, wrapLine } from './text.ts';
 
 export const styleOfVerdict: Readonly<Record<VerdictKind, Style>> = {
@@ -17,23 +18,33 @@ export const styleOfVerdict: Readonly<Record<VerdictKind, Style>> = {
 interface ListedProblem extends Problem {
   readonly heading: string;
   readonly rule: string;
+  /** For a violation that is over, such as ` (9 s ago)`. */
+  readonly age: string;
 }
 
-function listProblems(verdicts: readonly Verdict[], now: string): readonly ListedProblem[] {
+function listProblems(verdicts: readonly Verdict[], now: string, nowUs: number | undefined): readonly ListedProblem[] {
   const headings = { now: `Does not hold ${now}`, earlier: 'Violated earlier', undecided: 'Not decided' };
   return problemsOf(verdicts).map((problem) => {
-    const { when, verdict, of } = problem;
+    const { when, verdict, of, atUs } = problem;
     const rule = of.under === undefined || when === 'now' ? of.rule : `${of.rule} under ${of.under}`;
-    return { ...problem, rule, heading: `${headings[when]} (${verdict}):` };
+    const isDated = when === 'earlier' && nowUs !== undefined && atUs !== undefined;
+    const age = isDated ? ` (${formatWholeSpan(nowUs - atUs)} ago)` : '';
+    return { ...problem, rule, age, heading: `${headings[when]} (${verdict}):` };
   });
 }
 
 /**
  * The invariants that are violated or undecided. If the lines do not fit, the algorithm's assumptions are left out, then the
  * causes, and then the last invariants are only named. `now` is the word for the present, such as `at the end`.
+ * With `nowUs`, an earlier violation has its age.
  */
-export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now = 'now'): readonly string[] {
-  const problems = listProblems(verdicts, now);
+export function formatProblems(
+  verdicts: readonly Verdict[],
+  layout: Layout,
+  now = 'now',
+  nowUs?: number,
+): readonly string[] {
+  const problems = listProblems(verdicts, now, nowUs);
   let lines = formatGroups(problems, problems.length, 'assumption', layout);
   if (lines.length > layout.rows) lines = formatGroups(problems, problems.length, 'cause', layout);
   for (let explained = problems.length; lines.length > layout.rows && explained >= 0; explained -= 1)
@@ -60,7 +71,7 @@ function formatGroups(
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
   const explain = (problem: ListedProblem): readonly string[] =>
-    wrap(`  ${problem.rule}: ${describeProblem(problem, depth)}`);
+    wrap(`  ${problem.rule}${problem.age}: ${describeProblem(problem, depth)}`);
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
     const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);
     const shown = group.filter((problem) => problems.indexOf(problem) < explained);
