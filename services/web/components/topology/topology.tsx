@@ -78,6 +78,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const shownNode = (): NodeView | undefined => store.shown.peek()?.nodes.find((node) => node.id === id);
   const activity = usePlayhead((atUs) => shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs)), [id]);
   const isLeader = usePlayhead(() => isLeading(shownNode()), [id]);
+  const isInside = usePlayhead((atUs) => store.lanes.at(id, 'held', sectionsAt(atUs)) !== undefined, [id]);
   const position = positions.get(id);
   if (position === undefined) return null;
   const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
@@ -101,7 +102,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
         <span class="body">{role === 'member' ? id : <Pictogram path={pictograms[role]} />}</span>
         <span class="caption">
           <span>
-            {isLeader && <Crown />} <span class="name">{name}</span> {activity === 'inside' && <Padlock />}
+            {isLeader && <Crown />} <span class="name">{name}</span> {isInside && <Padlock />}
           </span>
           <StatusLabel id={id} activity={activity} />
         </span>

@@ -6,7 +6,7 @@
  * are missing: a killed node emits no events, and a viewer that connects late has missed the election.
  */
 
-import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
+import { isSilent, type NodeState, notedState } from '../../../../shared/core/node-state.ts';
 import { describeToken, type FencingToken, formatTerm, type Term } from '../../../../shared/core/protocol.ts';
 import { isNote } from '../../../../shared/runtime/history.ts';
 import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
@@ -32,6 +32,8 @@ export interface Bar {
 
 /** Snapshots also show these activities, so they confirm that such a bar continues. */
 const kindsInSnapshots: ReadonlySet<BarKind> = new Set(['up', 'leads']);
+/** A paused or unreachable node still waits for the lock, or is still inside, as it is for the checkers. */
+const lockKinds: ReadonlySet<BarKind> = new Set(['wanted', 'held', 'lapsed']);
 
 /** The time span of a fault that an operator injected. */
 export interface FaultSpan {
@@ -248,6 +250,7 @@ export class Lanes {
           if (kind !== 'up' && kind !== 'stalled' && bar?.toUs === last.toUs)
             this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
         }
+      else if (incarnation !== null) for (const kind of lockKinds) this.#close(node, kind, atUs);
       this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '' });
       this.#incarnations.set(node, incarnation);
     } else if (last.label === '') last.fromUs = Math.min(last.fromUs, atUs);
@@ -297,11 +300,12 @@ export class Lanes {
     this.#close(node, 'round', atUs);
   }
 
-  /** Ends all bars of a node that does not run. */
+  /** Ends the bars of a node that does not run. */
   #endAll(node: number, atUs: number, state?: NodeState): void {
     const up = this.bars(node, 'up').at(-1);
     if (up !== undefined && up.fromUs <= atUs && state !== undefined && state !== 'starting') up.stateAfter = state;
     for (const kind of barKinds) {
+      if (isSilent(state) && lockKinds.has(kind)) continue;
       const last = this.bars(node, kind).at(-1);
       // A snapshot shows only after a delay that a node is down. The event gives the earlier time at which the node
       // stopped reporting.

@@ -2,6 +2,7 @@
 
 import { toOffset } from '../../../../shared/core/offset.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { ConsoleEvent, NodeView } from '../../../console/protocol/live-frames.ts';
 import { agreeingClocks } from '../../data/analysis/agreeing-clocks.ts';
@@ -64,6 +65,10 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       : terms.length < read.length
         ? `the ${rule} of ${terms.length} of them`
         : `their ${rule}`;
+  const lateSlew =
+    Math.abs(averageUs) > maxInSyncUs
+      ? ' A leader first announces a fast slew, so its own can begin a round later.'
+      : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,
@@ -88,7 +93,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. Here an offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. Here an offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${lateSlew}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 

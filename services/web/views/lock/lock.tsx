@@ -127,8 +127,8 @@ function LockPictures({
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
         {!isByTimestamp && scene.entries.some(({ token }) => token !== '') && (
           <p class="key">
-            A fencing token is shown in short. The ledger also compares the last switch and the issuer, so the numbers
-            can begin again.
+            A new leader, a switch or a restart of the lock begins a new series of fencing tokens. For the ledger, the
+            newer series always wins.
           </p>
         )}
       </Picture>

@@ -2,7 +2,7 @@
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import type { Bar } from '../../data/history/lanes.ts';
+import type { Lanes } from '../../data/history/lanes.ts';
 import type { Store } from '../../data/state/store.ts';
 
 const never = Number.POSITIVE_INFINITY;
@@ -41,19 +41,10 @@ const lookBackUs = 30_000_000;
 /** A busy lock has hundreds of entries a second. These limit the entries read for a node, and those compared. */
 const [maxEntries, maxCandidates] = [40, 20];
 
-/** A pause ends a node's bars, and new ones begin when it resumes. But the node still waits, or is still inside. */
-function acrossPauses(bars: readonly Bar[], ups: readonly Bar[], isPausedNow: boolean): readonly Bar[] {
-  const joined: Bar[] = [];
-  for (const bar of bars) {
-    const last = joined.at(-1);
-    const resumes = ups.some(
-      (up, i) => up.label !== 'started' && up.fromUs === bar.fromUs && ups[i - 1]?.toUs === last?.toUs,
-    );
-    const toUs = isPausedNow && bar.toUs === ups.at(-1)?.toUs ? never : bar.toUs;
-    if (last !== undefined && resumes) last.toUs = toUs;
-    else joined.push({ ...bar, toUs });
-  }
-  return joined;
+/** Whether the node went down at `atUs`, while it was running or silent. */
+function wentDown(lanes: Lanes, node: number, atUs: number): boolean {
+  const run = lanes.bars(node, 'up').findLast(({ fromUs }) => fromUs < atUs);
+  return run !== undefined && run.toUs <= atUs && !isSilent(run.stateAfter);
 }
 
 /** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
@@ -63,15 +54,9 @@ export function entriesUpTo(
   nowUs: number,
 ): readonly Entry[] {
   const known = (us: number): number => (us > nowUs ? never : us);
-  const entries = state.nodes.flatMap(({ id, state: nodeState, mutex }) => {
-    // An unreachable node may be paused too, and has not left.
-    const isPausedNow = isSilent(nodeState);
+  const entries = state.nodes.flatMap(({ id, mutex }) => {
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
-      acrossPauses(
-        lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
-        lanes.between(id, 'up', 0, nowUs),
-        isPausedNow,
-      ),
+      lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
     );
     const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
       const request = events
@@ -82,7 +67,7 @@ export function entriesUpTo(
         requestUs,
         enterUs,
         endUs: known(endUs),
-        isCutShort: endUs <= nowUs && lanes.bars(id, 'up').some(({ toUs }) => toUs === endUs),
+        isCutShort: endUs <= nowUs && wentDown(lanes, id, endUs),
         timestamp: request && Number(request.timestamp),
         token,
       };

@@ -2,7 +2,7 @@
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { describeAbsent, findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
+import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
 import { formatRoughDuration } from '../../text/format.ts';
 import { type Entry, hasEnded, hasEntered, isStalled, presentScene, type Scene } from './scene.ts';
@@ -47,8 +47,8 @@ export function lockProblemOf(
   if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
     return 'both sides of the partition enter, and two nodes have been inside at once';
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
-  const [absent] = describeAbsent({ nodes: state.nodes.filter(({ id }) => inside.some(({ node }) => node === id)) });
-  if (absent !== undefined) return `${absent} inside the critical section`;
+  if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
+    return `${namesOf(inside, nameOf)} has not left the critical section`;
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
     const needed = state.nodes.filter(

@@ -2,8 +2,10 @@
  * The curves of the Overview's clock picture. Its time axis has two parts: the last time that the clocks came together,
  * and the most recent seconds. Times are in microseconds of true time.
  */
+
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { type ClockSample, type ConvergenceView, spreadOf } from '../../../console/protocol/highlights.ts';
+import type { CurveSample } from '../../data/history/curves.ts';
 import type { Store } from '../../data/state/store.ts';
 
 const recentUs = 30_000_000;
@@ -26,9 +28,12 @@ export interface ClockCurves {
 export function recentSamples(store: Store, fromUs: number, toUs: number): readonly ClockSample[] {
   const cluster = store.hello.peek()?.cluster ?? [];
   const intervalOf = (atUs = Number.NEGATIVE_INFINITY): number => Math.floor(atUs / sampleIntervalUs);
+  // A clock that has just started can be corrected within one interval.
+  const hasNewClock = ({ points }: CurveSample, before: CurveSample | undefined): boolean =>
+    points.some(({ errorUs }, i) => errorUs !== null && before?.points[i]?.errorUs === null);
   return store.curves
     .between(fromUs, toUs)
-    .filter(({ atUs }, i, all) => intervalOf(atUs) > intervalOf(all[i - 1]?.atUs))
+    .filter((one, i, all) => intervalOf(one.atUs) > intervalOf(all[i - 1]?.atUs) || hasNewClock(one, all[i - 1]))
     .map(({ atUs, points }) => ({
       atUs,
       errorsUs: points.map(({ errorUs }, i) => (cluster[i]?.role === 'ledger' ? null : errorUs)),

@@ -18,9 +18,9 @@ interface BarTimelineProps {
   readonly exclusive: BarKind;
 }
 
-/** A silent node keeps its leadership and its critical section, as it does for the checkers. */
+/** A silent node keeps its leadership, as it does for the checkers. */
 function barsOf(node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
-  const runs = store.lanes.bars(node, 'up');
+  const runs = kind === 'leads' ? store.lanes.bars(node, 'up') : [];
   const whileSilent = runs.flatMap((run, i): readonly Bar[] => {
     const bar = isSilent(run.stateAfter) ? store.lanes.at(node, kind, run.toUs - 1) : undefined;
     const endUs = runs[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;

@@ -2,9 +2,11 @@
  * The form that Clocks, Elections and Lock share: a line that says whether anything is wrong now, pictures that fill
  * the window, and details that open below them.
  */
+
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { splitByStanding } from '../../../../shared/checkers/standing.ts';
 import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import type { Part } from '../../data/history/log.ts';
@@ -72,10 +74,13 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
   const { tone } = status;
   const Icon = statusIcons[tone];
   const verdicts = describeVerdicts(status, atUs);
+  // An overlap in the critical section gets no such time, although its verdict comes later.
+  const isTolerated = problem !== undefined && part !== 'lock' && splitByStanding(state.verdicts).wrongNow.length === 0;
   return (
     <div class={`part-status ${tone}`}>
       <p>
         <Icon /> <strong>{status.text}</strong> {describeFaults(state)}
+        {isTolerated && ' No invariant is violated now: the algorithm gets time to recover.'}
         {status.violated.length > 0 && ` ${describeCheckDelay(state)}`}
       </p>
       {verdicts !== undefined && (

@@ -130,8 +130,13 @@ function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
     (first.kind === 'node.switched'
       ? toWebSentence(first, () => 'The cluster')
       : toWebSentence(first, nameOf, nodes)) ?? {};
+  // `lockstep switch` prints this number, and would seem to skip one.
+  if (first.kind === 'node.switched') return { text: `${brief} (change ${first.number})`, tone };
   if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
-  return { text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`, tone };
+  return {
+    text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped, one after another' : 'were changed'}`,
+    tone,
+  };
 }
 
 function describeLinks(group: Group, senders: string, nameOf: NameOf): Omit<Incident, 'atUs'> {

@@ -3,11 +3,13 @@
 import { recurrenceGap } from '../../../../shared/checkers/limits.ts';
 import { type Problem, problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
+import { isSilent } from '../../../../shared/core/node-state.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
+import { withMessageNames } from '../../text/algorithms.ts';
 import type { Tone } from '../../text/event-sentences.ts';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { verdictLineOf } from '../overview/summary-lines.ts';
@@ -17,12 +19,16 @@ import './verdicts.css';
 
 const recurrenceNote = `A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it. An overlap in the critical section also counts while its cause lasts.`;
 
+const silenceNote =
+  'A paused or unreachable node has not crashed: it can still believe that it leads, or holds the lock.';
+
 export function Verdicts() {
-  const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
+  const { nodes = [], verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
   const { undecided, atRisk, held } = splitByStanding(verdicts);
   const problems = problemsOf(verdicts);
   const { text, tone } = verdictLineOf({ verdicts });
   const Icon = statusIcons[tone];
+  const risks = atRisk.map(({ cause }) => cause?.description);
   const other = held.length < verdicts.length ? 'other ' : '';
   return (
     <div class="verdicts-view">
@@ -35,7 +41,11 @@ export function Verdicts() {
           once there is something to check, so the list can grow. {describeCheckDelay({ checkDelayUs })}
         </p>
         <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
-        {problems.some(({ when }) => when === 'now') && <p class="soft">{recurrenceNote}</p>}
+        {problems.some(({ when }) => when === 'now') && (
+          <p class="soft">
+            {nodes.some(({ state }) => isSilent(state)) && silenceNote} {recurrenceNote}
+          </p>
+        )}
         <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
         {problems.some(({ when, of }) => when === 'earlier' && of.rule.startsWith('election.')) && (
           <p class="soft">Every election interrupts election.agreement, so it is listed only while it does not hold.</p>
@@ -48,7 +58,7 @@ export function Verdicts() {
         <Invariants
           tone="warn"
           verdicts={atRisk}
-          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk: an assumption is broken now`}
+          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${withMessageNames(risks[0] ?? 'an assumption is broken')}`}
         />
         <Invariants
           tone="good"

@@ -47,6 +47,12 @@ describe('the clocks', () => {
     );
   }
 
+  it('include the first error of a restarted clock, however soon it is corrected', () => {
+    const samples = [null, 31_000, 0, 0].map((errorUs, i) => ({ atUs: i * 100_000, points: [{ errorUs }] }));
+    const store = { hello: { peek: () => undefined }, curves: { between: () => samples } };
+    expect(recentSamples(store, 0, 1e6).flatMap(({ errorsUs }) => errorsUs)).toEqual([null, 31_000]);
+  });
+
   it('begin apart on the home page, and meet at the mean of the five members', () => {
     const run = storeAfter(8);
     const early = curvesAt(run, 2e6);

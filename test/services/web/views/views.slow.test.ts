@@ -204,7 +204,7 @@ describe('the Lock view', () => {
     const { store } = runUntil(9, ['7s enter kmc']);
     const { fromUs } = store.lanes.bars(1, 'held').find((bar) => bar.fromUs > 7e6);
     const edits = ['7s enter kmc', `${fromUs + 10_000}us pause kmc 3s`];
-    expect(lockOf(runUntil(8, edits)).problem).toBe('kmc is paused inside the critical section');
+    expect(lockOf(runUntil(8, edits)).problem).toBe('kmc has not left the critical section');
     const { state } = runUntil(9, edits);
     expect(state.mutex.holders).toContain('kmc');
     expect(lockLineOf(state).text).toMatch(/^kmc /);

@@ -53,6 +53,18 @@ describe('the critical section', () => {
     expect(activityOf(lanes, 1, 1_300).is).toBe('idle');
   });
 
+  it.each([
+    ['leaves', () => at(900, 'mutex.exited')],
+    ['goes down', () => at(900, 'node.silent', { state: 'down' })],
+    ['has restarted', () => lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 900, incarnation: 2_000 })],
+  ])('is held by a paused node until it %s', (_, end) => {
+    at(100, 'mutex.entered', { token: null });
+    at(400, 'node.silent', { state: 'paused' });
+    expect(bars('held')).toEqual([[100, forever, '']]);
+    end();
+    expect(bars('held')).toEqual([[100, 900, '']]);
+  });
+
   it('ends at the last sign of life of a crashed node', () => {
     at(100, 'mutex.entered', { token: null });
     lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { up: false })] }), 900, 0);

@@ -40,7 +40,7 @@ it('joins the jumps of several clocks', () =>
       2,
       [1, 2].map((node) => event(1, node, 'clock.fault', { fault: 'step', by: node })),
     ),
-  ).toEqual(['1 The clocks of a and b jumped']));
+  ).toEqual(['1 The clocks of a and b jumped, one after another']));
 
 const wins = (s, number) => event(s, 3, 'election.elected', { leader: 3, term: { number, node: 3, incarnation: 1 } });
 
@@ -80,9 +80,9 @@ it('tells each switch once, with what it changes', () => {
       switched(7, 3, 3, 'raymond'),
     ]),
   ).toEqual([
-    '1 The cluster switched to election=ring mode=classic clock=berkeley discipline=strip mutex=off',
-    '5 The cluster switched to mutex=raymond',
-    '7 The cluster restarted the lock',
+    '1 The cluster switched to election=ring mode=classic clock=berkeley discipline=strip mutex=off (change 1)',
+    '5 The cluster switched to mutex=raymond (change 2)',
+    '7 The cluster restarted the lock (change 3)',
   ]);
 });
 
@@ -109,6 +109,6 @@ it('tells each change of a node once, however late the console notices it', () =
 
 it('does not call a restart of the lock a switch', () => {
   const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
-  const [{ text }] = incidentsOf([event(1, 1, 'node.switched', setup)], 2e6, String, setup);
-  expect(text).toBe('The cluster restarted the lock');
+  const [{ text }] = incidentsOf([event(1, 1, 'node.switched', { ...setup, number: 1 })], 2e6, String, setup);
+  expect(text).toBe('The cluster restarted the lock (change 1)');
 });
