@@ -81,17 +81,6 @@ export function notRunning(matchers: string): string {
   return `(0 * (${states} != ${nodeStates.indexOf('running')}) or (max by (node) ${downTargets(matchers)} unless ${states}))`;
 }
 
-/** Encodes the current state as its index in `states`. */
-const stateOf = (metric: string, label: string, states: readonly string[], by: string, matchers: string): string =>
-  states
-    .map((state, value) => ({
-      series: `${metric}{${[matchers, `${label}="${state}"`].filter((each) => each !== '').join(',')}}`,
-      value,
-    }))
-    .slice(1)
-    .map(({ series, value }) => (value === 1 ? series : `(${value} * ${series})`))
-    .join(` + on (${by}) `);
-
 /**
  * The verdict on each invariant as a number. All series of an invariant are 0 until the invariant has been checked. The
  * query returns no value for that time, so the panel shows a gap and not `holds`. An expected violation that is over has
@@ -99,7 +88,10 @@ const stateOf = (metric: string, label: string, states: readonly string[], by: s
  */
 export function verdictsOn(invariants: string): string {
   const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
-  const verdict = stateOf('lockstep_rule_verdict', 'verdict', verdicts, 'rule', `rule=~"${invariants}"`);
+  const verdict = verdicts
+    .map((name, value) => `(${value} * lockstep_rule_verdict{rule=~"${invariants}",verdict="${name}"})`)
+    .slice(1)
+    .join(' + on (rule) ');
   const isOver = 'lockstep_rule_verdict{verdict="expected-violation"} * on (rule) (1 - lockstep_rule_violated)';
   const step = verdicts.length - verdicts.indexOf('expected-violation');
   return `(${verdict} + on (rule) (${step} * ${isOver})) and on (rule) (lockstep_rule_verdict == 1)`;

@@ -54,8 +54,8 @@ const overlaps = timeSeries({
     'An overlap means that two members were in the critical section at once. The ledger, which the lock protects, then refuses the writes with the older fencing token, unless fencing is off.',
   queries: [
     { expr: exactIncrease('lockstep_mutex_overlaps_total'), legend: 'overlaps' },
-    { expr: exactIncrease(writes('refused')), legend: 'writes refused by the ledger' },
-    { expr: exactIncrease(writes('stale_accepted')), legend: 'stale writes accepted' },
+    { expr: exactIncrease(writes('refused')), legend: 'stale writes refused by the ledger' },
+    { expr: exactIncrease(writes('stale_accepted')), legend: 'unsafe: stale writes accepted' },
   ],
   decimals: 0,
   overrides: coloursByName({ overlaps: 'orange', ledger: 'blue', accepted: 'purple' }),

@@ -62,7 +62,7 @@ const reach = timeline({
     { text: 'reaches all', color: 'dark-green' },
     ...Array.from({ length: mostUnreachable }, (_, i) => ({
       text: `misses ${pluralise(i + 1, 'peer')}`,
-      color: i % 2 === 0 ? 'yellow' : 'super-light-yellow',
+      color: ['super-light-yellow', 'yellow', 'light-purple'][i] ?? 'light-blue',
     })),
     { text: 'not running', color: 'dark-orange' },
   ],
@@ -83,7 +83,7 @@ const delayed = (part: 'sum' | 'count'): string =>
 
 const delays = timeSeries({
   id: 7,
-  title: 'One-way delay from each node',
+  title: 'One-way delay by sender (10 s mean)',
   description:
     'The true delay of the frames that each node sent, as the mean over ten seconds. The two directions of a link can differ, and the nodes cannot measure this difference.',
   queries: [{ expr: averageOverStep(`${delayed('sum')} / (${delayed('count')} > 0)`), legend: '{{peer}}' }],

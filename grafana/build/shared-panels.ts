@@ -24,14 +24,15 @@ export const leader = (id: number): Panel =>
     shows: 'name',
   });
 
+const states = fromConsole('lockstep_console_node_state');
 const namedStates = (['paused', 'unreachable', 'down'] as const)
   .map(
     (state) =>
-      `label_replace(clamp_max(lockstep_console_node_state == ${nodeStates.indexOf(state)}, 1), "node", "$1 ${state}", "peer", "(.*)")`,
+      `label_replace(clamp_max(${states} == ${nodeStates.indexOf(state)}, 1), "node", "$1 ${state}", "node", "(.*)")`,
   )
   .join(' or ');
 /** The console has no state for itself or for the ledger. */
-const notAnswering = `${downTargets('node!=""')} + 1 unless on (node) label_replace(lockstep_console_node_state, "node", "$1", "peer", "(.*)")`;
+const notAnswering = `${downTargets('node!=""')} + 1 unless on (node) ${states}`;
 
 export const down = (id: number): Panel =>
   stat({
@@ -68,7 +69,7 @@ export const lastEvent = (id: number): Panel =>
     id,
     title: 'Last event',
     description:
-      'The last of these events: the cluster started, the state of a node changed, clocks were set apart, algorithms were switched, or an injected fault began or ended. The console reports them, so it knows none from before its own start.',
+      'The last of these events: the cluster started, the state of a node changed, clocks were set apart, algorithms were switched, the lock restarted, or an injected fault began or ended. The console reports them, so it knows none from before its own start.',
     queries: [
       {
         expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none known for')}`,

@@ -156,6 +156,13 @@ export interface MessageCount {
 
 export const zeroCount: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
 
+export const addCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
+  attempted: a.attempted + b.attempted,
+  delivered: a.delivered + b.delivered,
+  dropped: a.dropped + b.dropped,
+  unanswered: a.unanswered + b.unanswered,
+});
+
 /** The count to which each event of a message adds. */
 export const messageOutcomes = {
   'message.sent': 'attempted',

@@ -69,6 +69,7 @@ export class Monitor {
   readonly messages = new MessageRows();
   readonly suspicions = new Suspicions();
   readonly activeFaults = new ActiveFaults();
+  readonly switches = new SwitchLog();
   readonly runtime: RuntimeName;
   readonly nodes: readonly NodeRecord[];
   /** The configured lock settings. They apply to whichever lock algorithm runs. */
@@ -81,7 +82,6 @@ export class Monitor {
   #electionStartUs = 0;
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
-  readonly #switches = new SwitchLog();
   readonly #convergence = new ConvergenceRecorder();
   #election: Highlights['election'] = null;
   readonly #changes = new ChangeRecorder();
@@ -152,7 +152,7 @@ export class Monitor {
       this.#origin && {
         ...this.#origin,
         runtime: this.runtime,
-        switches: this.#switches.all,
+        switches: this.switches.all,
         caveats: this.#checker.caveats,
         ...(isWaiting && { checkedUntilUs }),
       }
@@ -171,7 +171,7 @@ export class Monitor {
         this.#checker.addHello(node, frame);
         node.setup = frame.setup ?? node.setup;
         if (frame.setup !== undefined && frame.generation !== undefined)
-          this.#switches.announce({ ...frame.setup, generation: frame.generation });
+          this.switches.announce({ ...frame.setup, generation: frame.generation });
         node.host = frame.host;
         node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
         if (previousIncarnation === node.incarnation) break;
@@ -317,7 +317,7 @@ export class Monitor {
   #trackEvent(node: NodeRecord, event: HistoryEvent): void {
     this.suspicions.recordSignOfLife(node.id, event.trueUs);
     if (event.kind === 'election.started') this.#electionStartUs = Math.max(this.#electionStartUs, event.trueUs);
-    if (event.kind === 'node.switched') this.#switches.observe(event);
+    if (event.kind === 'node.switched') this.switches.observe(event);
     if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
   }
 

@@ -10,7 +10,7 @@ import { countedNameOf } from '../../../shared/core/message-names.ts';
 import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
-import { type HistoryEvent, zeroCount } from '../../../shared/runtime/history.ts';
+import { addCounts, type HistoryEvent, zeroCount } from '../../../shared/runtime/history.ts';
 import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, Role, SetupView } from '../protocol/live-frames.ts';
 import {
@@ -217,15 +217,9 @@ function updateMessageCounts(counts: MessageCounts, changed: MessageCounts): Mes
 export function sumMessageCounts(counts: readonly MessageCounts[]): MessageCounts {
   const sums: Record<string, MessageCount> = {};
   for (const count of counts) {
-    for (const [name, { attempted, delivered, dropped, unanswered }] of Object.entries(count)) {
+    for (const [name, added] of Object.entries(count)) {
       const kind = Object.hasOwn(sums, name) ? name : countedNameOf(name, Object.keys(sums));
-      const sum = sums[kind] ?? zeroCount;
-      sums[kind] = {
-        attempted: sum.attempted + attempted,
-        delivered: sum.delivered + delivered,
-        dropped: sum.dropped + dropped,
-        unanswered: sum.unanswered + unanswered,
-      };
+      sums[kind] = addCounts(sums[kind] ?? zeroCount, added);
     }
   }
   return sums;

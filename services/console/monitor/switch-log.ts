@@ -4,6 +4,7 @@
  */
 
 import type { TrueTime } from '../../../shared/core/time.ts';
+import { switchedParts } from '../../../shared/runtime/sentences/events.ts';
 import { addSwitch, type Switch } from '../../../shared/simulation/formats/run-record.ts';
 
 /** Limits the console's memory use if a script switches algorithms very often. The oldest switches are dropped. */
@@ -12,6 +13,7 @@ const maxSwitches = 1_000;
 export class SwitchLog {
   #observed: readonly Switch[] = [];
   #announced: readonly Switch[] = [];
+  #initial: Omit<Switch, 'trueUs'> | undefined;
 
   observe(applied: Switch): void {
     this.#observed = addSwitch(this.#observed, applied).slice(-maxSwitches);
@@ -22,8 +24,15 @@ export class SwitchLog {
    * switch that selected them.
    */
   announce(running: Omit<Switch, 'trueUs'>): void {
-    if (running.number > 0)
-      this.#announced = addSwitch(this.#announced, { ...running, trueUs: 0 as TrueTime }).slice(-maxSwitches);
+    if (running.number === 0) this.#initial = running;
+    else this.#announced = addSwitch(this.#announced, { ...running, trueUs: 0 as TrueTime }).slice(-maxSwitches);
+  }
+
+  /** Whether the last switch changed no algorithm. The leader makes such a switch itself, to restart the lock. */
+  get endsWithLockRestart(): boolean {
+    const [last, before = this.#initial] = this.all.toReversed();
+    if (last === undefined || last.generation !== last.number) return false;
+    return switchedParts.every((part) => last[part] === before?.[part]);
   }
 
   /** A switch that is known only from `announce` has no known time. It comes first, with time 0. */

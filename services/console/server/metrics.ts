@@ -133,12 +133,13 @@ function setNodeStates(registry: Meters, cluster: StateView): void {
   }
 }
 
-function setLastEvent(registry: Meters, { highlights: { change, convergence }, snapshot, runInfo }: Monitor): void {
-  const switchUs = runInfo?.switches.at(-1)?.trueUs ?? 0;
+function setLastEvent(registry: Meters, { highlights: { change, convergence }, snapshot, switches }: Monitor): void {
+  const switchUs = switches.all.at(-1)?.trueUs ?? 0;
+  const switchText = switches.endsWithLockRestart ? 'The lock restarted' : 'The last switch was';
   const [last = { event: 'none', atUs: Number.NaN }] = [
     ...(change === null ? [] : [{ event: describeChange(change, snapshot.state.nodes), atUs: change.fromUs }]),
     ...(convergence?.cause === 'jump' ? [{ event: 'Clocks were set apart', atUs: convergence.fromUs }] : []),
-    ...(switchUs > 0 ? [{ event: 'The last switch was', atUs: switchUs }] : []),
+    ...(switchUs > 0 ? [{ event: switchText, atUs: switchUs }] : []),
   ].sort((a, b) => b.atUs - a.atUs);
   const ageUs = Math.max(0, snapshot.atUs - last.atUs);
   registry.set('lockstep_console_last_event_age_seconds', { event: last.event }, ageUs / 1e6);

@@ -5,8 +5,7 @@
  */
 import { moreSevere, type Verdict } from '../../checkers/verdict.ts';
 import { stream } from '../../core/random.ts';
-import { type MessageCount, zeroCount } from '../../runtime/history.ts';
-import { addCounts } from '../report/tally.ts';
+import { addCounts, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { mapSlices, type Sliced } from './slices.ts';
 
 export interface Repeated {

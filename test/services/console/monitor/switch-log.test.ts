@@ -38,3 +38,12 @@ it('has each switch once, with its time if a node still had the event', () => {
   }
   expect(monitor.runInfo.switches).toEqual([{ trueUs: 5_000, number: 2, generation: 1, ...choice }]);
 });
+
+it.each([
+  ['raymond', true],
+  ['lamport', false],
+])('tells a restart of the lock from a switch: raymond, then %s', (mutex, isRestart) => {
+  const { switches } = consoleThatStartsAfter(0);
+  switches.observe({ trueUs: 5_000, number: 1, generation: 1, ...choice, mutex });
+  expect(switches.endsWithLockRestart).toBe(isRestart);
+});
