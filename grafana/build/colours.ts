@@ -53,8 +53,13 @@ const kindsByAlgorithm = electionNames.map((name) => [
   ...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')]),
 ]);
 
-/** Gives each message kind a colour that no other kind of the same algorithm has. */
+/**
+ * Gives each message kind a colour that no other kind of the same algorithm has. Each algorithm begins with another
+ * colour, because the graph shows two after a switch.
+ */
 export const electionKindOverrides: readonly Override[] = kindColours.map((fixedColor, i) => {
-  const kinds = kindsByAlgorithm.flatMap((each) => each[i]?.replace('.', '[.]') ?? []);
+  const kinds = kindsByAlgorithm.flatMap(
+    (each, n) => each[(i + 3 * n) % kindColours.length]?.replace('.', '[.]') ?? [],
+  );
   return colour(`/^(${kinds.join('|')})( |$)/`, fixedColor);
 });

@@ -166,7 +166,7 @@ export class MutexChecker {
   #permanentVerdicts(at: TrueTime): readonly Verdict[] {
     return this.#permanent.verdicts(at).map((found) => {
       const under = this.#atSwitch.find(({ rule, atUs }) => rule === found.rule && atUs === found.atUs)?.under;
-      return under === undefined ? found : verdictOf({ ...found, under });
+      return under === undefined || under === this.#current?.algorithm ? found : verdictOf({ ...found, under });
     });
   }
 
@@ -193,7 +193,7 @@ export class MutexChecker {
     this.#earlier = mergeVerdicts([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
     this.#atSwitch = this.#permanentVerdicts(at)
       .filter(({ isViolated }) => isViolated)
-      .map((found) => ({ under: this.#current?.algorithm, ...found }));
+      .map((found) => ({ ...found, under: found.under ?? this.#current?.algorithm }));
     this.#previous = this.#current;
     this.#previous?.close(at);
     this.#current = this.#createLockCheckers();

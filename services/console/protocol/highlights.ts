@@ -111,3 +111,7 @@ export interface Highlights {
    */
   readonly overdue: readonly { readonly node: number; readonly sinceUs: number }[];
 }
+
+/** Whether several clocks jumped together. */
+export const isScramble = (convergence: ConvergenceView | undefined): boolean =>
+  convergence?.cause === 'jump' && convergence.nodes.length > 1;

@@ -1,6 +1,6 @@
 /** Chooses the events of the web UI's log, and gives their sentences the web UI's number formats. */
 
-import type { NodeId } from '../../../shared/core/protocol.ts';
+import { compareTokens, type FencingToken, type NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import { type EventSentence, type SaidKind, sentenceOf, type Tone } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
@@ -83,12 +83,22 @@ function rankOf({ kind, node, leader, how, stale }: ConsoleEvent): 'hidden' | 'r
   }
 }
 
+/** The ledger compares more than the two numbers of a token, so a rejected token can look like the newer one. */
+function explainTokenOrder(event: ConsoleEvent): string {
+  const [token, highest] = [event.token, event.highest] as readonly (FencingToken | null | undefined)[];
+  if (event.kind !== 'mutex.fenced' || !token?.term || !highest?.term) return '';
+  if (compareTokens(token, highest) >= 0) return ' (newer: from a restarted or switched lock)';
+  return token.term.number === highest.term.number && token.count >= highest.count
+    ? ' (newer: from a later leader)'
+    : '';
+}
+
 /** Returns the sentence for an event, or `undefined` if the event does not belong in the log. */
 export function toLogSentence(event: ConsoleEvent, nameOf: NameOf): Sentence | undefined {
   const rank = rankOf(event);
   const sentence = rank === 'hidden' ? undefined : toWebSentence(event, nameOf);
   if (sentence === undefined) return undefined;
   // The page shows each node's role and id elsewhere.
-  const text = event.kind === 'node.started' ? sentence.brief : sentence.text;
+  const text = event.kind === 'node.started' ? sentence.brief : `${sentence.text}${explainTokenOrder(event)}`;
   return { text, tone: sentence.tone, ...(rank === 'routine' && { routine: true }) };
 }

@@ -38,7 +38,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'detector.suspicions': {
     statement:
-      'Completeness and accuracy: once the cluster is stable, all running nodes suspect every crashed node and no running node.',
+      'Completeness and accuracy: all running nodes soon suspect every crashed node. They suspect a running node only if a fault or a delay holds up its heartbeats.',
     source: 'Chandra and Toueg 1996',
   },
   'election.one-leader': {
@@ -50,7 +50,8 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Gray and Cheriton 1989',
   },
   'election.one-per-term': {
-    statement: 'Election safety: each term has at most one leader.',
+    statement:
+      'Election safety: each term has at most one leader. A term is a number and the id of its winner, so two terms can have the same number.',
     source: 'Ongaro and Ousterhout 2014',
   },
   'election.term-order': {
@@ -64,7 +65,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'election.agreement': {
     statement:
-      'Agreement: once the cluster is stable, all nodes that are not down follow the one with the highest id. The algorithm “timed” (from the BSD time daemon) may elect any running node.',
+      'Agreement: after an election, all nodes that are not down follow the one with the highest id. The algorithm “timed” (from the BSD time daemon) may elect any running node.',
     source: 'Garcia-Molina 1982',
   },
   'election.calm': { statement: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },
@@ -88,7 +89,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'mutex.progress': {
     statement:
-      'No starvation: every request is eventually granted, if all nodes whose permission it needs are running. The ledger does not keep refusing the writes of the node that holds the lock.',
+      'No starvation: every request is eventually granted, if all nodes whose permission it needs are running. Once the faults are over, the ledger accepts the holder’s writes again.',
     source: 'Dijkstra 1965',
   },
   'mutex.entries': {
@@ -120,7 +121,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'mutex.fencing': {
     statement:
-      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is older than one that it has already seen. A new leader or a switch of the lock starts a newer series of tokens, whatever their numbers.',
+      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is older than one that it has already seen. It compares first the last switch or restart of the lock, then the term with its leader, and then the count.',
     source: 'Kleppmann 2016',
   },
   'ledger.value': {

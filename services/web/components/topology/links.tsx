@@ -1,6 +1,6 @@
 /**
  * Draws the links between nodes. All links are faint, the links that the algorithms use are stronger, and links with
- * faults are marked. If an algorithm uses a ring, only the ring is drawn, with an arrow to each successor.
+ * faults are marked. If an algorithm uses a ring, the members have only an arrow to their successor.
  */
 import { computed } from '@preact/signals';
 import { store } from '../../data/state/model.ts';
@@ -41,13 +41,14 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
   const selectedMember = members.find(({ name }) => name === store.selected.value);
   const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => positions.get(id) ?? []);
   const ring = ringsOf(state, hello).flatMap(ringLinks);
+  const star = starLinks(state).filter(([, to]) => ring.length === 0 || members.every(({ id }) => id !== to));
   const degradations = [...new Set(faulty.flatMap(({ is, text }) => (is === 'worse' ? [text] : [])))];
   return (
     <>
       <svg class="links" aria-hidden="true" focusable="false">
         {quorum.length > 0 && <path class="quorum" d={hullPath(quorum)} stroke-width={2.7 * radius} />}
         {ring.length === 0 && lines(everyPair(members.map(({ id }) => id)), 'mesh')}
-        {ring.length === 0 && lines(starLinks(state), 'used')}
+        {lines(star, 'used')}
         {lines(ring, 'ring')}
         <marker id="ring-arrow" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="4" markerHeight="4" orient="auto">
           <path d="M0 0L10 5L0 10Z" />

@@ -166,8 +166,8 @@ export const reasons: Readonly<Record<string, Explainer | null>> = {
   'ledger.accepted': (e) =>
     e.stale === true
       ? 'Fencing is off, so the ledger also accepts older tokens.'
-      : 'The ledger has seen no newer token. A new leader or a switch starts a newer series, whatever its numbers.',
-  'ledger.refused': fixed('The fencing token is older than one that the ledger has already seen.'),
+      : 'The ledger has seen no token that counts as newer. The numbers of tokens can begin again.',
+  'ledger.refused': fixed('The ledger has already seen a fencing token that counts as newer.'),
 };
 
 /** The papers to cite for the components that are not in the algorithm catalogue. */

@@ -51,7 +51,9 @@ export function History() {
       (node.peek() === '' || `${row.node}` === node.peek()) &&
       (query === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(query));
     const messages = withMessages.peek() ? store.messages.all : undefined;
-    rows.value = rowsOf(store.events.all, messages, store.playback.at(performance.now()), formatters, matchesFilter);
+    // In live mode, the time below the table advances only with the displayed state.
+    const atUs = store.playback.motion.peek() === 'live' ? store.shownUs() : store.playback.at(performance.now());
+    rows.value = rowsOf(store.events.all, messages, atUs, formatters, matchesFilter);
   }
   useEffect(() => {
     store.wantsMessages.value = true;

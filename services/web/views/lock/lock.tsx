@@ -127,8 +127,8 @@ function LockPictures({
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
         {!isByTimestamp && scene.entries.some(({ token }) => token !== '') && (
           <p class="key">
-            A new leader, a switch or a restart of the lock begins a new series of fencing tokens. For the ledger, the
-            newer series always wins.
+            The numbers of fencing tokens can begin again: with a new leader, and after a switch or a restart of the
+            lock.
           </p>
         )}
       </Picture>

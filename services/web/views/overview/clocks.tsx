@@ -5,7 +5,7 @@ import { formatWholeSpan } from '../../../../shared/core/time.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { describeChange } from '../../../console/protocol/changes.ts';
-import { type ChangeView, type ConvergenceView, spreadOf } from '../../../console/protocol/highlights.ts';
+import { type ChangeView, type ConvergenceView, isScramble, spreadOf } from '../../../console/protocol/highlights.ts';
 import { niceStep } from '../../components/spacetime/scale.ts';
 import { type Size, useSize } from '../../components/widgets/use-size.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';
@@ -23,13 +23,14 @@ function labelledSpreadOf({ samples }: ClockCurves): number {
   return spreadOf(firsts.map((us) => us && Math.round(us / 1_000) * 1_000));
 }
 
-function describePast({ cause, nodes, fromUs }: ConvergenceView, curves: ClockCurves, atUs: number): string {
+function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: number): string {
+  const { cause, nodes, fromUs } = convergence;
   const spreadUs = labelledSpreadOf(curves);
   if (spreadUs <= maxInSyncUs) return '';
   const [apart, age] = [`${formatShortDuration(spreadUs)} apart`, formatAge(atUs - fromUs)];
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
-  if (cause === 'jump' && nodes.length > 1) return `They were scrambled ${age}, to ${apart}.`;
+  if (isScramble(convergence)) return `They were scrambled ${age}, to ${apart}.`;
   return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
 }
 
@@ -61,7 +62,7 @@ export function ClockPicture() {
       : spreadUs > maxInSyncUs
         ? `The clocks disagree: they are ${spread} apart`
         : `The clocks agree within ${spread}`;
-  const isScrambled = convergence?.cause === 'jump' && convergence.nodes.length > 1 && spreadUs > maxInSyncUs;
+  const isScrambled = isScramble(convergence) && spreadUs > maxInSyncUs;
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
     : describeAlgorithm(state?.setup?.clock, convergence, atUs);
@@ -182,8 +183,7 @@ function Chart({
       })
       .join('');
 
-  const origin =
-    convergence.cause === 'jump' && convergence.nodes.length > 1 ? 'scramble' : originTexts[convergence.cause];
+  const origin = isScramble(convergence) ? 'scramble' : originTexts[convergence.cause];
   const together = togetherUs === undefined ? undefined : positionOf(togetherUs);
   const changePosition = change === undefined || change.kind === 'started' ? undefined : positionOf(change.fromUs);
   const nowUs = samples.at(-1)?.errorsUs.filter((us) => us !== null) ?? [];

@@ -80,7 +80,7 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
     <div class={`part-status ${tone}`}>
       <p>
         <Icon /> <strong>{status.text}</strong> {describeFaults(state)}
-        {isTolerated && ' No invariant is violated now: the algorithm gets time to recover.'}
+        {isTolerated && ' The invariants allow time for this.'}
         {status.violated.length > 0 && ` ${describeCheckDelay(state)}`}
       </p>
       {verdicts !== undefined && (

@@ -126,17 +126,28 @@ function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
   const nodes = [...new Set(group.map(({ node }) => node))].sort((a, b) => a - b);
   const names = formatAll(nodes.map(nameOf));
   if (first.kind === 'link.shaped') return describeLinks(group, names, nameOf);
-  const { brief = '', tone = 'plain' } =
-    (first.kind === 'node.switched'
-      ? toWebSentence(first, () => 'The cluster')
-      : toWebSentence(first, nameOf, nodes)) ?? {};
-  // `lockstep switch` prints this number, and would seem to skip one.
-  if (first.kind === 'node.switched') return { text: `${brief} (change ${first.number})`, tone };
+  if (first.kind === 'node.switched') return describeSwitch(group, nameOf);
+  const { brief = '', tone = 'plain' } = toWebSentence(first, nameOf, nodes) ?? {};
   if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
   return {
     text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped, one after another' : 'were changed'}`,
     tone,
   };
+}
+
+function describeSwitch(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
+  const [first] = group;
+  // Often one side of a partition restarts the lock, and the other learns of it much later.
+  const nodes = group.filter(({ trueUs }) => trueUs - first.trueUs <= groupSpanUs).map(({ node }) => node);
+  const sentence = switchedParts.every((part) => first[part] === undefined)
+    ? toWebSentence(
+        first,
+        nameOf,
+        nodes.sort((a, b) => a - b),
+      )
+    : toWebSentence(first, () => 'The cluster');
+  // `lockstep switch` prints this number, and would seem to skip that of a restart.
+  return { text: `${sentence?.brief} (change ${first.number})`, tone: 'plain' };
 }
 
 function describeLinks(group: Group, senders: string, nameOf: NameOf): Omit<Incident, 'atUs'> {

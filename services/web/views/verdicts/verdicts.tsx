@@ -6,6 +6,7 @@ import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
+import { isScramble } from '../../../console/protocol/highlights.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
@@ -20,7 +21,7 @@ import './verdicts.css';
 const recurrenceNote = `A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it. An overlap in the critical section also counts while its cause lasts.`;
 
 const silenceNote =
-  'A paused or unreachable node has not crashed: it can still believe that it leads, or holds the lock.';
+  'A paused or unreachable node does not count as crashed: it can still believe that it leads, or holds the lock.';
 
 export function Verdicts() {
   const { nodes = [], verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
@@ -29,6 +30,7 @@ export function Verdicts() {
   const { text, tone } = verdictLineOf({ verdicts });
   const Icon = statusIcons[tone];
   const risks = atRisk.map(({ cause }) => cause?.description);
+  const isScrambled = isScramble(store.highlights.convergences.at(store.shownUs()));
   const other = held.length < verdicts.length ? 'other ' : '';
   return (
     <div class="verdicts-view">
@@ -48,7 +50,13 @@ export function Verdicts() {
         )}
         <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
         {problems.some(({ when, of }) => when === 'earlier' && of.rule.startsWith('election.')) && (
-          <p class="soft">Every election interrupts election.agreement, so it is listed only while it does not hold.</p>
+          <p class="soft">Every election interrupts election.agreement, so it does not count as “wrong earlier”.</p>
+        )}
+        {isScrambled && problems.some(({ of }) => of.rule === 'clock.bound') && (
+          <p class="soft">
+            The clocks jumped one after another. So a “true offset” above can be from just before the leader’s clock
+            jumped.
+          </p>
         )}
         <Invariants
           tone="plain"

@@ -223,3 +223,15 @@ it('marks repeated events as routine, and has no sentence for single samples', (
   ])
     expect(sentenceOf(kind, {})).toBeUndefined();
 });
+
+it.each([
+  [[5, 5, 18], [6, 2, 1], 'token 6/1'],
+  [[6, 2, 12], [5, 5, 17], 'token 5/17 (newer: from a restarted or switched lock)'],
+  [[4, 4, 19], [4, 5, 1], 'token 4/1 (newer: from a later leader)'],
+])('says why token %j is older than %j, if the numbers do not', (rejected, seen, ending) => {
+  const [token, highest] = [rejected, seen].map(([number, node, count]) => ({
+    term: { number, node, incarnation: 1 },
+    count,
+  }));
+  expect(sentenceOf('mutex.fenced', { token, highest }).text.split('already seen ')[1]).toBe(ending);
+});

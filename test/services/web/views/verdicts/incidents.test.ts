@@ -78,11 +78,12 @@ it('tells each switch once, with what it changes', () => {
       switched(3, 1, 1, null),
       switched(5, 3, 2, 'raymond'),
       switched(7, 3, 3, 'raymond'),
+      switched(8.5, 1, 3, 'raymond'),
     ]),
   ).toEqual([
     '1 The cluster switched to election=ring mode=classic clock=berkeley discipline=strip mutex=off (change 1)',
     '5 The cluster switched to mutex=raymond (change 2)',
-    '7 The cluster restarted the lock (change 3)',
+    '7 c restarted the lock (change 3)',
   ]);
 });
 
@@ -110,5 +111,5 @@ it('tells each change of a node once, however late the console notices it', () =
 it('does not call a restart of the lock a switch', () => {
   const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
   const [{ text }] = incidentsOf([event(1, 1, 'node.switched', { ...setup, number: 1 })], 2e6, String, setup);
-  expect(text).toBe('The cluster restarted the lock (change 1)');
+  expect(text).toBe('1 restarted the lock (change 1)');
 });
