@@ -37,7 +37,7 @@ interface Section {
 }
 
 /** `note` continues the description of the overlap. */
-type Overlap = Cause & Pick<Violation, 'or'> & { readonly note?: string };
+type Overlap = Cause & Pick<Violation, 'or' | 'suspicion'> & { readonly note?: string };
 
 export type ExclusionChecker = ReturnType<typeof checkExclusion>;
 
@@ -91,7 +91,8 @@ export function checkExclusion(
     const began = hasLeases(algorithm) ? undefined : leaderships.find(({ term }) => compareTerms(term, next) === 0);
     const skippedGrace =
       began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
-    return skippedGrace ? { ...when, assumptions: [] } : { ...when, of, assumptions };
+    if (skippedGrace) return { ...when, assumptions: [] };
+    return { ...when, of, assumptions, suspicion: [next.node, (order < 0 ? a.term : b.term).node] };
   }
 
   /** Finds the token that was regenerated while the old one still existed and admitted a node. */

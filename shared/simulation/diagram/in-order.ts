@@ -10,7 +10,7 @@ const minColumnWidth = 26;
 /** In multiples of the font size. */
 const maxColumnWidth = 13.5;
 
-/** One instant on one node. `causes` are the sends of the messages that arrive then. */
+/** One instant on one node. `causes` must lie to its left, such as the sends of the messages that arrive then. */
 interface Point {
   readonly node: number;
   readonly atUs: number;
@@ -49,6 +49,11 @@ export function layOutInOrder(
   const firstUs = Math.min(...[...points.values()].map(({ atUs }) => atUs));
   for (const bar of bars)
     for (const atUs of [bar.fromUs, bar.untilUs]) if (atUs !== undefined && atUs >= firstUs) pointAt(bar.node, atUs);
+  // A wait that began during a critical section must not seem to begin at its end.
+  for (const { kind, node, untilUs: exitUs = 0 } of bars)
+    for (const wait of kind === 'inside' ? bars : [])
+      if (wait.kind === 'waits' && firstUs <= wait.fromUs && wait.fromUs < exitUs)
+        pointAt(node, exitUs).causes.push(pointAt(wait.node, wait.fromUs));
 
   // A point shares the last column unless that column has one of its causes or an earlier point of its node. A wait or
   // a crash stands alone.

@@ -52,7 +52,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const vote =
     voteUs === 0
       ? ''
-      : ` ${master.name} is a new leader, and does not trust its own clock yet. So the sum has its estimate of the group’s time, ${signed(voteUs)}, in place of 0.`;
+      : ` ${master.name} missed rounds of an earlier leader, and does not trust its own clock yet. So the sum has its estimate of the group’s time, ${signed(voteUs)}, in place of 0.`;
   const averageUs = rule === 'mean' ? meanOf(terms, Number(event.average)) : round(event.average);
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
   const leftOut =
@@ -65,6 +65,8 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       : terms.length < read.length
         ? `the ${rule} of ${terms.length} of them`
         : `their ${rule}`;
+  const errorUs = Math.max(0, ...samples.map(({ error }) => Number(error)));
+  const accuracy = errorUs > 0 ? ` (±${Math.ceil(errorUs / 1_000)}\u00a0ms)` : '';
   const lateSlew =
     Math.abs(averageUs) > maxInSyncUs
       ? ' A leader first announces a fast slew, so its own can begin a round later.'
@@ -93,7 +95,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. Here an offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${lateSlew}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. Here an offset is an estimate${accuracy}, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${lateSlew}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 

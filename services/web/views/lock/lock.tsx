@@ -201,7 +201,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
       </div>
       <p class="key">
         Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
-        serves another node; not all of those are drawn. A dashed arrow did not arrive, and is not counted.
+        is not part of this entry; not all of those are drawn. A dashed arrow did not arrive, and is not counted.
       </p>
     </Picture>
   );

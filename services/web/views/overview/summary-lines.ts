@@ -1,6 +1,7 @@
 /** The Overview's one line about the lock, and its one line about the verdicts. */
 
 import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
+import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { findOverlap, holdersOf } from '../../data/analysis/conditions.ts';
 import { describePast, subjectOf } from '../../text/problems.ts';
@@ -17,6 +18,8 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
   const queue = waiting === 0 ? '' : `, and ${waiting === 1 ? '1 node waits' : `${waiting} nodes wait`} for it`;
   const overlap = findOverlap({ nodes, mutex });
   if (overlap !== undefined) return { text: `${overlap}${queue}.`, tone: 'bad' };
+  const state = nodes.find(({ name }) => name === holders[0])?.state;
+  if (isSilent(state)) return { text: `${holders[0]} is ${state}, and still holds the lock${queue}.`, tone: 'warn' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }
 

@@ -47,3 +47,16 @@ it('names a broadcast once, and escapes the name', () => {
   expect(plot.match(/&#60;b&#62;/g)).toHaveLength(1);
   expect(plot).not.toContain('<b>');
 });
+
+it('begins a wait to the left of a later exit, although no message orders them', () => {
+  const marks = [
+    { node: 1, atUs: 0, kind: 'step', text: 'asks' },
+    { node: 2, atUs: 1, kind: 'step', text: 'grants' },
+  ];
+  const bars = [
+    { node: 1, kind: 'inside', fromUs: 0, untilUs: 9 },
+    { node: 2, kind: 'waits', fromUs: 5 },
+  ];
+  const [inside, wait] = layOutInOrder({ lanes: [], arrows: [], marks, bars }, 800, 12).bars;
+  expect(wait.fromX).toBeLessThan(inside.toX);
+});
