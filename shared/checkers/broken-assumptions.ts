@@ -91,7 +91,9 @@ export class BrokenAssumptions {
           until: Math.max(last.until, broken.until) as TrueTime,
         }
       : broken;
-    byNodes.set(key, isSame ? [...earlier.slice(0, -1), merged] : [...earlier, merged]);
+    // A record that arrives late must not get behind an open one, which `end` expects to be the last.
+    const place = earlier.findLastIndex(({ from }) => from <= broken.from) + 1;
+    byNodes.set(key, isSame ? earlier.with(-1, merged) : earlier.toSpliced(place, 0, merged));
     for (const listener of this.#listeners) listener(broken);
   }
 
