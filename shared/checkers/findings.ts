@@ -228,7 +228,7 @@ export class Findings {
         brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause, involved);
       return search(violation) ?? (or && search(or));
     };
-    const { at } = violation;
+    const { at, since } = violation;
     const own = findBroken();
     const damage = findLastingDamage(at);
     const first =
@@ -237,7 +237,7 @@ export class Findings {
     const isSuspicion = real?.assumption === 'accurate-detector';
     const isDecisive = ({ of }: BrokenAssumption): boolean => of.join() === violation.suspicion?.join();
     const best =
-      (isSuspicion && brokenAssumptions.findExplanation([real.assumption], violation, [], isDecisive)) || real;
+      (isSuspicion && brokenAssumptions.findExplanation([real.assumption], { at, since }, [], isDecisive)) || real;
     // No event records a setting or a planned fault, so its effect is the evidence.
     const shown = best?.proof.length === 0 ? { ...best, proof: own?.proof ?? [] } : best;
     return unsure ?? findBroken(orderingAssumptions) ?? shown ?? findBroken(observerAssumptions);

@@ -37,7 +37,7 @@ interface Section {
 }
 
 /** `note` continues the description of the overlap. */
-type Overlap = Cause & Pick<Violation, 'or' | 'suspicion'> & { readonly note?: string };
+type Overlap = Cause & Pick<Violation, 'or'> & { readonly note?: string };
 
 export type ExclusionChecker = ReturnType<typeof checkExclusion>;
 
@@ -91,8 +91,7 @@ export function checkExclusion(
     const began = hasLeases(algorithm) ? undefined : leaderships.find(({ term }) => compareTerms(term, next) === 0);
     const skippedGrace =
       began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
-    if (skippedGrace) return { ...when, assumptions: [] };
-    return { ...when, of, assumptions, suspicion: [next.node, (order < 0 ? a.term : b.term).node] };
+    return skippedGrace ? { ...when, assumptions: [] } : { ...when, of, assumptions };
   }
 
   /** Finds the token that was regenerated while the old one still existed and admitted a node. */
@@ -193,7 +192,7 @@ export function checkExclusion(
       const { note = '', ...cause } = causeOf(other, section);
       causes.set(sortedPair(before.node, node).join(), cause.or ?? cause);
       const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatSpan(trueUs - before.trueUs)}${note}`;
-      const violation = { ...cause, description, proof: [before, event] };
+      const violation = { ...cause, ...suspicionBetween([other, section]), description, proof: [before, event] };
       findings.record(violation);
       const split = locks[section.algorithm].basis === 'coordinator' ? 'one-coordinator' : 'accurate-detector';
       latest = { violation, split };
@@ -237,6 +236,14 @@ export function checkExclusion(
     /** Switches to the assumptions of a new lock. */
     open: (algorithm: MutexAlgorithm) => findings.setAssumptions(assumptionsOf({ ...config, algorithm }).safety),
   };
+}
+
+/** Two coordinators arise when the later one suspects the earlier one. What their clients suspect does not matter. */
+function suspicionBetween(both: readonly Section[]): Pick<Violation, 'suspicion'> {
+  const [earlier, later] = both
+    .flatMap(({ algorithm, term }) => (locks[algorithm].basis === 'coordinator' && term) || [])
+    .sort(compareTerms);
+  return earlier && later ? { suspicion: [later.node, earlier.node] } : {};
 }
 
 const hasLeases = (algorithm: MutexAlgorithm): boolean => kindFor(locks[algorithm], 'lease') !== undefined;

@@ -10,6 +10,8 @@ export interface Correction {
   readonly samples: readonly ConsoleEvent[];
   /** For Cristian's algorithm: the event that says what the last sample alone would have given. */
   readonly compared?: ConsoleEvent | undefined;
+  /** For a Berkeley round: the leader's adjustment of its own clock. */
+  readonly adjusted?: ConsoleEvent | undefined;
   /** The largest amount by which it moves a clock. */
   readonly sizeUs: number;
 }
@@ -61,10 +63,10 @@ function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): read
       algorithm === 'berkeley'
         ? [0, ...samples.map(({ offset }) => Number(offset))].map((us) => Number(event.average) - us)
         : [Number(event.by)];
-    const compared = events
-      .slice(i, i + maxEventsBetween)
-      .find(({ kind, node }) => kind === 'cristian.compared' && node === event.node);
-    return [{ event, samples, compared, sizeUs: Math.max(...moves.map(Math.abs)) }];
+    const [compared, adjusted] = ['cristian.compared', 'berkeley.adjusted'].map((wanted) =>
+      events.slice(i, i + maxEventsBetween).find(({ kind, node }) => kind === wanted && node === event.node),
+    );
+    return [{ event, samples, compared, adjusted, sizeUs: Math.max(...moves.map(Math.abs)) }];
   });
 }
 

@@ -57,7 +57,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
   const leftOut =
     terms.length < read.length
-      ? ' If most clocks agree, one that is far from them, or is not yet trusted, is left out.'
+      ? ' A clock can be left out if it is far from most others, or has had no correction since its start.'
       : '';
   const target =
     voteUs !== 0
@@ -68,7 +68,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const errorUs = Math.max(0, ...samples.map(({ error }) => Number(error)));
   const accuracy = errorUs > 0 ? ` (±${Math.ceil(errorUs / 1_000)}\u00a0ms)` : '';
   const lateSlew =
-    Math.abs(averageUs) > maxInSyncUs
+    correction.adjusted?.how === 'slew' && Math.abs(averageUs) > maxInSyncUs
       ? ' A leader first announces a fast slew, so its own can begin a round later.'
       : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);

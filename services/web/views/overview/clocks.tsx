@@ -12,15 +12,19 @@ import { scrambleCommand } from '../../data/control/commands.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatRoughDuration, formatShortDuration, formatShortOffset } from '../../text/format.ts';
-import { type ClockCurves, clockCurvesOf, recentSamples, spreadOut } from './clock-curves.ts';
+import {
+  type ClockCurves,
+  clockCurvesOf,
+  firstErrorsOf,
+  missesAverage,
+  recentSamples,
+  spreadOut,
+} from './clock-curves.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 /** The difference of the chart's rounded labels. */
 function labelledSpreadOf({ samples }: ClockCurves): number {
-  const firsts = (samples[0]?.errorsUs ?? []).map(
-    (_, i) => samples.find(({ errorsUs }) => errorsUs[i] != null)?.errorsUs[i] ?? null,
-  );
-  return spreadOf(firsts.map((us) => us && Math.round(us / 1_000) * 1_000));
+  return spreadOf(firstErrorsOf(samples).map((us) => us && Math.round(us / 1_000) * 1_000));
 }
 
 function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: number): string {
@@ -37,8 +41,14 @@ function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: n
 /** The chart can show the work of an algorithm that no longer runs. */
 function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
   const drawn = store.switches.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
-  if (name === 'berkeley' && drawn === name && convergence?.nodes.length === 1)
-    return `${describeRule(name)} It can leave out a clock that is far from the others. A device follows the leader’s clock.`;
+  const memberColumns = store.hello.value?.cluster.flatMap(({ role }, i) => (role === 'member' ? i : [])) ?? [];
+  if (
+    name === 'berkeley' &&
+    drawn === name &&
+    convergence &&
+    (convergence.nodes.length === 1 || missesAverage(convergence, memberColumns))
+  )
+    return `${describeRule(name)} It can leave out a clock that is far from the others, or answers late. A device follows the leader’s clock.`;
   if (name === undefined || name === 'program' || drawn === name) return describeRule(name);
   const past = drawn === undefined ? '' : `That was with ${titleOf(drawn)}. `;
   return `${past}Now the cluster runs ${describeRule(name)} Scramble the clocks to see it.`;

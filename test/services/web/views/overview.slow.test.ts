@@ -2,6 +2,7 @@
  * What the Overview shows of simulated runs: the clocks coming together, the time-outs, and the last election of every
  * algorithm.
  */
+
 import { describe, expect, it } from 'vitest';
 import { describeChange } from '../../../../services/console/protocol/changes.ts';
 import { spreadOf } from '../../../../services/console/protocol/highlights.ts';
@@ -9,7 +10,7 @@ import { prepareExperiment } from '../../../../services/web/data/simulation/expe
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
-import { clockCurvesOf, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
+import { clockCurvesOf, missesAverage, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
 import {
   describeOutcome,
   describeStep,
@@ -51,6 +52,18 @@ describe('the clocks', () => {
     const samples = [null, 31_000, 0, 0].map((errorUs, i) => ({ atUs: i * 100_000, points: [{ errorUs }] }));
     const store = { hello: { peek: () => undefined }, curves: { between: () => samples } };
     expect(recentSamples(store, 0, 1e6).flatMap(({ errorsUs }) => errorsUs)).toEqual([null, 31_000]);
+  });
+
+  it.each([
+    [100_000, false],
+    [0, true],
+  ])('that meet at %i us from 0 and 200 ms miss their average: %s', (us, misses) => {
+    const samples = [
+      [0, null, 9e6],
+      [0, 200_000, 9e6],
+      [us, us, us],
+    ].map((errorsUs) => ({ errorsUs }));
+    expect(missesAverage({ samples, togetherUs: 1 }, [0, 1])).toBe(misses);
   });
 
   it('begin apart on the home page, and meet at the mean of the five members', () => {
