@@ -83,9 +83,9 @@ const delayed = (part: 'sum' | 'count'): string =>
 
 const delays = timeSeries({
   id: 7,
-  title: 'One-way delay by sender (10 s mean)',
+  title: 'Delay to running nodes, by sender (10 s mean)',
   description:
-    'The true delay of the frames that each node sent, as the mean over ten seconds. The two directions of a link can differ, and the nodes cannot measure this difference.',
+    'The true one-way delay of the frames that each node sent. Frames that waited more than ten seconds for a paused receiver are missing. The two directions of a link can differ, and the nodes cannot measure this difference.',
   queries: [{ expr: averageOverStep(`${delayed('sum')} / (${delayed('count')} > 0)`), legend: '{{peer}}' }],
   unit: 's',
   axis: { axisSoftMin: 0 },

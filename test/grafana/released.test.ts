@@ -52,8 +52,8 @@ const renamed: Readonly<Record<string, string>> = {
   'Overlaps over time': 'Overlaps and stale writes in the last 10 s',
   'Mutual exclusion invariants': verdicts,
   'Message loss': 'Lost on links in 5 s',
-  'One-way delay by link': 'One-way delay by sender (10 s mean)',
-  'One-way delay from each node': 'One-way delay by sender (10 s mean)',
+  'One-way delay by link': 'Delay to running nodes, by sender (10 s mean)',
+  'One-way delay from each node': 'Delay to running nodes, by sender (10 s mean)',
 };
 
 /** The first section's title had a command after its question. */

@@ -64,8 +64,10 @@ export class ConvergenceRecorder {
       spreadOf(errorsUs) > minRestartSpreadUs &&
       returned.length > 0 &&
       spreadOf(previous.errorsUs) <= maxInSyncUs
-    )
-      this.#begin('restart', returned, sample);
+    ) {
+      const backUs = nodes.flatMap(({ id, stateSinceUs }) => (returned.includes(id) && stateSinceUs) || []);
+      this.#begin('restart', returned, sample, Math.min(atUs, ...backUs));
+    }
   }
 
   #begin(cause: ConvergenceView['cause'], nodes: readonly number[], sample: ClockSample, fromUs = sample.atUs): void {

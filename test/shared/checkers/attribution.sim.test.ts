@@ -92,3 +92,10 @@ it.each(lockNames)('names the cut link in every verdict that a partition causes,
     [],
   );
 });
+
+it.each([12, 14, 16])('does not blame the clients of two coordinators for their overlap, at %i s', (span) => {
+  const mutex = { algorithm: 'central-lease', workload: { ...mutexDefaults.workload, think: milliseconds(100) } };
+  const partition = { at: seconds(6), verb: 'partition', sides: [names.slice(0, 2), names.slice(2)] };
+  const { ongoing } = verdictsOf(span, [partition], { mutex }).find(({ rule }) => rule === 'mutex.exclusion');
+  expect(ongoing.cause.description).toMatch(/^(mit suspected master|master and mit were both leader)/);
+});

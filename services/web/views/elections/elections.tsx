@@ -41,7 +41,7 @@ export function Elections() {
       <Picture
         name="leaders"
         title={`${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`}
-        sentence="A bar shows who led. It is red while two nodes led at once. A paused or unreachable leader still believes that it leads."
+        sentence="A bar shows who led. It is red while two nodes led at once; a short time is no violation. A paused or unreachable leader still believes that it leads."
         button={
           <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
             Kill the leader

@@ -127,8 +127,8 @@ function LockPictures({
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
         {!isByTimestamp && scene.entries.some(({ token }) => token !== '') && (
           <p class="key">
-            The numbers of fencing tokens can begin again: with a new leader, and after a switch or a restart of the
-            lock.
+            A fencing token with lower numbers can be the newer one: after a change of leader, a switch or a restart of
+            the lock.
           </p>
         )}
       </Picture>

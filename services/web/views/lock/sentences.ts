@@ -25,7 +25,7 @@ export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: Nam
   const verb = (count: number, one: string, several: string, past: string): string =>
     !isPresent ? past : count > 1 ? several : one;
   const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
-  const queue = `${namesOf(waiting, nameOf) || 'nobody'} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
+  const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
   return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
 }
 

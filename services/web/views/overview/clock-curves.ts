@@ -83,7 +83,7 @@ export function missesAverage({ samples, togetherUs }: ConvergenceView, columns:
     const known = columns.flatMap((i) => errorsUs[i] ?? []);
     return known.reduce((sum, us) => sum + us, 0) / known.length;
   });
-  return togetherUs !== null && Math.abs(afterUs - beforeUs) > maxInSyncUs;
+  return togetherUs !== null && Math.abs(afterUs - beforeUs) > maxInSyncUs / 2;
 }
 
 /** Moves sorted positions apart until neighbours are `distance` apart, and keeps them between `min` and `max`. */

@@ -38,17 +38,21 @@ function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: n
   return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
 }
 
+/** Says why Berkeley's clocks do not meet at the average of the chart's labels. */
+function qualifyAverage(convergence: ConvergenceView): string {
+  if (convergence.nodes.length === 1)
+    return 'It can leave out a clock that is far from the others. A device follows the leader’s clock.';
+  const members = store.hello.value?.cluster.flatMap(({ role }, i) => (role === 'member' ? i : [])) ?? [];
+  return missesAverage(convergence, members)
+    ? 'Here they missed it: the leader read some clocks inexactly or too late, or left them out.'
+    : '';
+}
+
 /** The chart can show the work of an algorithm that no longer runs. */
 function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
   const drawn = store.switches.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
-  const memberColumns = store.hello.value?.cluster.flatMap(({ role }, i) => (role === 'member' ? i : [])) ?? [];
-  if (
-    name === 'berkeley' &&
-    drawn === name &&
-    convergence &&
-    (convergence.nodes.length === 1 || missesAverage(convergence, memberColumns))
-  )
-    return `${describeRule(name)} It can leave out a clock that is far from the others, or answers late. A device follows the leader’s clock.`;
+  if (name === 'berkeley' && drawn === name && convergence !== undefined)
+    return `${describeRule(name)} ${qualifyAverage(convergence)}`.trimEnd();
   if (name === undefined || name === 'program' || drawn === name) return describeRule(name);
   const past = drawn === undefined ? '' : `That was with ${titleOf(drawn)}. `;
   return `${past}Now the cluster runs ${describeRule(name)} Scramble the clocks to see it.`;
@@ -142,6 +146,7 @@ function Chart({
         ...node,
         points,
         firstUs: first.us,
+        firstPosition: first.position,
         label: isNarrow ? node.name : `${node.name} ${formatShortOffset(first.us)}`,
       },
     ];
@@ -182,16 +187,6 @@ function Chart({
         us === null ? '' : `${points[i - 1]?.us == null ? 'M' : 'L'}${xOf(position)} ${yOf(us)}`,
       )
       .join('');
-  /** Leads across the times at which a clock was unknown. */
-  const bridgesOf = (points: (typeof lines)[number]['points']): string =>
-    points
-      .map(({ position, us }, i) => {
-        const [isAfterGap, isBeforeGap] = [points[i - 1]?.us == null, points[i + 1]?.us === null];
-        return us === null || !(isAfterGap || isBeforeGap)
-          ? ''
-          : `${isAfterGap ? 'L' : 'M'}${xOf(position)} ${yOf(us)}`;
-      })
-      .join('');
 
   const origin = isScramble(convergence) ? 'scramble' : originTexts[convergence.cause];
   const together = togetherUs === undefined ? undefined : positionOf(togetherUs);
@@ -217,7 +212,7 @@ function Chart({
       : [
           {
             x: xOf(together),
-            text: `${isNarrow ? '' : 'together after '}${formatRoughDuration(togetherUs - convergence.fromUs)}`,
+            text: `${isNarrow ? '' : `within ${formatShortDuration(maxInSyncUs)} after `}${formatRoughDuration(togetherUs - convergence.fromUs)}`,
           },
         ]),
   ].filter(({ x, text }, i, all) =>
@@ -291,12 +286,12 @@ function Chart({
         </text>
       )}
       {gap !== undefined && <path class="gap" d={`M${xOf(gap.position)} 18V${bottom + 4}`} />}
-      {labelled.map(({ id, hue, label, points, firstUs }, i) => (
+      {labelled.map(({ id, hue, label, firstUs, firstPosition }, i) => (
         <g key={id} class={`name hue-${hue}`}>
           <text x={left - 14} y={(labelYs[i] ?? 0) + 4}>
             {label}
           </text>
-          <path d={`M${left - 11} ${labelYs[i]}L${left} ${yOf(firstUs)}${bridgesOf(points)}`} />
+          <path d={`M${left - 11} ${labelYs[i]}L${left} ${yOf(firstUs)}H${xOf(firstPosition)}`} />
         </g>
       ))}
     </svg>

@@ -160,7 +160,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
       <p class="key">
         {scrolls && <strong>Scroll to the right for the later steps. </strong>}
         Time runs to the right, not to scale; messages that crossed are drawn in turn. An arrow has its sender’s colour.
-        A dashed arrow did not arrive. {keyOf(diagram)}
+        A dashed arrow did not arrive in time. {keyOf(diagram)}
       </p>
     </Picture>
   );
