@@ -81,12 +81,12 @@ export function checkExclusion(
     if (basis === 'token')
       return order === 0 ? { ...when, assumptions: [] } : tokenCause(a, b, { ...when, assumptions });
     const of = [...both, a.term.node, b.term.node];
-    if (order === 0)
-      return {
-        ...when,
-        of,
-        assumptions: assumptions.filter((assumption) => sameTermAssumptions(config, algorithm).includes(assumption)),
-      };
+    if (order === 0) {
+      const possible = assumptions.filter((assumption) => sameTermAssumptions(config, algorithm).includes(assumption));
+      const general = { ...when, of, assumptions: possible };
+      // The coordinator has given up on the first node, so a fault of these two is the most direct cause.
+      return { ...general, of: [a.entered.node, a.term.node], or: general };
+    }
     const [earlier, next] = order < 0 ? [a, b.term] : [b, a.term];
     const began = hasLeases(algorithm) ? undefined : leaderships.find(({ term }) => compareTerms(term, next) === 0);
     const skippedGrace =

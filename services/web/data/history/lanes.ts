@@ -45,6 +45,8 @@ export interface FaultSpan {
 }
 
 const maxFaultListLagUs = 1_500_000;
+/** Even a busy node reports an event within this time. */
+const maxReportLagUs = 1_000_000;
 
 const startOf = (bar: Bar): number => bar.fromUs;
 
@@ -175,7 +177,7 @@ export class Lanes {
     this.version += 1;
     this.uptoUs = trueUs;
     this.#lastSeq = event.seq;
-    if ((!isNote(kind) && kind !== 'node.started') || kind === 'node.heard')
+    if ((!isNote(kind) && kind !== 'node.started' && !this.#wasWithheld(event)) || kind === 'node.heard')
       this.#markUp(node, event.incarnation, trueUs);
     switch (kind) {
       case 'node.started':
@@ -237,6 +239,12 @@ export class Lanes {
         this.#close(node, 'lapsed', trueUs);
         break;
     }
+  }
+
+  /** The last events before a pause are reported only after it. They do not show that the pause had ended. */
+  #wasWithheld({ node, kind, trueUs }: ConsoleEvent): boolean {
+    const { stateAfter, toUs = 0 } = this.bars(node, 'up').at(-1) ?? {};
+    return kind !== 'heartbeat.stalled' && isSilent(stateAfter) && trueUs > toUs && trueUs - toUs < maxReportLagUs;
   }
 
   /** A node that emits an event is up. If the node's start time is unknown, its `up` bar is extended back to `atUs`. */

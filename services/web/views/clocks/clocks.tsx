@@ -67,7 +67,7 @@ function describeContext(correction: Correction, state: StateView, apartUs: numb
   if (isRefusal(correction)) return '';
   if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
   if (isLarge(correction))
-    return `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`;
+    return `No later correction was as large.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`;
   const then = store.snapshots.at(correction.event.trueUs)?.state ?? state;
   if (isSlewing(then))
     return 'A clock was still slewing. A node counts its unfinished slew as done, so little was left to correct.';

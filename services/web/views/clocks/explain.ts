@@ -31,6 +31,14 @@ const maxRoundingUs = 20;
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 const includes = (ids: unknown, id: unknown): boolean => Array.isArray(ids) && ids.includes(id);
 
+/** Says why the chart does not show a slew of the leader that begins with the round. */
+function describeOwnMove({ adjusted }: Correction): string {
+  if (adjusted?.how === 'step') return ' A node that has just started may step its clock, even backwards.';
+  return Math.abs(Number(adjusted?.by)) > maxInSyncUs
+    ? ' A leader first announces a fast slew, so its own can begin a round later.'
+    : '';
+}
+
 function explainRound(correction: Correction, master: Clock, clocks: readonly Clock[]): Explanation {
   const { event, samples } = correction;
   const { round, number, operand, signed, average, meanOf } = formatterFor(isLarge(correction) ? 1_000 : 10);
@@ -67,10 +75,6 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         : `their ${rule}`;
   const errorUs = Math.max(0, ...samples.map(({ error }) => Number(error)));
   const accuracy = errorUs > 0 ? ` (±${Math.ceil(errorUs / 1_000)}\u00a0ms)` : '';
-  const lateSlew =
-    correction.adjusted?.how === 'slew' && Math.abs(averageUs) > maxInSyncUs
-      ? ' A leader first announces a fast slew, so its own can begin a round later.'
-      : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,
@@ -95,7 +99,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. Here an offset is an estimate${accuracy}, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${lateSlew}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. Here an offset is an estimate${accuracy}, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${describeOwnMove(correction)}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 

@@ -79,7 +79,7 @@ export function History() {
     <section class="panel history" aria-labelledby="history-title">
       <div class="panel-head">
         <h2 id="history-title">
-          History <span class="soft">up to the playhead, newest first, updated once a second</span>
+          History <span class="soft">up to the playhead, newest first, updated about once a second</span>
         </h2>
         <input
           type="search"

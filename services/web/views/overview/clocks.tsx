@@ -62,11 +62,11 @@ export function ClockPicture() {
   const atUs = useCoarseInstant();
   const [box, size] = useSize<HTMLDivElement>();
   const state = store.shown.value;
+  const convergence = store.highlights.convergences.at(atUs);
   const now = {
-    atUs,
+    atUs: Math.max(store.shownUs(), convergence?.fromUs ?? 0),
     errorsUs: state?.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)) ?? [],
   };
-  const convergence = store.highlights.convergences.at(atUs);
   const curves = convergence && clockCurvesOf(convergence, now, (fromUs, toUs) => recentSamples(store, fromUs, toUs));
   const spreadUs = spreadOf(now.errorsUs);
   const spread = formatShortDuration(spreadUs);
@@ -103,8 +103,8 @@ export function ClockPicture() {
           <Chart
             convergence={convergence}
             curves={curves}
-            change={store.highlights.changes.at(atUs)}
-            atUs={atUs}
+            change={store.highlights.changes.at(now.atUs)}
+            atUs={now.atUs}
             size={size}
           />
         )}

@@ -130,7 +130,7 @@ function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
   const { brief = '', tone = 'plain' } = toWebSentence(first, nameOf, nodes) ?? {};
   if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
   return {
-    text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped, one after another' : 'were changed'}`,
+    text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`,
     tone,
   };
 }

@@ -18,7 +18,7 @@ import { incidentsOf } from './incidents.ts';
 import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
-const recurrenceNote = `A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it. An overlap in the critical section also counts while its cause lasts.`;
+const recurrenceNote = `These findings are updated once a second. A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it. An overlap in the critical section also counts while its cause lasts.`;
 
 const silenceNote =
   'A paused or unreachable node does not count as crashed: it can still believe that it leads, or holds the lock.';
@@ -39,8 +39,9 @@ export function Verdicts() {
           <Icon /> {text}
         </h2>
         <p class="soft">
-          An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break. It is listed
-          once there is something to check, so the list can grow. {describeCheckDelay({ checkDelayUs })}
+          An invariant is a promise of an algorithm. It depends on assumptions, which a fault or a busy machine can
+          break. It is listed once there is something to check, so the list can grow.{' '}
+          {describeCheckDelay({ checkDelayUs })}
         </p>
         <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
         {problems.some(({ when }) => when === 'now') && (

@@ -231,6 +231,12 @@ describe('a lease', () => {
       detail: expect.stringContaining('p1 was still in the critical section when its lease expired'),
     });
   });
+  it('that has expired is a better cause than a slow grant to the second node', () => {
+    const message = { kind: 'central-lease.grant' };
+    const slow = { kind: 'message.received', from: 3, message, delayUs: 130_000, sentLamport: 1 };
+    const { cause } = second(inside().after(1_200).emit(2, slow)).verdict('mutex.exclusion');
+    expect(cause.assumption).toBe('unexpired-lease');
+  });
   it('has not expired if its holder leaves in time, even if another node entered', () => {
     expect(
       second(inside().after(900)).leaves(1).checker.observer.brokenAssumptions.findFirst('unexpired-lease'),

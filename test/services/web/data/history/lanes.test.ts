@@ -54,15 +54,15 @@ describe('the critical section', () => {
   });
 
   it.each([
-    ['leaves', () => at(900, 'mutex.exited')],
-    ['goes down', () => at(900, 'node.silent', { state: 'down' })],
-    ['has restarted', () => lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 900, incarnation: 2_000 })],
+    ['leaves', () => at(9e6, 'mutex.exited')],
+    ['goes down', () => at(9e6, 'node.silent', { state: 'down' })],
+    ['has restarted', () => lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 9e6, incarnation: 2_000 })],
   ])('is held by a paused node until it %s', (_, end) => {
     at(100, 'mutex.entered', { token: null });
     at(400, 'node.silent', { state: 'paused' });
     expect(bars('held')).toEqual([[100, forever, '']]);
     end();
-    expect(bars('held')).toEqual([[100, 900, '']]);
+    expect(bars('held')).toEqual([[100, 9e6, '']]);
   });
 
   it('ends at the last sign of life of a crashed node', () => {
@@ -168,4 +168,15 @@ it('does not continue a stall after the next silence', () => {
   at(900, 'node.silent', { state: 'unreachable' });
   at(2_000, 'clock.status');
   expect(bars('stalled')).toEqual([[400, 900, 'stalled']]);
+});
+
+it('does not end a pause at an event that the node had not yet reported when it was paused', () => {
+  at(1e6, 'election.elected', { leader: 1, term });
+  at(2e6, 'node.silent', { state: 'paused' });
+  at(2.04e6, 'berkeley.round-finished');
+  at(9e6, 'heartbeat.stalled', { gap: 7.2e6 });
+  expect(bars('up')).toEqual([
+    [1e6, 2e6, ''],
+    [9e6, forever, ''],
+  ]);
 });
