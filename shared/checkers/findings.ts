@@ -37,6 +37,8 @@ export interface Violation extends Cause {
   readonly unsure?: BrokenAssumption | undefined;
   /** If a false suspicion is the cause, it is best named as that of this node about this peer. */
   readonly suspicion?: readonly [by: NodeId, of: NodeId];
+  /** Whether it is recorded again while it lasts, with the same `proof`. The last record has its whole length. */
+  readonly grows?: boolean;
   readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
@@ -100,6 +102,10 @@ export class Findings {
     const isNewOccasion = violation.at - before > recurrenceGap && (finding.cause?.from ?? before) > before;
     if (isNewOccasion && finding.verdict === 'expected-violation')
       this.#findings = this.#findings.filter(({ verdict }) => verdict !== finding.verdict);
+    if (violation.grows && finding.verdict === 'expected-violation')
+      this.#findings = this.#findings.map((one) =>
+        one.verdict === finding.verdict && one.violation?.proof[0] === violation.proof[0] ? { ...one, violation } : one,
+      );
     const room = finding.verdict === 'expected-violation' ? 1 : maxRetainedViolations;
     if (this.#findings.filter(({ verdict }) => verdict === finding.verdict).length < room)
       this.#findings = [...this.#findings, finding];

@@ -99,7 +99,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       slack() + maxQueueTimeOf(lock, cluster.members.size) + overtime - (overtimeAtRequest.get(node) ?? overtime);
     if (at - request.trueUs <= limit) return [];
     const description = `${cluster.name(node)} waited ${formatSpan(at - request.trueUs)} for the critical section, longer than the limit of ${formatSpan(limit)}`;
-    const wait = { at, description, proof: [request] };
+    const wait = { at, description, proof: [request], grows: true };
     const down = neededBy(node).filter((id) => !cluster.up.has(id));
     return down.length > 0
       ? [{ ...wait, since: at, about: down, assumptions: ['no-crash'] }]

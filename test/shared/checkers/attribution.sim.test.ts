@@ -99,3 +99,10 @@ it.each([12, 14, 16])('does not blame the clients of two coordinators for their 
   const { ongoing } = verdictsOf(span, [partition], { mutex }).find(({ rule }) => rule === 'mutex.exclusion');
   expect(ongoing.cause.description).toMatch(/^(mit suspected master|master and mit were both leader)/);
 });
+
+it('gives the whole length of a wait that is over, and not its limit', () => {
+  const timeline = [action(5, 'pause', 'mit'), action(6, 'enter', 'kmc'), action(46, 'resume', 'mit')];
+  const mutex = { algorithm: 'ricart-agrawala', workload: { ...mutexDefaults.workload, think: 'off' } };
+  const { finding } = verdictsOf(55, timeline, { mutex }).find(({ rule }) => rule === 'mutex.progress');
+  expect(finding).toMatch(/^kmc waited 40\.\d s/);
+});
