@@ -243,8 +243,8 @@ export class Lanes {
 
   /** The last events before a pause are reported only after it. They do not show that the pause had ended. */
   #wasWithheld({ node, kind, trueUs }: ConsoleEvent): boolean {
-    const { stateAfter, toUs = 0 } = this.bars(node, 'up').at(-1) ?? {};
-    return kind !== 'heartbeat.stalled' && isSilent(stateAfter) && trueUs > toUs && trueUs - toUs < maxReportLagUs;
+    const { stateAfter, toUs = 0 } = this.bars(node, 'up').findLast((bar) => bar.toUs < trueUs) ?? {};
+    return kind !== 'heartbeat.stalled' && isSilent(stateAfter) && trueUs - toUs < maxReportLagUs;
   }
 
   /** A node that emits an event is up. If the node's start time is unknown, its `up` bar is extended back to `atUs`. */

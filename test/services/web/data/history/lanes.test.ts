@@ -170,11 +170,12 @@ it('does not continue a stall after the next silence', () => {
   expect(bars('stalled')).toEqual([[400, 900, 'stalled']]);
 });
 
-it('does not end a pause at an event that the node had not yet reported when it was paused', () => {
+it.each([0, 1, 2])('keeps a pause whose last event arrives after it, with the next snapshot in place %i', (place) => {
   at(1e6, 'election.elected', { leader: 1, term });
   at(2e6, 'node.silent', { state: 'paused' });
-  at(2.04e6, 'berkeley.round-finished');
-  at(9e6, 'heartbeat.stalled', { gap: 7.2e6 });
+  const events = [() => at(2.04e6, 'berkeley.round-finished'), () => at(9e6, 'heartbeat.stalled', { gap: 7.2e6 })];
+  const snapshot = () => lanes.addSnapshot(stateView({ nodes: [nodeView('kmc')] }), 9.2e6, 0);
+  for (const arrive of events.toSpliced(place, 0, snapshot)) arrive();
   expect(bars('up')).toEqual([
     [1e6, 2e6, ''],
     [9e6, forever, ''],
