@@ -29,7 +29,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'clock.convergence': {
     statement:
-      'Convergence: the clocks come together. A clock that is further from the leader’s than delays and drift explain keeps coming closer.',
+      'Convergence: the clocks come together. A clock that is further from the leader’s than delays and drift explain comes closer within a few rounds.',
     source: 'after Gusella and Zatti 1989',
   },
   'berkeley.average': {

@@ -99,7 +99,7 @@ export function SpaceTimeDiagram() {
       <div class="tools">
         <MessageFilter />
         {store.playback.motion.value === 'live' && (
-          <span class="soft lag-note">The texts above can be half a second behind this diagram.</span>
+          <span class="soft lag-note">Each text above can be half a second behind this diagram.</span>
         )}
         <button
           type="button"
