@@ -36,7 +36,9 @@ const everySecondOf = (range: string): string => `[${range}:1s] offset -1ms`;
  */
 export function exactIncrease(counter: string, by?: string): string {
   const sum = by === undefined ? 'sum' : `sum by (${by})`;
-  const wasRunning = '(last_over_time(process_start_time_seconds[11s]) < bool time() - 10)';
+  const started = 'last_over_time(process_start_time_seconds[11s])';
+  // A restarted process is first scraped some time after its start.
+  const wasRunning = `(${started} == bool last_over_time(process_start_time_seconds[10m] offset 10s) or ${started} < bool time() - 10)`;
   // After a pause, the value from before it is older than the ten seconds.
   const lowest = `min_over_time(${counter}[11s])`;
   const before = `${sum} ((last_over_time(${counter}[10m] offset 10s) <= ${lowest} or ${lowest}) * on (node) group_left() ${wasRunning})`;

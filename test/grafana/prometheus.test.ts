@@ -163,6 +163,11 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       ).toBe('ok');
     });
 
+    test('keeps the first count of a restarted process for ten seconds from its first scrape', () => {
+      const scrapes = { [sent]: '5x20 stale _x4 3x30', [began]: '-1000x20 stale _x4 22x30' };
+      expect(checkResults(live, scrapes, { '27s': bully(3), '35s': bully(3), '38s': bully(0) })).toBe('ok');
+    });
+
     test('counts everything since a restart', () => {
       const scrapes = { [sent]: '5x20 stale _x4 3x30', [began]: `${'-1000x20'} stale _x4 25x30` };
       expect(
