@@ -33,7 +33,8 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'after Gusella and Zatti 1989',
   },
   'berkeley.average': {
-    statement: 'Validity: the average of a round stays within the range of the correct clocks.',
+    statement:
+      'Validity: the average of a round stays within the range of the correct clocks, plus the error of its readings. Slow messages make that error large.',
     source: 'Gusella and Zatti 1989',
   },
   'detector.suspicions': {

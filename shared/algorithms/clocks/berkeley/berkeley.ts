@@ -132,7 +132,7 @@ const endRound = (config: ConfigWithMethod, state: State, now: Reading): Step<Be
 function averageClocks(config: ConfigWithMethod, state: State, now: Reading): Step<Berkeley> {
   if (state.gathering === undefined) return unchanged(state);
   const measurement = config.method.readPeers(state, state.gathering, now);
-  const fault = findReadingFault(config, state, state.gathering, measurement.readings);
+  const fault = findReadingFault(config, state, state.gathering, measurement);
   if (fault !== undefined) return refuseRound(config, state, fault, now);
   const decision = decideAverage(config, state, measurement);
   if (decision.agreement.kind === 'refused') return refuseRound(config, state, decision.agreement.reason, now);

@@ -36,6 +36,8 @@ export interface ConfigWithMethod extends Config {
 /** What a round has measured. */
 export interface Measurement {
   readonly readings: readonly PeerReading[];
+  /** Whether the coordinator has missed rounds of its peers, and so takes the group's time from these readings. */
+  readonly isAdopting: boolean;
   /** The offset with which the coordinator votes, given those of the peers that have a vote. */
   readonly ownOffset: (peerOffsets: readonly Duration[]) => Duration;
   readonly planRates: (voters: readonly Voter[]) => Rates;
@@ -62,6 +64,7 @@ export const paperMethod = (
   recordReport: (state) => state,
   readPeers: ({ followed }, gathering, now) => ({
     readings: estimateOffsets(config, gathering, now),
+    isAdopting: false,
     ownOffset: () => none,
     planRates: () => unchangedRates,
     events: [],

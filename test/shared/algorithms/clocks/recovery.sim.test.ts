@@ -66,3 +66,15 @@ it.each(['offset', 'strip'])(
     expect(run.history.filter(({ kind, node }) => kind === 'berkeley.adjusted' && node === 2)).toHaveLength(2);
   },
 );
+
+it('a leader that returns from a partition does not leave the group because its first polls are slow', () => {
+  const timeline = [
+    '6s partition a,b/c 10s',
+    '16s delay c:a constant:60ms --for 1500ms',
+    '16s delay c:b constant:60ms --for 1500ms',
+  ];
+  const { run } = play({ election: 'bully', span: '24s', timeline });
+  const moves = run.history.filter((e) => e.kind === 'berkeley.adjusted' && e.node === 3 && e.trueUs > 16e6);
+  expect(moves.length).toBeGreaterThan(1);
+  expect(Math.max(...moves.map(({ by }) => Math.abs(by)))).toBeLessThan(5_000);
+});

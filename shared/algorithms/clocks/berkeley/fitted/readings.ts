@@ -63,9 +63,11 @@ export function readPeers(config: Config, discipline: DisciplineDescriptor, stat
   const held = groupClock(config, state, measured, now);
   const fits = measured.map(({ of, peer, line }) => readPeer(config, discipline, of, peer, line, held, now));
   const readings = fits.map(({ reading }) => reading);
+  const isAdopting = held?.adopted === true;
   return {
     readings,
-    ownOffset: (peerOffsets) => (held?.adopted === true ? groupOffset(config, peerOffsets) : none),
+    isAdopting,
+    ownOffset: (peerOffsets) => (isAdopting ? groupOffset(config, peerOffsets) : none),
     planRates: (voters) => planRates(config, readings, voters, held),
     events: fits.map(({ reading, line, newExchanges }) => fittedEvent(reading.of, line, newExchanges)),
     followed: storeFits(state.followed, fits),

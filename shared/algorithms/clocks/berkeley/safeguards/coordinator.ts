@@ -42,7 +42,7 @@ const showsCorrection = ({ gamma }: Config, { inStep, corrected }: Report): bool
 /** A new coordinator allows for its own misreading of the group's time during this many rounds. */
 const settlingRounds = 32;
 
-/** A restarted coordinator refuses at most this many rounds for their imprecision, because links may stay slow. */
+/** A joining coordinator refuses at most this many rounds for their imprecision, because links may stay slow. */
 const maxImpreciseRounds = 2;
 
 /** The reason why the readings of this round must not be averaged, if there is one. */
@@ -50,7 +50,7 @@ export function findReadingFault(
   { gamma }: Config,
   { member, sync, round }: State,
   gathering: Gathering,
-  readings: readonly PeerReading[],
+  { readings, isAdopting }: Measurement,
 ): string | undefined {
   if (readings.length === 0 && peers(member).length > 0) return noPeerAnswered;
   // Peers that were read only before a jump of the coordinator's clock still seem to agree with it.
@@ -58,7 +58,8 @@ export function findReadingFault(
   if (heardSinceJump !== undefined && heardSinceJump.size < probed.size)
     return 'a clock jumped at the end of the round';
   // The group keeps its time meanwhile. Devices would follow a coordinator that had misread it.
-  const isJoining = sync.updates === 0 && gathering.correctedPeers.size > 0 && round <= maxImpreciseRounds;
+  const isJoining =
+    (sync.updates === 0 || isAdopting) && gathering.correctedPeers.size > 0 && round <= maxImpreciseRounds;
   return isJoining && typicalError(readings) > gamma ? "the replies were too slow to read the group's time" : undefined;
 }
 
