@@ -50,10 +50,10 @@ export function layOutInOrder(
   for (const bar of bars)
     for (const atUs of [bar.fromUs, bar.untilUs]) if (atUs !== undefined && atUs >= firstUs) pointAt(bar.node, atUs);
   // A wait that began during a critical section must not seem to begin at its end.
-  for (const { kind, node, untilUs: exitUs = 0 } of bars)
-    for (const wait of kind === 'inside' ? bars : [])
-      if (wait.kind === 'waits' && firstUs <= wait.fromUs && wait.fromUs < exitUs)
-        pointAt(node, exitUs).causes.push(pointAt(wait.node, wait.fromUs));
+  const waitBars = bars.filter(({ kind, fromUs }) => kind === 'waits' && fromUs >= firstUs);
+  for (const { node, untilUs: exitUs = 0 } of bars.filter(({ kind }) => kind === 'inside'))
+    for (const wait of waitBars.filter(({ fromUs }) => fromUs < exitUs))
+      pointAt(node, exitUs).causes.push(pointAt(wait.node, wait.fromUs));
 
   // A point shares the last column unless that column has one of its causes or an earlier point of its node. A wait or
   // a crash stands alone.

@@ -74,7 +74,7 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
   const { tone } = status;
   const Icon = statusIcons[tone];
   const verdicts = describeVerdicts(status, atUs);
-  // An overlap in the critical section gets no such time, although its verdict comes later.
+  // The checkers give clocks and elections time to recover. An overlap in the critical section is a violation at once.
   const isTolerated = problem !== undefined && part !== 'lock' && splitByStanding(state.verdicts).wrongNow.length === 0;
   return (
     <div class={`part-status ${tone}`}>
