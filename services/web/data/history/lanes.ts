@@ -26,6 +26,8 @@ export interface Bar {
   label: string;
   /** For a `leads` bar: the full term, with its node and incarnation. */
   readonly term?: string | null | undefined;
+  /** For an `up` bar: the process that ran. */
+  readonly incarnation?: number | null;
   /** For an `up` bar that has ended: the node's state after it. */
   stateAfter?: NodeState;
 }
@@ -52,8 +54,6 @@ const startOf = (bar: Bar): number => bar.fromUs;
 
 export class Lanes {
   readonly #bars = new Map<number, Map<BarKind, Bar[]>>();
-  /** The incarnation to which each node's newest `up` bar belongs. */
-  readonly #incarnations = new Map<number, number | null>();
   version = 0;
   /** The faults that snapshots have shown, by fault number. */
   readonly faults = new Map<number, FaultSpan>();
@@ -242,9 +242,10 @@ export class Lanes {
   }
 
   /** The last events before a pause are reported only after it. They do not show that the pause had ended. */
-  #wasWithheld({ node, kind, trueUs }: ConsoleEvent): boolean {
-    const { stateAfter, toUs = 0 } = this.bars(node, 'up').findLast((bar) => bar.toUs < trueUs) ?? {};
-    return kind !== 'heartbeat.stalled' && isSilent(stateAfter) && trueUs - toUs < maxReportLagUs;
+  #wasWithheld({ node, kind, incarnation, trueUs }: ConsoleEvent): boolean {
+    const run = this.bars(node, 'up').findLast((bar) => bar.toUs < trueUs);
+    if (run?.incarnation !== incarnation || kind === 'heartbeat.stalled') return false;
+    return isSilent(run.stateAfter) && trueUs - run.toUs < maxReportLagUs;
   }
 
   /** A node that emits an event is up. If the node's start time is unknown, its `up` bar is extended back to `atUs`. */
@@ -252,28 +253,27 @@ export class Lanes {
     const last = this.bars(node, 'up').at(-1);
     if (last === undefined || atUs > last.toUs) {
       // A process that was paused continues its earlier activities.
-      if (last !== undefined && this.#incarnations.get(node) === incarnation)
+      if (last?.incarnation === incarnation)
         for (const kind of barKinds) {
           const bar = this.bars(node, kind).at(-1);
           if (kind !== 'up' && kind !== 'stalled' && bar?.toUs === last.toUs)
             this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
         }
       else if (incarnation !== null) for (const kind of lockKinds) this.#close(node, kind, atUs);
-      this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '' });
-      this.#incarnations.set(node, incarnation);
+      this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', incarnation });
     } else if (last.label === '') last.fromUs = Math.min(last.fromUs, atUs);
   }
 
   /** The start event may arrive after a snapshot has already shown the node as up. */
   #markStarted(node: number, incarnation: number, atUs: number): void {
     const last = this.bars(node, 'up').at(-1);
-    const isSame = this.#incarnations.get(node) === incarnation || (last?.fromUs ?? 0) >= atUs;
-    if (last?.toUs === Number.POSITIVE_INFINITY && isSame) Object.assign(last, { fromUs: atUs, label: 'started' });
+    const isSame = last?.incarnation === incarnation || (last?.fromUs ?? 0) >= atUs;
+    const started = { fromUs: atUs, label: 'started', incarnation };
+    if (last?.toUs === Number.POSITIVE_INFINITY && isSame) Object.assign(last, started);
     else {
       this.#endAll(node, atUs);
-      this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: 'started' });
+      this.#push({ kind: 'up', node, toUs: Number.POSITIVE_INFINITY, ...started });
     }
-    this.#incarnations.set(node, incarnation);
   }
 
   /**

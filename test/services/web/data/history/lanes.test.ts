@@ -53,16 +53,18 @@ describe('the critical section', () => {
     expect(activityOf(lanes, 1, 1_300).is).toBe('idle');
   });
 
-  it.each([
-    ['leaves', () => at(9e6, 'mutex.exited')],
-    ['goes down', () => at(9e6, 'node.silent', { state: 'down' })],
-    ['has restarted', () => lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 9e6, incarnation: 2_000 })],
-  ])('is held by a paused node until it %s', (_, end) => {
-    at(100, 'mutex.entered', { token: null });
-    at(400, 'node.silent', { state: 'paused' });
-    expect(bars('held')).toEqual([[100, forever, '']]);
-    end();
-    expect(bars('held')).toEqual([[100, 9e6, '']]);
+  describe.each([900, 9e6])('at %i us', (endUs) => {
+    it.each([
+      ['leaves', () => at(endUs, 'mutex.exited')],
+      ['goes down', () => at(endUs, 'node.silent', { state: 'down' })],
+      ['has restarted', () => lanes.addEvent({ ...event(1, 'clock.status'), trueUs: endUs, incarnation: 2_000 })],
+    ])('is no longer held by a paused node that %s', (_, end) => {
+      at(100, 'mutex.entered', { token: null });
+      at(400, 'node.silent', { state: 'paused' });
+      expect(bars('held')).toEqual([[100, forever, '']]);
+      end();
+      expect(bars('held')).toEqual([[100, endUs, '']]);
+    });
   });
 
   it('ends at the last sign of life of a crashed node', () => {
