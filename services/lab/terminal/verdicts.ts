@@ -28,7 +28,9 @@ function listProblems(verdicts: readonly Verdict[], now: string, nowUs: number |
     const { when, verdict, of, atUs } = problem;
     const rule = of.under === undefined || when === 'now' ? of.rule : `${of.rule} under ${of.under}`;
     const isDated = when === 'earlier' && nowUs !== undefined && atUs !== undefined;
-    const age = isDated ? ` (${(of.lastUs ?? atUs) > atUs ? 'e.g. ' : ''}${formatWholeSpan(nowUs - atUs)} ago)` : '';
+    const age = isDated
+      ? ` (${formatWholeSpan(nowUs - atUs)} ago${(of.lastUs ?? atUs) > atUs ? ', and also later' : ''})`
+      : '';
     return { ...problem, rule, age, heading: `${headings[when]} (${verdict}):` };
   });
 }

@@ -35,7 +35,7 @@ const includes = (ids: unknown, id: unknown): boolean => Array.isArray(ids) && i
 function describeOwnMove({ adjusted }: Correction): string {
   if (adjusted?.how === 'step') return ' A node that has just started may step its clock, even backwards.';
   return Math.abs(Number(adjusted?.by)) > maxInSyncUs
-    ? ' A leader first announces a fast slew, so its own can begin a round later.'
+    ? ' A leader tells the others before it slews fast, so its own clock may start to move only in the next round.'
     : '';
 }
 
