@@ -27,7 +27,7 @@ export function progressLogger(
   let statusDueMs = nowMs() + statusEveryMs;
   let urlDueMs = nowMs() + urlEveryMs;
   let hasStatus = false;
-  let electionBeganUs: number | undefined;
+  let logged: ElectionView | undefined;
   let rulesWithBug: readonly string[] = [];
 
   function logNodeChanges({ nodes }: StateView): void {
@@ -54,9 +54,10 @@ export function progressLogger(
     logBugs(state);
 
     const election = state.elections.last;
-    if (election !== null && election.beganUs !== electionBeganUs) {
+    // A candidate that was paused can win an election that had seemed to be over.
+    if (election !== null && (election.beganUs !== logged?.beganUs || election.leader !== logged.leader)) {
       logElection(log, election);
-      electionBeganUs = election.beganUs;
+      logged = election;
     }
 
     // The first status is logged as soon as every member has reported, to show the spread before the first correction.

@@ -85,6 +85,13 @@ it('logs each election once', () => {
   ]);
 });
 
+it('logs an election again if a paused candidate wins it late', () => {
+  const at = start(url);
+  at(0, healthy);
+  expect(at(1, afterElection(5, null))[0]).toContain('had no winner');
+  expect(at(2, afterElection(5, 'mit'))[0]).toContain('mit won');
+});
+
 it('repeats the URL every minute, unless a launcher shows it', () => {
   const at = start(url);
   expect([at(60_000, healthy), at(110_000, healthy)]).toEqual([[status, `open the web UI at ${url}`], [status]]);
