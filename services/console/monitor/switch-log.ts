@@ -4,7 +4,7 @@
  */
 
 import type { TrueTime } from '../../../shared/core/time.ts';
-import { switchedParts } from '../../../shared/runtime/sentences/events.ts';
+import { isLockRestart } from '../../../shared/runtime/node/setup.ts';
 import { addSwitch, type Switch } from '../../../shared/simulation/formats/run-record.ts';
 
 /** Limits the console's memory use if a script switches algorithms very often. The oldest switches are dropped. */
@@ -28,11 +28,9 @@ export class SwitchLog {
     else this.#announced = addSwitch(this.#announced, { ...running, trueUs: 0 as TrueTime }).slice(-maxSwitches);
   }
 
-  /** Whether the last switch changed no algorithm. The leader makes such a switch itself, to restart the lock. */
   get endsWithLockRestart(): boolean {
     const [last, before = this.#initial] = this.all.toReversed();
-    if (last === undefined || last.generation !== last.number) return false;
-    return switchedParts.every((part) => last[part] === before?.[part]);
+    return last !== undefined && isLockRestart(last, before);
   }
 
   /** A switch that is known only from `announce` has no known time. It comes first, with time 0. */

@@ -145,6 +145,12 @@ export const isSameChoice = (a: Choice, b: Choice): boolean =>
   a.discipline === b.discipline &&
   a.mutex === b.mutex;
 
+/** Whether a switch changes no algorithm, but begins a new generation of the lock. The leader makes it by itself. */
+export const isLockRestart = (
+  applied: Choice & { readonly number: number; readonly generation: number },
+  before: Choice | undefined,
+): boolean => applied.generation === applied.number && before !== undefined && isSameChoice(applied, before);
+
 /**
  * The number alone is not enough: during a partition, two leaders may have chosen different locks under the same
  * number.

@@ -230,8 +230,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
       tagOutgoing(inner.applySetup(next, setup, now)),
     );
     if (open) return inner.hasHeartbeats ? switched : andThen(switched, (next) => setTimer(next, repeatTimer));
-    // The partition has only just healed. A leader that restarted the lock now would still suspect the other side, and
-    // not wait for it to leave the old lock.
+    // A lock needs a restart only if a partition has just healed. A leader that restarted it at once would still suspect
+    // the other side, and not wait for it to leave the old lock.
     return andThen(switched, (next) => (needsRestart(next) ? setTimer(next, reminderTimer) : sendReminders(next, now)));
   }
 

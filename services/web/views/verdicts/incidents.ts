@@ -5,7 +5,9 @@
 import { notedState } from '../../../../shared/core/node-state.ts';
 import type { Term } from '../../../../shared/core/protocol.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { type Choice, isLockRestart } from '../../../../shared/runtime/node/setup.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
+import type { Switch } from '../../../../shared/simulation/formats/run-record.ts';
 import type { ConsoleEvent, SetupView } from '../../../console/protocol/live-frames.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
 
@@ -15,6 +17,7 @@ export interface Incident {
   readonly tone: Tone;
 }
 
+type SwitchEvent = ConsoleEvent & Switch;
 type NameOf = (id: unknown) => string;
 /** Events that tell the same news about several nodes. */
 type Group = readonly [ConsoleEvent, ...ConsoleEvent[]];
@@ -31,6 +34,7 @@ const incidentKinds: ReadonlySet<string> = new Set([
   'clock.fault',
   'link.shaped',
 ]);
+const isSwitchEvent = (event: ConsoleEvent): event is SwitchEvent => event.kind === 'node.switched';
 const isIncident = ({ kind, leader, node }: ConsoleEvent): boolean =>
   incidentKinds.has(kind) || (kind === 'election.elected' && leader === node);
 
@@ -83,12 +87,12 @@ export function incidentsOf(
   const found = all.filter((event) => !isImplied(event, all));
   const groups: Group[] = [];
   const latest = new Map<string, [ConsoleEvent, ...ConsoleEvent[]]>();
-  let lastSwitch: ConsoleEvent | undefined;
+  let lastSwitch: SwitchEvent | undefined;
   for (const event of [...found, ...found.flatMap((one) => expiryOf(one, found))].sort(inOrder)) {
     if (event.trueUs > atUs) break;
     const topic = topicOf(event);
     const group = latest.get(topic);
-    const isSwitch = event.kind === 'node.switched';
+    const isSwitch = isSwitchEvent(event);
     // A leader takes up its term again after a short stall, and a node adopts the last switch again after a restart.
     const isRepeated = isSwitch
       ? lastSwitch !== undefined && topicOf(lastSwitch) === topic
@@ -116,8 +120,11 @@ function explainEqualNumber(event: ConsoleEvent, incidents: readonly ConsoleEven
   return `. This is not ${nameOf(first.node)}’s term ${number}: a term also includes its leader’s id`;
 }
 
-function withoutUnchanged(event: ConsoleEvent, before: ConsoleEvent | SetupView | undefined): ConsoleEvent {
+/** A switch without any part reads as a restart of the lock. */
+function withoutUnchanged(event: SwitchEvent, before: Choice | undefined): ConsoleEvent {
   const unchanged = switchedParts.filter((part) => event[part] === before?.[part]);
+  // Both sides of a partition may have switched to the same algorithms.
+  if (unchanged.length === switchedParts.length && !isLockRestart(event, before)) return event;
   return { ...event, ...Object.fromEntries(unchanged.map((part) => [part, undefined])) };
 }
 

@@ -71,7 +71,8 @@ it('tells both of two quick jumps of one clock', () =>
 
 it('tells each switch once, with what it changes', () => {
   const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip' };
-  const switched = (s, node, number, mutex) => event(s, node, 'node.switched', { number, ...choice, mutex });
+  const switched = (s, node, number, mutex) =>
+    event(s, node, 'node.switched', { number, generation: number, ...choice, mutex });
   expect(
     linesAt(9, [
       switched(1, 3, 1, null),
@@ -108,8 +109,19 @@ it('tells each change of a node once, however late the console notices it', () =
     '11 a stopped',
   ]));
 
-it('does not call a restart of the lock a switch', () => {
-  const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
-  const [{ text }] = incidentsOf([event(1, 1, 'node.switched', { ...setup, number: 1 })], 2e6, String, setup);
-  expect(text).toBe('1 restarted the lock (change 1)');
-});
+it.each([
+  [1, '1 restarted the lock (change 1)'],
+  [0, 'The cluster switched to election=bully mode=classic clock=berkeley discipline=strip mutex=central (change 1)'],
+])(
+  'calls a change to the same algorithms a restart only if the lock has a new generation: %i',
+  (generation, expected) => {
+    const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
+    const [{ text }] = incidentsOf(
+      [event(1, 1, 'node.switched', { ...setup, number: 1, generation })],
+      2e6,
+      String,
+      setup,
+    );
+    expect(text).toBe(expected);
+  },
+);
