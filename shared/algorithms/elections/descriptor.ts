@@ -26,7 +26,8 @@ export interface ElectionDescriptor extends Descriptor {
   readonly cost: (conditions: ElectionConditions, participants: Participants) => ExpectedCounts;
   /**
    * The worst case on a ring with ascending ids. `calls` says which nodes start the election; `second` is the node just
-   * below the leader. `form` is the number of messages, as a formula for n nodes.
+   * below the leader. `form` is the number of messages, as a formula for n nodes, such as `n² + n` or
+   * `2n⌈log₂ n⌉`. A test compares it with `cost`.
    */
   readonly worst: { readonly calls: 'lowest' | 'all' | 'second'; readonly form: string };
   readonly timeouts: readonly TimeoutCondition[];

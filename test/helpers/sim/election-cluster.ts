@@ -3,7 +3,7 @@
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { type ElectionConfig, electionDefaults } from '../../../shared/algorithms/elections/config.ts';
-import { electionDescriptorOf, electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { electionDescriptorOf, electionNames, supportsMode } from '../../../shared/algorithms/elections/index.ts';
 import { ElectionChecker } from '../../../shared/checkers/election.ts';
 import { isFailure, type Verdict } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
@@ -37,6 +37,11 @@ export interface Setup {
 
 /** The election algorithms in which the highest live node eventually leads. */
 export const algorithms = electionNames.filter((name) => electionDescriptorOf(name, 'classic').anyLeads !== true);
+/** The same algorithms, each in every mode that it has. */
+export const algorithmsWithModes = algorithms.flatMap((name) =>
+  (['classic', 'safe'] as const).filter((mode) => supportsMode(name, mode)).map((mode) => [name, mode] as const),
+);
+export const ringAlgorithms = algorithms.filter((name) => electionDescriptorOf(name, 'classic').forwards);
 
 /** The default link delays of a live cluster. */
 export const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];

@@ -1,8 +1,9 @@
 /** The algorithm descriptors are consistent with the message schemas. */
+
 import { expect, it } from 'vitest';
 import { clockAlgorithms } from '../../../shared/algorithms/clocks/index.ts';
 import { clockSchemas } from '../../../shared/algorithms/clocks/messages.ts';
-import { elections } from '../../../shared/algorithms/elections/index.ts';
+import { electionNames, elections } from '../../../shared/algorithms/elections/index.ts';
 import { electionShapes } from '../../../shared/algorithms/elections/messages.ts';
 import { heartbeatShapes } from '../../../shared/algorithms/failure-detector/messages.ts';
 import { createLock } from '../../../shared/algorithms/locks/descriptor.ts';
@@ -12,6 +13,7 @@ import { defaultOptions, noMutation } from '../../../shared/algorithms/locks/opt
 import { kindFor, type Purpose } from '../../../shared/core/descriptor.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { partOf } from '../../../shared/runtime/node/routing.ts';
+import { evaluateFormula } from '../../../shared/teaching/assignments/formula.ts';
 
 const all = [
   ...[clockAlgorithms, elections, locks].flatMap((family) => Object.values(family)),
@@ -62,14 +64,8 @@ it('refuses a mutant of a lock whose descriptor does not apply it', () => {
   expect(() => createLock(forgetful, options)).toThrow("must call plant('lamport', algorithm)");
 });
 
-it.each<[name: string, form: string, of: (n: number) => number]>([
-  ['bully', 'n² − 1', (n) => n * n - 1],
-  ['ring', '2n²', (n) => 2 * n * n],
-  ['chang-roberts', '3n − 1', (n) => 3 * n - 1],
-  ['timed', '2(n − 1)', (n) => 2 * (n - 1)],
-  ['hirschberg-sinclair', '8n(1 + ⌈log₂ n⌉) + n', (n) => 8 * n * (1 + Math.ceil(Math.log2(n))) + n],
-])('the worst-case cost of %s matches its formula: %s', (name, form, of) => {
-  const { worst } = catalogue[name] ?? {};
-  expect(worst?.form).toBe(form);
-  for (const n of [2, 3, 5, 9, 64]) expect(worst?.messages[n - 1]).toBe(of(n));
+it.each(electionNames)('the worst-case cost of %s matches its formula', (name) => {
+  const { form, messages } = catalogue[name].worst;
+  const formula = form.replaceAll('⌈', 'ceil(').replaceAll('⌉', ')').replaceAll('log₂ n', 'log2(n)');
+  for (const n of [2, 3, 5, 9, 64]) expect(messages[n - 1], `${form} for n = ${n}`).toBe(evaluateFormula(formula, n));
 });

@@ -255,7 +255,7 @@ describe('an invalid configuration', () => {
   });
 
   it('reports a mode that the election algorithm does not have', () => {
-    for (const ELECTION of ['ring', 'chang-roberts', 'hirschberg-sinclair']) {
+    for (const ELECTION of electionNames.filter((name) => name !== 'bully')) {
       expect(errors({ MODE: 'safe', ELECTION })).toEqual([
         `MODE=safe cannot be used with ELECTION=${ELECTION}: only bully has a safe variant`,
       ]);

@@ -10,7 +10,7 @@ import {
   type MeasuredElection,
   measureElection,
 } from '../../../../shared/simulation/simulator/measure-election.ts';
-import { algorithms } from '../../../helpers/sim/election-cluster.ts';
+import { algorithms, ringAlgorithms } from '../../../helpers/sim/election-cluster.ts';
 import { amount } from '../../../helpers/swarm/swarm.ts';
 
 const lan: Delay = uniformDelay(milliseconds(5), milliseconds(25));
@@ -95,7 +95,7 @@ describe('random delays', () => {
     expect(delivered).toBeLessThan(runs * 28);
   });
 
-  it.each(['ring', 'chang-roberts', 'hirschberg-sinclair'] as const)('keep %s within its cost limits', (algorithm) => {
+  it.each(ringAlgorithms)('keep %s within its cost limits', (algorithm) => {
     const { verdicts } = measure({ algorithm, nodes: 8, down: [4], initiators: [2, 6], delay: lan, runs });
     expect(verdicts.filter((v) => v.verdict !== 'holds')).toEqual([]);
   });

@@ -1,39 +1,12 @@
 /** The elections of the lab sheet and the textbooks: their message cost and their winner. */
+
 import { describe, expect, it } from 'vitest';
-import type { Algorithm } from '../../../../shared/algorithms/elections/config.ts';
 import { expectedCountsOf, totalDelivered } from '../../../../shared/checkers/election/counts.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
-import { milliseconds } from '../../../../shared/core/time.ts';
-import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { type ElectionExperiment, measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
+import { runElection } from '../../../helpers/sim/run-election.ts';
 
 const ids = (n: number): readonly number[] => Array.from({ length: n }, (_, i) => i + 1);
-
-const run = (
-  algorithm: Algorithm,
-  nodes: number,
-  down: readonly number[],
-  initiators: readonly number[],
-  more: Partial<ElectionExperiment> = {},
-) => {
-  const history: HistoryEvent[] = [];
-  const experiment = {
-    algorithm,
-    mode: 'classic',
-    nodes,
-    down,
-    initiators,
-    delay: constantDelay(milliseconds(10)),
-    loss: 0,
-    span: undefined,
-  } as const;
-  const measured = measureElection({ ...experiment, runs: 1, seed: 1, ...more }, (event) => history.push(event));
-  const counts = Object.fromEntries(
-    Object.entries(measured.messages).map(([kind, c]) => [kind.slice(kind.indexOf('.') + 1), c]),
-  );
-  return { ...measured, counts, history };
-};
 
 describe('Bully', () => {
   it.each([
@@ -52,7 +25,7 @@ describe('Bully', () => {
       announcementsSent,
       announcementsDelivered,
     ], total, leader) => {
-      const { counts, delivered: sum, leader: winner, verdicts } = run('bully', 10, down, [initiator]);
+      const { counts, delivered: sum, leader: winner, verdicts } = runElection('bully', 10, down, [initiator]);
       expect(counts.election).toEqual({
         attempted: electionsSent,
         delivered: electionsDelivered,
@@ -81,20 +54,20 @@ describe('Bully', () => {
   it.each(ids(9).map((i) => i + 1))(
     'costs n^2 - 1 at worst or if all start, and n - 1 at best, with %i running nodes below a crashed one',
     (n) => {
-      const costs = [[1], ids(n), [n]].map((initiators) => run('bully', n + 1, [n + 1], initiators).delivered);
+      const costs = [[1], ids(n), [n]].map((initiators) => runElection('bully', n + 1, [n + 1], initiators).delivered);
       expect(costs).toEqual([n ** 2 - 1, n ** 2 - 1, n - 1]);
     },
   );
 
   it('costs 2(n - 1) more in the safe variant', () => {
-    const { delivered: sum, counts, leader, verdicts } = run('bully', 10, [10], [5], { mode: 'safe' });
+    const { delivered: sum, counts, leader, verdicts } = runElection('bully', 10, [10], [5], { mode: 'safe' });
     expect([sum, leader]).toEqual([44, 9]);
     expect(counts.propose).toMatchObject({ attempted: 9, delivered: 8, unanswered: 1 });
     expect(counts.accept).toMatchObject({ attempted: 8, delivered: 8 });
     expect(verdicts.filter((v) => v.verdict !== 'holds')).toEqual([]);
   });
 
-  it('compares ids as numbers: 9 < 10', () => expect(run('bully', 10, [], [9]).leader).toBe(10));
+  it('compares ids as numbers: 9 < 10', () => expect(runElection('bully', 10, [], [9]).leader).toBe(10));
 });
 
 const lists = (history: readonly HistoryEvent[]): readonly string[] =>
@@ -111,19 +84,19 @@ const countUnanswered = (counts: Readonly<Record<string, { readonly unanswered: 
 
 describe('the ring with a list', () => {
   it('skips the crashed node 8 and wraps around', () => {
-    const { delivered: sum, leader, counts, history } = run('ring', 8, [8], [5]);
+    const { delivered: sum, leader, counts, history } = runElection('ring', 8, [8], [5]);
     expect(lists(history)).toEqual(['5', '5,6', '5,6,7', '5,6,7,1', '5,6,7,1,2', '5,6,7,1,2,3', '5,6,7,1,2,3,4']);
     expect([sum, countUnanswered(counts), leader, countListEntries(history)]).toEqual([14, 2, 7, 77]);
   });
 
   it('skips the crashed nodes 6, 7 and 8', () => {
-    const { delivered: sum, leader, counts, history } = run('ring', 8, [6, 7, 8], [5]);
+    const { delivered: sum, leader, counts, history } = runElection('ring', 8, [6, 7, 8], [5]);
     expect(lists(history).at(-1)).toBe('5,1,2,3,4');
     expect([sum, countUnanswered(counts), leader, countListEntries(history)]).toEqual([10, 6, 5, 40]);
   });
 
   it('costs 2n for each of several initiators, and all lists name the same leader', () => {
-    const { delivered: sum, leader, verdicts } = run('ring', 8, [8], [3, 6]);
+    const { delivered: sum, leader, verdicts } = runElection('ring', 8, [8], [3, 6]);
     expect([sum, leader]).toEqual([28, 7]);
     expect(verdicts.filter((v) => v.verdict !== 'holds')).toEqual([]);
   });
@@ -139,20 +112,22 @@ const mean = (ns: readonly number[]): number => ns.reduce((a, b) => a + b, 0) / 
 
 describe('Chang and Roberts', () => {
   it('costs 2n - 1 on an ascending ring, n(n + 1)/2 on a descending one, and n more to announce the leader', () => {
-    expect(run('chang-roberts', 8, [], ids(8)).delivered).toBe(15 + 8);
-    expect(run('chang-roberts', 8, [], ids(8), withRing(ids(8).toReversed())).counts.election?.delivered).toBe(36);
+    expect(runElection('chang-roberts', 8, [], ids(8)).delivered).toBe(15 + 8);
+    expect(runElection('chang-roberts', 8, [], ids(8), withRing(ids(8).toReversed())).counts.election?.delivered).toBe(
+      36,
+    );
   });
 
   it('costs n H(n) on average over all rings', () => {
     const all = permutations(ids(6)).map(
-      (rest) => run('chang-roberts', 7, [], ids(7), withRing([7, ...rest])).counts.election?.delivered ?? 0,
+      (rest) => runElection('chang-roberts', 7, [], ids(7), withRing([7, ...rest])).counts.election?.delivered ?? 0,
     );
     const harmonic = mean(ids(7).map((k) => 7 / k)) * 7;
     expect(mean(all)).toBeCloseTo(harmonic, 6);
   });
 
   it('costs 2n to 3n - 1 with one initiator', () => {
-    const costs = ids(8).map((initiator) => run('chang-roberts', 8, [], [initiator]).delivered);
+    const costs = ids(8).map((initiator) => runElection('chang-roberts', 8, [], [initiator]).delivered);
     expect(costs).toEqual([23, 22, 21, 20, 19, 18, 17, 16]);
   });
 });
@@ -160,7 +135,7 @@ describe('Chang and Roberts', () => {
 describe('Hirschberg and Sinclair', () => {
   it('stays within the bounds of a phase-synchronous run of eight nodes', () => {
     const costs = permutations(ids(6)).map((rest) => {
-      const { counts, leader } = run('hirschberg-sinclair', 8, [], ids(8), withRing([8, 7, ...rest]));
+      const { counts, leader } = runElection('hirschberg-sinclair', 8, [], ids(8), withRing([8, 7, ...rest]));
       expect(leader).toBe(8);
       return (counts.probe?.delivered ?? 0) + (counts.reply?.delivered ?? 0);
     });

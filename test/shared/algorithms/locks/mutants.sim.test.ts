@@ -5,33 +5,23 @@
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { withFirstMutant } from '../../../helpers/sim/lock-mutants.ts';
-import { FaultyLockRun, type LockRunSetup } from '../../../helpers/swarm/lock-run.ts';
-
-const elections = [
-  ['bully', 'classic'],
-  ['bully', 'safe'],
-  ['ring', 'classic'],
-  ['chang-roberts', 'classic'],
-  ['hirschberg-sinclair', 'classic'],
-] as const;
+import { FaultyLockRun } from '../../../helpers/swarm/lock-run.ts';
 
 describe.each(lockNames)('%s with a bug', (lock) => {
   it('gets the verdict bug whenever critical sections overlap', () => {
-    const setups = [1].map((seed): LockRunSetup => {
-      const [election, mode] = elections[seed % elections.length] ?? elections[0];
-      return { seed, lock, election, mode, loss: 0.03, plant: withFirstMutant };
+    const cluster = new FaultyLockRun({
+      seed: 1,
+      lock,
+      election: 'bully',
+      mode: 'safe',
+      loss: 0.03,
+      plant: withFirstMutant,
     });
-    const results = setups.map((story) => {
-      const cluster = new FaultyLockRun(story);
-      cluster.run();
-      const verdict = cluster.verdicts().find(({ rule }) => rule === 'mutex.exclusion');
-      return {
-        overlaps: cluster.overlaps > 0,
-        verdict: verdict?.verdict,
-        story: `seed ${story.seed}: ${cluster.faultLog.join(', ')}`,
-      };
-    });
-    expect(results.some(({ overlaps }) => overlaps)).toBe(true);
-    expect(results.filter(({ overlaps, verdict }) => overlaps && verdict !== 'bug')).toEqual([]);
+    cluster.run();
+    expect(cluster.overlaps).toBeGreaterThan(0);
+    expect(
+      cluster.verdicts().find(({ rule }) => rule === 'mutex.exclusion')?.verdict,
+      cluster.faultLog.join(', '),
+    ).toBe('bug');
   });
 });

@@ -3,11 +3,13 @@
  * message for a protocol that it does not run as ignored. The transport guarantees that no message comes from the node
  * itself, which `test/services/node/hostile.integration.test.ts` checks.
  */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { type Input, nodeId } from '../../../../shared/core/protocol.ts';
@@ -112,10 +114,7 @@ describe('no message makes a node throw', () => {
   });
   it.each<Partial<Choice>>([
     { mode: 'safe' },
-    { election: 'ring' },
-    { election: 'chang-roberts' },
-    { election: 'hirschberg-sinclair' },
-    { election: 'timed' },
+    ...electionNames.filter((name) => name !== 'bully').map((election) => ({ election })),
     { clock: 'cristian' },
   ])('if a member runs %o', (choice) => {
     fc.assert(

@@ -2,8 +2,10 @@
  * Model checking of elections, of the register, and of locks with a broken assumption. A counterexample also reproduces
  * in the simulator.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
+import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { lockMutants, mutateLock } from '../../../../shared/algorithms/locks/mutants.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { modelCheckElection } from '../../../../shared/simulation/model-check/elections.ts';
@@ -21,13 +23,9 @@ const noViolation = { complete: true, violation: null };
 
 describe('every execution of an election', () => {
   it.each<[Algorithm, Mode, number]>([
-    ['bully', 'classic', 0],
+    ...electionNames.map((name): [Algorithm, Mode, number] => [name, 'classic', 0]),
     ['bully', 'safe', 0],
     ['bully', 'safe', 1],
-    ['ring', 'classic', 0],
-    ['chang-roberts', 'classic', 0],
-    ['hirschberg-sinclair', 'classic', 0],
-    ['timed', 'classic', 0],
   ])('with %s (%s) and %i premature timeouts ends with one leader', (algorithm, mode, timers) =>
     expect(modelCheckElection(algorithm, mode, { ...bounds, timers })).toMatchObject(noViolation),
   );

@@ -1,4 +1,5 @@
 /** A running cluster switches algorithms. No clock jumps, no node loses its leader, and mutual exclusion holds. */
+
 import { describe, expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
@@ -13,6 +14,7 @@ import { type LinkRule, partitionRulesOf } from '../../../../../shared/runtime/f
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { type Choice, type MemberState, node, type Role } from '../../../../../shared/runtime/node/node.ts';
 import { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
+import { ringAlgorithms } from '../../../../helpers/sim/election-cluster.ts';
 
 const ledger = nodeId(103);
 const device = nodeId(101);
@@ -129,19 +131,16 @@ describe('a switch of the clock algorithm', () => {
 });
 
 describe('a switch of the election', () => {
-  it.each(['ring', 'chang-roberts', 'hirschberg-sinclair'] as const)(
-    'to %s keeps the leader, and applies to the next election',
-    (name) => {
-      const cluster = new Cluster().requestSwitch({ election: name }).run(3);
-      expect(cluster.of('election.elected')).toEqual([]);
-      expect(members.map((id) => cluster.state(id).election.leadership.leader)).toEqual(members.map(() => 5));
-      cluster.sim.process(nodeId(5)).crash();
-      cluster.run(5);
-      expect(kindsOf(cluster.sent(), name).length).toBeGreaterThan(0);
-      expect(kindsOf(cluster.sent(), 'bully')).toEqual([]);
-      expect([1, 2, 3, 4].map((id) => cluster.state(id).election.leadership.leader)).toEqual([4, 4, 4, 4]);
-    },
-  );
+  it.each(ringAlgorithms)('to %s keeps the leader, and applies to the next election', (name) => {
+    const cluster = new Cluster().requestSwitch({ election: name }).run(3);
+    expect(cluster.of('election.elected')).toEqual([]);
+    expect(members.map((id) => cluster.state(id).election.leadership.leader)).toEqual(members.map(() => 5));
+    cluster.sim.process(nodeId(5)).crash();
+    cluster.run(5);
+    expect(kindsOf(cluster.sent(), name).length).toBeGreaterThan(0);
+    expect(kindsOf(cluster.sent(), 'bully')).toEqual([]);
+    expect([1, 2, 3, 4].map((id) => cluster.state(id).election.leadership.leader)).toEqual([4, 4, 4, 4]);
+  });
   it('to safe mode makes the leader ask for votes before it continues', () => {
     const cluster = new Cluster().requestSwitch({ mode: 'safe' }).run(10);
     expect(kindsOf(cluster.sent(), 'bully')).toContain('bully.propose');
