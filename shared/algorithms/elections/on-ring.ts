@@ -75,7 +75,8 @@ export const timeoutOfHighest =
   ({ answerWithin, begins }: ElectionOptions): HopsTimeout =>
   ({ member: { self, members }, suspects }, hops) => {
     const applies = begins === 'by-itself' && members.every((id) => id <= self || suspects.has(id));
-    // `answerWithin` covers two hops. One more of it allows for a detour around an unreachable node.
+    // By default, `answerWithin` covers a round trip, which is two hops. One more of it allows for a detour around an
+    // unreachable node.
     return applies ? microseconds((hops / 2 + 1) * answerWithin) : undefined;
   };
 
