@@ -321,6 +321,10 @@ export class Faults {
 
   #recordOnNode(event: HistoryEvent, assumption: Assumption, description: string, span: Partial<Span> = {}): void {
     const { node, trueUs: at } = event;
+    // Runs that share a checker all start at time 0. Their starts would never expire, and would slow every search.
+    this.#recorded = this.#recorded.filter(
+      (one) => !('node' in one && one.node === node && one.from === at && one.description === description),
+    );
     this.#record([{ from: at, until: at, endedBy: [], proof: [event], node, assumption, description, ...span }], at);
   }
 

@@ -86,3 +86,18 @@ it('names a fault that is still active before a later one that has ended', () =>
   const faults = faultsOf({ timeline: ['1s partition kmc / mit', '2s pause kmc 1s'] });
   expect(faults.findDisturbance({ since: 0, at: 5e6 }, [1, 2], () => true)?.description).toMatch(/was cut$/);
 });
+
+it('retains only the last start of the runs that share a checker', () => {
+  const dispatcher = new Dispatcher(scenarioWith({}));
+  const starts = [1, 2, 3].map(() => ({
+    kind: 'node.started',
+    node: 1,
+    name: 'kmc',
+    role: 'member',
+    incarnation: 1,
+    seq: 1,
+    trueUs: 0,
+  }));
+  for (const start of starts) dispatcher.observe(start);
+  expect(dispatcher.faults.findDisturbance(instant(0), [1], () => false)?.proof[0]).toBe(starts[2]);
+});
