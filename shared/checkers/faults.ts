@@ -151,6 +151,8 @@ export class Faults {
       if (event.seq !== 0) end(this.#recorded, `links of ${node}`, at);
       this.#starting.add(node);
       if (this.#cluster.newest[node] === undefined) return;
+      // A restart has a new incarnation. The runs of an experiment that share a checker each start the same one.
+      if (event.seq !== 0 && this.#cluster.up.get(node) === event.incarnation) return;
       const outage = this.#outages.get(node) ?? { from: at, until: at };
       this.#outages.delete(node);
       outage.until = at;
@@ -321,10 +323,6 @@ export class Faults {
 
   #recordOnNode(event: HistoryEvent, assumption: Assumption, description: string, span: Partial<Span> = {}): void {
     const { node, trueUs: at } = event;
-    // Runs that share a checker all start at time 0. Their starts would never expire, and would slow every search.
-    this.#recorded = this.#recorded.filter(
-      (one) => !('node' in one && one.node === node && one.from === at && one.description === description),
-    );
     this.#record([{ from: at, until: at, endedBy: [], proof: [event], node, assumption, description, ...span }], at);
   }
 

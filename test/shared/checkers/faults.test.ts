@@ -87,17 +87,18 @@ it('names a fault that is still active before a later one that has ended', () =>
   expect(faults.findDisturbance({ since: 0, at: 5e6 }, [1, 2], () => true)?.description).toMatch(/was cut$/);
 });
 
-it('retains only the last start of the runs that share a checker', () => {
-  const dispatcher = new Dispatcher(scenarioWith({}));
-  const starts = [1, 2, 3].map(() => ({
-    kind: 'node.started',
-    node: 1,
-    name: 'kmc',
-    role: 'member',
+it.each([
+  { second: 'another run that shares the checker', incarnation: 1, seq: 1, found: undefined },
+  { second: 'a new incarnation', incarnation: 2, seq: 1, found: 'kmc restarted' },
+  {
+    second: 'a node that the console sees again',
     incarnation: 1,
-    seq: 1,
-    trueUs: 0,
-  }));
-  for (const start of starts) dispatcher.observe(start);
-  expect(dispatcher.faults.findDisturbance(instant(0), [1], () => false)?.proof[0]).toBe(starts[2]);
+    seq: 0,
+    found: expect.stringContaining('lost track'),
+  },
+])('tells a restart from a second start: $second', ({ incarnation, seq, found }) => {
+  const dispatcher = new Dispatcher(scenarioWith({}));
+  const first = { kind: 'node.started', node: 1, name: 'kmc', role: 'member', incarnation: 1, seq: 1, trueUs: 0 };
+  for (const start of [first, { ...first, incarnation, seq }]) dispatcher.observe(start);
+  expect(dispatcher.faults.findDisturbance(instant(0), [1], () => false)?.description).toEqual(found);
 });
