@@ -122,7 +122,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'mutex.fencing': {
     statement:
-      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is older than one that it has already seen. A token from before the last switch or restart of the lock is always older. Otherwise the lower term is older, then the lower id of the leader, and then the lower count.',
+      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is older than one that it has already seen. A token from before the last switch or restart of the lock is always older. Otherwise, the token of the earlier term is older. Within one term, the token with the lower count is older. If two terms have the same number, the term whose leader has the lower id is earlier.',
     source: 'Kleppmann 2016',
   },
   'ledger.value': {
