@@ -180,7 +180,12 @@ export function registerSimulate(program: Command): void {
         .default('block'),
     )
     .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', parseSpanOption)
-    .option('--runs <n>', 'number of runs, each with its own seed', integerIn(1, 1_000_000), 1)
+    .option(
+      '--runs <n>',
+      'number of runs, each with its own seed; message counts are totals, but most verdicts on an election or a lock describe one run, the worst',
+      integerIn(1, 1_000_000),
+      1,
+    )
     .option('--seed <n>', 'random seed; the same seed gives identical output', parseSeedOption, 1)
     .addOption(createJobsOption())
     .option('--json', 'print one JSON object')
