@@ -21,6 +21,7 @@ import { heartbeatTimeoutOf, mutexConfigOf } from '../../../shared/runtime/tunin
 import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
 import type { Highlights } from '../protocol/highlights.ts';
 import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
+import { Setups } from '../protocol/setups.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { ConvergenceRecorder } from './convergence.ts';
 import { HistoryRing, type HistoryStore } from './history-ring.ts';
@@ -66,6 +67,7 @@ const overdueUs = 300_000;
 export class Monitor {
   readonly history: HistoryStore;
   readonly recentCurves = new RecentCurves();
+  readonly setups = new Setups();
   readonly messages = new MessageRows();
   readonly suspicions = new Suspicions();
   readonly activeFaults = new ActiveFaults();
@@ -298,6 +300,7 @@ export class Monitor {
       },
     };
     this.recentCurves.addSnapshot(this.#snapshot);
+    this.setups.add(this.#snapshot.state.setup, this.#snapshot.atUs);
     this.messages.tick(this.#snapshot.atUs);
     this.#convergence.addSnapshot(this.#snapshot, this.#changes);
     this.#changes.addSnapshot(this.nodes, before, this.#snapshot);

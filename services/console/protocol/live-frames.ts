@@ -166,6 +166,12 @@ export interface SetupView extends Choice {
   readonly number: number;
 }
 
+/** A setup, and the true time of the first state that showed it. */
+export interface TimedSetup {
+  readonly fromUs: number;
+  readonly setup: SetupView;
+}
+
 /** An active fault that an operator injected. */
 export interface FaultView {
   readonly id: number;
@@ -312,7 +318,7 @@ export interface HelloFrame {
   readonly hasIdleClocks?: boolean;
 }
 
-/** The chart values of the last minute, sent after `hello`. All numbers are whole microseconds. */
+/** The chart values of the last minute and the setups so far, sent after `hello`. All numbers are whole microseconds. */
 export interface PastFrame {
   readonly v: 1;
   readonly seq: number;
@@ -321,6 +327,8 @@ export interface PastFrame {
   readonly atUs: readonly number[];
   /** In the order of `cluster`. A value is `null` if the node was down or gave no estimate. */
   readonly nodes: readonly PastCurves[];
+  /** Oldest first. The console of an older release does not send them. */
+  readonly setups?: readonly TimedSetup[];
 }
 
 export interface PastCurves {

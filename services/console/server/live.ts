@@ -216,7 +216,7 @@ export function serveLive({
     if (frame.highlights === true) viewer.highlights = {};
     viewer.unsent.push(
       helloFrame(viewer.isOperator),
-      encode({ type: 'past', ...monitor.recentCurves.frame() }),
+      encode({ type: 'past', ...monitor.recentCurves.frame(), setups: monitor.setups.all }),
       encode({ type: 'state', atUs: monitor.snapshot.atUs, state: monitor.snapshot.state }),
     );
     send(viewer);

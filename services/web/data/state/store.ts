@@ -8,6 +8,7 @@
 
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ConsoleEvent, HelloFrame, ServerFrame, StateView } from '../../../console/protocol/live-frames.ts';
+import { Setups } from '../../../console/protocol/setups.ts';
 import { setCatalogue } from '../../text/algorithms.ts';
 import { type Change, changesBetween } from '../../text/changes.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
@@ -20,7 +21,6 @@ import { Messages } from '../history/messages.ts';
 import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
 import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
-import { Switches } from '../history/switches.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
 
@@ -59,7 +59,7 @@ export interface Store {
   readonly lanes: Lanes;
   readonly events: Events;
   readonly highlights: HighlightHistory;
-  readonly switches: Switches;
+  readonly setups: Setups;
   /**
    * The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is
    * not the leader.
@@ -97,7 +97,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const lanes = new Lanes();
   const events = new Events();
   const highlights = new HighlightHistory();
-  const switches = new Switches();
+  const setups = new Setups();
   const wantsMessages = signal(false);
   const isVisible = signal(true);
   let logHistory = new LogHistory();
@@ -146,7 +146,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       snapshots.clear();
       lanes.clear();
       highlights.clear();
-      switches.clear();
+      setups.clear();
       events.all.clear();
       logHistory = new LogHistory();
       curves.clearBacklog();
@@ -165,7 +165,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
     )?.name;
     snapshots.push({ atUs, state });
-    switches.add(state.setup, atUs);
+    setups.add(state.setup, atUs);
     lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
     // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
     // either, because it delivers hundreds of snapshots at a time.
@@ -238,7 +238,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     lanes,
     events,
     highlights,
-    switches,
+    setups,
     shownUs: () => displayed?.atUs ?? 0,
     chosen,
     selected,
@@ -254,6 +254,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
             break;
           case 'past':
             curves.addBacklog(frame);
+            setups.addBacklog(frame.setups ?? []);
             break;
           case 'state':
             addState(frame.state, frame.atUs, nowMs);

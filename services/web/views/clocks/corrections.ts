@@ -87,13 +87,13 @@ export function lastApartUs({ events, highlights }: Pick<Store, 'events' | 'high
  * for the last one in any case. Of several small corrections, that of `preferred` is taken.
  */
 export function findCorrection(
-  { events, highlights, switches }: Pick<Store, 'events' | 'highlights' | 'switches'>,
+  { events, highlights, setups }: Pick<Store, 'events' | 'highlights' | 'setups'>,
   { nodes }: Pick<StateView, 'nodes'>,
   algorithm: string,
   atUs: number,
   { preferred, isLast = false }: { readonly preferred?: number | undefined; readonly isLast?: boolean } = {},
 ): Correction | undefined {
-  const fromUs = Math.max(lastApartUs({ events, highlights }, atUs), switches.lastUs('clock', atUs));
+  const fromUs = Math.max(lastApartUs({ events, highlights }, atUs), setups.lastUs('clock', atUs));
   const { togetherUs = 0 } = highlights.convergences.at(atUs) ?? {};
   const isApart = togetherUs === null || togetherUs > atUs;
   const sinceUs = Math.min(atUs - lookBackUs.inSync, isApart ? Math.max(fromUs, atUs - lookBackUs.apart) : atUs);

@@ -85,7 +85,7 @@ function LockPictures({
 }: LockProps & { readonly entries: readonly Entry[]; readonly nowUs: number }) {
   // Only a lock that serves requests by their timestamps has this invariant.
   const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
-  const switchUs = store.switches.lastUs('mutex', nowUs);
+  const switchUs = store.setups.lastUs('mutex', nowUs);
   const entries = allEntries.filter(({ endUs }) => endUs > switchUs);
   // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
   const changeUs = Math.max(switchUs, store.highlights.changes.at(nowUs)?.fromUs ?? 0);

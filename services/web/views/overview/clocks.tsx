@@ -50,7 +50,7 @@ function qualifyAverage(convergence: ConvergenceView): string {
 
 /** The chart can show the work of an algorithm that no longer runs. */
 function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
-  const drawn = store.switches.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
+  const drawn = store.setups.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
   if (name === 'berkeley' && drawn === name && convergence !== undefined)
     return `${describeRule(name)} ${qualifyAverage(convergence)}`.trimEnd();
   if (name === undefined || name === 'program' || drawn === name) return describeRule(name);

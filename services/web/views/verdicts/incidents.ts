@@ -5,7 +5,7 @@
 import { notedState } from '../../../../shared/core/node-state.ts';
 import type { Term } from '../../../../shared/core/protocol.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { type Choice, isLockRestart } from '../../../../shared/runtime/node/setup.ts';
+import { type Choice, isLockRestart, isSameChoice } from '../../../../shared/runtime/node/setup.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
 import type { Switch } from '../../../../shared/simulation/formats/run-record.ts';
 import type { ConsoleEvent, SetupView } from '../../../console/protocol/live-frames.ts';
@@ -93,6 +93,8 @@ export function incidentsOf(
     const topic = topicOf(event);
     const group = latest.get(topic);
     const isSwitch = isSwitchEvent(event);
+    // The switch to `setup` came before these events, so this node only adopts it late.
+    if (isSwitch && lastSwitch === undefined && event.number === setup?.number && isSameChoice(event, setup)) continue;
     // A leader takes up its term again after a short stall, and a node adopts the last switch again after a restart.
     const isRepeated = isSwitch
       ? lastSwitch !== undefined && topicOf(lastSwitch) === topic

@@ -123,7 +123,7 @@ function Incidents() {
   // This hook also keeps the displayed state up to date, which no playback control does in this view.
   const atUs = useCoarseInstant();
   const events = store.events.between(0, atUs);
-  const incidents = incidentsOf(events, atUs, nameOf, store.switches.setupAt(events[0]?.trueUs ?? 0)).slice(
+  const incidents = incidentsOf(events, atUs, nameOf, store.setups.setupAt(events[0]?.trueUs ?? 0)).slice(
     -maxIncidents,
   );
   return (

@@ -176,9 +176,9 @@ describe('the Lock view', () => {
 
   it('knows which part a switch changed, and blames no fault for the first token', () => {
     const { store, nameOf, nowUs } = runUntil(8, ['5s switch mutex=token-ring']);
-    expect(store.switches.lastUs('mutex', nowUs)).toBeGreaterThanOrEqual(5e6);
-    expect(store.switches.lastUs('clock', nowUs)).toBe(-Infinity);
-    expect(store.switches.setupAt(0).mutex).toBe('central-lease');
+    expect(store.setups.lastUs('mutex', nowUs)).toBeGreaterThanOrEqual(5e6);
+    expect(store.setups.lastUs('clock', nowUs)).toBe(-Infinity);
+    expect(store.setups.setupAt(0).mutex).toBe('central-lease');
     const created = store.events.between(5e6, nowUs).find(({ kind }) => kind === 'mutex.regenerated');
     expect(describeRecovery(created, nameOf, 'just now')).toContain('master created the first one');
   });

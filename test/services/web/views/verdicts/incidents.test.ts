@@ -88,6 +88,11 @@ it('tells each switch once, with what it changes', () => {
   ]);
 });
 
+it('does not tell an old switch again when a restarted node adopts it', () => {
+  const setup = { number: 1, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: null };
+  expect(incidentsOf([event(1, 1, 'node.switched', { ...setup, generation: 1 })], 2e6, String, setup)).toEqual([]);
+});
+
 it('tells each change of a node once, however late the console notices it', () =>
   expect(
     linesAt(30, [
