@@ -63,11 +63,13 @@ interface Options {
 
 /** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
 const overdueUs = 300_000;
+/** Limits what each new viewer is sent, if a script switches algorithms very often. */
+const maxSetups = 100;
 
 export class Monitor {
   readonly history: HistoryStore;
   readonly recentCurves = new RecentCurves();
-  readonly setups = new Setups();
+  readonly setups = new Setups(maxSetups);
   readonly messages = new MessageRows();
   readonly suspicions = new Suspicions();
   readonly activeFaults = new ActiveFaults();

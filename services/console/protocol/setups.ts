@@ -4,11 +4,14 @@
  */
 import type { SetupView, TimedSetup } from './live-frames.ts';
 
-/** Limits the list if a script switches algorithms very often. The oldest setups are dropped. */
-const maxSetups = 100;
-
 export class Setups {
+  readonly #limit: number;
   #setups: readonly TimedSetup[] = [];
+
+  /** Retains the newest `limit` setups. A page needs all of them to replay a saved run. */
+  constructor(limit = Number.POSITIVE_INFINITY) {
+    this.#limit = limit;
+  }
 
   get all(): readonly TimedSetup[] {
     return this.#setups;
@@ -16,7 +19,7 @@ export class Setups {
 
   add(setup: SetupView | null, fromUs: number): void {
     if (setup !== null && setup.number !== this.#setups.at(-1)?.setup.number)
-      this.#setups = [...this.#setups, { fromUs, setup }].slice(-maxSetups);
+      this.#setups = [...this.#setups, { fromUs, setup }].slice(-this.#limit);
   }
 
   /** Takes over the console's list. A restarted console lacks the setups before its start, so those stay. */

@@ -24,3 +24,12 @@ it.each([
   setups.addBacklog(backlog);
   expect(setups.all).toEqual(all);
 });
+
+it.each([
+  { limit: undefined, oldest: 0 },
+  { limit: 2, oldest: 199 },
+])('drops old setups only if it has a limit: $limit', ({ limit, oldest }) => {
+  const setups = new Setups(limit);
+  for (let number = 0; number <= 200; number++) setups.add({ number }, number);
+  expect(setups.all[0]).toEqual(timed(oldest, oldest));
+});
