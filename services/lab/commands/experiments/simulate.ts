@@ -182,7 +182,7 @@ export function registerSimulate(program: Command): void {
     .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', parseSpanOption)
     .option(
       '--runs <n>',
-      'number of runs, each with its own seed; message counts are totals, but most verdicts on an election or a lock describe one run, the worst',
+      'number of runs, each with its own seed; the messages of all runs are added up; for an election or a lock, most verdicts describe only the worst run',
       integerIn(1, 1_000_000),
       1,
     )
