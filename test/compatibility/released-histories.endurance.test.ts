@@ -36,6 +36,7 @@ const releases = [
   { commit: '6ff4177', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
   { commit: '9d941c63', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
   { commit: '690dceca', scenarios: 57, hasTodaysEvents: true, corrected: {} },
+  { commit: '8d7ef3b7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
 ];
 
 it.for(releases)(

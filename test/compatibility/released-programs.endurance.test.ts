@@ -67,7 +67,9 @@ describe('an assignment folder', () => {
     ['9d941c63/assignments/copy-of-majority-election', '9d941c63', 'javascript', 'node majority-election.mjs', 10],
     ['9d941c63/assignments/clock-lab', '6ff4177', 'javascript', 'node cristian.mjs', 4],
     ['690dceca/assignments/copy-of-vector-clock', '690dceca', 'javascript', 'node vector-clock.mjs', 5],
+    ['8d7ef3b7/assignments/copy-of-vector-clock', '8d7ef3b7', 'javascript', 'node vector-clock.mjs', 5],
     ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
+    ['8d7ef3b7/assignments/time-lab', '8d7ef3b7', 'python', 'python3 lamport_clock.py', 4.5],
     ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
@@ -91,6 +93,7 @@ describe('an assignment folder', () => {
 it.each([
   ['9d941c63', 'lock-lab', 6, 10],
   ['690dceca', 'time-lab', 2.5, 4.5],
+  ['8d7ef3b7', 'time-lab', 2.5, 4.5],
 ])(
   "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
   async (commit, lab, shown, all) => {
@@ -125,13 +128,13 @@ const following = (leader: number) => ({
 const faultyPrograms = [
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
-  {
-    commit: '690dceca',
+  ...['690dceca', '8d7ef3b7'].map((commit) => ({
+    commit,
     assignment: '../assignments/time-lab',
     file: 'lamport_clock.py',
     event: [expect.any(Number), 'message.received', '{"time":1}'],
     action: '{"type":"report","timestamp":1}',
-  },
+  })),
 ];
 
 describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assignment, file, event, action }) => {
@@ -208,12 +211,12 @@ function scoresIn(csv: string): readonly (readonly string[])[] {
 it.for([
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
-  {
-    commit: '690dceca',
+  ...['690dceca', '8d7ef3b7'].map((commit) => ({
+    commit,
     assignment: '../assignments/time-lab',
     file: 'time_lab.py',
     source: '../submissions/moodle.zip',
-  },
+  })),
 ])('a class of $commit gets the same scores', async ({ commit, assignment, file, source }) => {
   const results = copyReleased(commit, 'grade');
   const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;

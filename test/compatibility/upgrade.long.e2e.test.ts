@@ -42,6 +42,7 @@ const releases = [
   { version: '0.2.0', commit: '6ff4177', stateVersion: 3 },
   { version: '0.3.0', commit: '9d941c63', stateVersion: 3 },
   { version: '0.4.0', commit: '690dceca', stateVersion: 3 },
+  { version: '0.5.0', commit: '8d7ef3b7', stateVersion: 3 },
 ].map((release) => ({
   ...release,
   folder: join(scratch, release.commit),

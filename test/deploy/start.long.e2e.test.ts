@@ -90,6 +90,7 @@ test('starts without a missing member, and says so once', async () => {
 test.each([
   ['0.3.0', '9d941c63'],
   ['0.4.0', '690dceca'],
+  ['0.5.0', '8d7ef3b7'],
 ])('runs the Compose file of %s with the image of this checkout', async (_, commit) => {
   const compose = composeWithFile(execFileSync('git', ['show', `${commit}:docker-compose.yml`]), []);
   const { having } = await watchStart(() => compose('up', '--detach', '--no-build'));

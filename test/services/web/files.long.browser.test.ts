@@ -91,6 +91,7 @@ it.each([
   ['0.2.0', '6ff4177'],
   ['0.3.0', '9d941c63'],
   ['0.4.0', '690dceca'],
+  ['0.5.0', '8d7ef3b7'],
 ])('opens a URL of %s with its changes', async (version, commit) => {
   const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
@@ -119,6 +120,7 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
 it.each([
   ['0.3.0', '9d941c63', 'lock-lab'],
   ['0.4.0', '690dceca', 'time-lab'],
+  ['0.5.0', '8d7ef3b7', 'time-lab'],
 ])(
   'opens the URL of an assignment of %s with the text that its editor saved, which still passes',
   async (_, commit, name) => {
