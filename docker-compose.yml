@@ -50,6 +50,8 @@ x-env: &env
   ELECTION_RING:
   HEARTBEAT_MS:
   ELECTION_OK_MS:
+  # The default of ELECTION_OK_MS, unless slow links need more. It leaves time for a busy laptop.
+  ELECTION_OK_MIN_MS: "${ELECTION_OK_MIN_MS:-400}"
   LINK_DELAY: "${LINK_DELAY:-uniform:2ms:8ms}"
   # The interval between clock readings or rounds. The console's checkers use it too.
   CLOCK_PERIOD_MS:

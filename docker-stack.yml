@@ -41,6 +41,7 @@ x-env: &env
   CLOCK: "${CLOCK:-berkeley}"
   ELECTION: "${ELECTION:-bully}"
   MODE: "${MODE:-classic}"
+  ELECTION_OK_MIN_MS: "${ELECTION_OK_MIN_MS:-400}"
   MUTEX: "${MUTEX:-central-lease}"
   LINK_DELAY: "${LINK_DELAY:-uniform:2ms:8ms}"
   SETTLE_MS: "${SETTLE_MS:-3000}"

@@ -102,6 +102,7 @@ export const variables = {
   FENCING: nodeVariables.FENCING,
   HEARTBEAT_MS: nodeVariables.HEARTBEAT_MS,
   ELECTION_OK_MS: nodeVariables.ELECTION_OK_MS,
+  ELECTION_OK_MIN_MS: nodeVariables.ELECTION_OK_MIN_MS,
   LINK_DELAY: nodeVariables.LINK_DELAY,
   LINKS: nodeVariables.LINKS,
   LINK_LOSS: nodeVariables.LINK_LOSS,

@@ -96,6 +96,11 @@ export class ElectionChecker {
     return this.#elections?.last(at);
   }
 
+  /** The verdict on the message counts of all elections, once the run has ended. */
+  countVerdict(): Verdict | undefined {
+    return this.#elections?.finalVerdict();
+  }
+
   latest(at: TrueTime): LatestElection | undefined {
     return this.#elections?.latest(at);
   }

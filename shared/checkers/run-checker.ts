@@ -110,14 +110,13 @@ export class RunChecker {
   }
 
   /**
-   * The verdicts of a run that has ended. They include the message count of its last election, if elections are
-   * counted.
+   * The verdicts of a run that has ended. They include the message counts of its elections, if those are counted.
    */
   finalVerdicts(end: TrueTime): readonly Verdict[] {
-    const election = this.lastElection(forever);
+    const counts = this.elections?.countVerdict();
     return [
       ...this.#verdicts(Math.min(end, this.until) as TrueTime, this.now),
-      ...(election === undefined ? [] : [election.verdict]),
+      ...(counts === undefined ? [] : [counts]),
     ];
   }
 
@@ -137,22 +136,13 @@ export class RunChecker {
   }
 }
 
-/**
- * Counts everything as one election, which is `lastElection(forever)`. That suits a run in which elections start only
- * on command.
- */
-export const countAsOneElection = (equalDelays: boolean): Setting => ({
-  equalDelays,
-  quiet: forever as number as Duration,
-});
-
 /** The single election of a run in which elections start only on command. */
 export function manualElectionOf(
   history: readonly HistoryEvent[],
   election: ElectionConfig,
   equalDelays: boolean,
 ): FinishedElection | undefined {
-  const checker = new RunChecker({ election, counting: countAsOneElection(equalDelays) });
+  const checker = new RunChecker({ election, counting: { equalDelays, quiet: forever as number as Duration } });
   for (const event of history) checker.observe(event);
   return checker.lastElection(forever);
 }

@@ -10,6 +10,7 @@ import { type ConsoleEndpoint, fetchHistory } from '../client/console-client.ts'
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
+import { liveElectionTimeout } from '../launcher/scaled-intervals.ts';
 import type { RealCluster, RealRuntime } from '../runner/runtimes.ts';
 import { agreementChanges, findSuccessor } from './agreement.ts';
 import { startContainers } from './containers.ts';
@@ -39,7 +40,7 @@ const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.nam
 const undo = { kill: 'restart', pause: 'resume' } as const;
 
 async function startCluster({ on, mode, settings: timing, seed }: BenchSetup): Promise<RealCluster> {
-  const election = { ELECTION: 'bully', MODE: mode, ...timingSettings[timing] };
+  const election = { ELECTION: 'bully', MODE: mode, ...liveElectionTimeout(nodes.length), ...timingSettings[timing] };
   const env = {
     ...election,
     MUTEX: 'off',

@@ -34,7 +34,7 @@ export function generateComposeFile(checkedIn: string, { members, spare = 0 }: S
   const document = parseTemplate(checkedIn);
   const nodes = membersOf(members + spare);
   setScalar(document, ['x-env', 'CLUSTER'], `\${CLUSTER:-${formatClusterVariable(clusterOf(members))}}`);
-  setIntervals(document, nodes.length);
+  setIntervals(document, members, spare);
   removeProfileComments(document, nodes.slice(0, members));
   replaceMembers(document, nodes, (service, node, index) => {
     setScalar(service, ['volumes', 1], `${volumeName(node)}:/var/lib/lockstep`);

@@ -4,7 +4,7 @@
  */
 import { type Document, isMap, isScalar, type Node, Pair, parseDocument, Scalar, visit, type YAMLMap } from 'yaml';
 import { clusterOf, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
-import { scaleIntervals } from '../launcher/scaled-intervals.ts';
+import { liveElectionTimeout, scaleIntervals } from '../launcher/scaled-intervals.ts';
 
 export type Mapping = YAMLMap<Scalar<string>, Node>;
 
@@ -64,8 +64,11 @@ export function setScalar(parent: Document | Mapping, path: readonly (string | n
  * Sets longer default timer intervals, such as HEARTBEAT_MS, for a large cluster. The user's environment still
  * overrides them.
  */
-export function setIntervals(document: Document, members: number): void {
-  for (const [name, ms] of Object.entries(scaleIntervals(members)?.env ?? {})) {
+export function setIntervals(document: Document, members: number, spare = 0): void {
+  for (const [name, ms] of Object.entries({
+    ...liveElectionTimeout(members),
+    ...scaleIntervals(members + spare)?.env,
+  })) {
     const value = new Scalar(`\${${name}:-${ms}}`);
     value.type = Scalar.QUOTE_DOUBLE;
     mappingAt(document, 'x-env').add(new Pair(new Scalar(name), value), true);

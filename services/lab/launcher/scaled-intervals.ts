@@ -22,7 +22,6 @@ export function scaleIntervals(members: number, given: NodeJS.ProcessEnv = {}): 
   const scaled = {
     HEARTBEAT_MS: roundToTens(250 * ratio ** 2),
     PING_MS: roundToTens(500 * ratio ** 2),
-    ELECTION_OK_MS: roundToTens(100 * ratio),
     MUTEX_THINK_MS: roundToTens(2_000 * ratio),
   };
   const env = Object.fromEntries(Object.entries(scaled).filter(([name]) => settingOf(given, name) === undefined));
@@ -32,3 +31,14 @@ export function scaleIntervals(members: number, given: NodeJS.ProcessEnv = {}): 
     notice: `${members} members need longer intervals: ${assignments.join(' ') || 'the environment already sets them'}`,
   };
 }
+
+/**
+ * The election's timeout for a cluster that people watch. It leaves time for a busy laptop, where the members of a
+ * larger cluster wait longer for a core.
+ */
+export const liveElectionTimeout = (
+  members: number,
+  given: NodeJS.ProcessEnv = {},
+): Readonly<Record<string, string>> => ({
+  ELECTION_OK_MIN_MS: settingOf(given, 'ELECTION_OK_MIN_MS') ?? `${Math.min(Math.max(400, 80 * members), 1_600)}`,
+});

@@ -25,6 +25,8 @@ export function sharedEnvironment(scenario: Scenario): Environment {
     MODE: mode,
     ELECTION_BEGINS: scenario.election === undefined ? 'when-told' : begins,
     ...(ring && { ELECTION_RING: ring.join() }),
+    // A scenario has the simulator's timeout, also in the containers of the Compose file.
+    ELECTION_OK_MIN_MS: inMs(electionConfigOf({}).answerWithin),
     ...(answerWithin && { ELECTION_OK_MS: inMs(answerWithin) }),
     ...lockEnvironment(scenario),
   };

@@ -99,8 +99,12 @@ export function election(config: ElectionConfig): ElectionProtocol {
       };
       if (isAutomatic) return listen(state, config.listen);
       if (config.mode === 'safe') return { state, effects: [] };
-      const { leadership, effects } = appointHighest(state.leadership);
-      return { state: { ...state, leadership }, effects };
+      // The others may have elected a leader while the highest member was down. Their next heartbeat tells.
+      const mustAsk =
+        state.leadership.seen !== undefined &&
+        member.self === Math.max(...member.members) &&
+        config.detector.every < config.listen;
+      return mustAsk ? listen({ ...state, isAppointmentOpen: true }, config.listen) : appoint(state);
     },
 
     step(state, input, now) {
@@ -148,10 +152,14 @@ export function election(config: ElectionConfig): ElectionProtocol {
   function handleHeartbeat(
     before: ElectionState,
     from: NodeId,
-    { leader, term }: Heartbeat,
+    { leader, term }: Pick<Heartbeat, 'leader' | 'term'>,
     now: Reading,
   ): Step<Election> {
     if (term === null) return { state: before, effects: [] };
+    if (awaitsAppointment(before))
+      return term.number === 1
+        ? appoint(before)
+        : handleHeartbeat({ ...before, isAppointmentOpen: false }, from, { leader, term }, now);
     const leadership = raiseHighest(before.leadership, term.number);
     const state = leadership === before.leadership ? before : { ...before, leadership };
     if (variant.rival !== undefined && hasRival(leadership, from, { leader, term }))
@@ -188,6 +196,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     switch (timer) {
       case 'election.listen':
         if (leader !== undefined) return { state: { ...state, interrupted: undefined }, effects: [] };
+        if (awaitsAppointment(state)) return appoint(state);
         if (state.interrupted !== undefined) return resume(state, state.interrupted, now);
         return state.awaited.size > 0
           ? listen(state, config.detector.every)
@@ -280,6 +289,15 @@ export function election(config: ElectionConfig): ElectionProtocol {
     );
   }
 
+  function awaitsAppointment({ isAppointmentOpen, leadership, progress }: ElectionState): boolean {
+    return isAppointmentOpen === true && leadership.term === undefined && !variant.isBusy(progress);
+  }
+
+  function appoint(state: ElectionState): Step<Election> {
+    const { leadership, effects } = appointHighest(state.leadership);
+    return { state: { ...state, leadership }, effects };
+  }
+
   function listen(state: ElectionState, after: Duration): Step<Election> {
     return { state, effects: [{ kind: 'set-timer', timer: 'election.listen', after }] };
   }
@@ -297,7 +315,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     const { backoff } = state;
     if (variant.isBusy(state.progress) || backoff.postponed !== undefined || !mayElect(state.leadership))
       return { state, effects: [] };
-    const after = backoffDelay(backoff, config.coordinatorWithin, now);
+    const after = backoffDelay(backoff, config.backoffUnit ?? config.coordinatorWithin, now);
     if (after === 0) return startElection(state, reason, now);
     const { leader, term } = state.leadership;
     const postponed = { reason, followed: leader === undefined ? undefined : term };

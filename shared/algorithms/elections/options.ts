@@ -21,6 +21,8 @@ export interface ElectionOptions {
    * T_ok plus a round trip.
    */
   readonly coordinatorWithin: Duration;
+  /** The unit of the backoff (`backoff.ts`), if it is shorter than T_coord. */
+  readonly backoffUnit?: Duration;
   /** In safe mode: how long a vote stays valid. The leader gives up its lease earlier than that, by `leaseMargin`. */
   readonly lease: Duration;
   readonly leaseMargin: Duration;

@@ -32,4 +32,9 @@ export interface ElectionState extends Context<AnyElection> {
   readonly interrupted: Term | undefined;
   /** Peers that have sent nothing since this node started and are not yet suspected. They may still be starting. */
   readonly awaited: ReadonlySet<NodeId>;
+  /**
+   * With manual elections: this node is the highest member, has restarted, and knows of no election so far. If there
+   * was none, it leads again without one.
+   */
+  readonly isAppointmentOpen?: boolean;
 }

@@ -97,6 +97,8 @@ export interface DetectorState {
   readonly peers: readonly PeerRecord[];
   readonly leader: NodeId | null;
   readonly term: Term | null;
+  /** The number of the term that this node had persisted when it started, or 0. */
+  readonly persisted: number;
   /** The last time at which this node is known to have been running. */
   readonly lastRunning: MonoTime;
   /**
@@ -131,7 +133,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   const minTimeout = detectorTimeout(config);
   const nextHeartbeat: Effect<Detector> = { kind: 'set-timer', timer: 'heartbeat.beat', after: every };
   return {
-    start(member, now) {
+    start(member, now, stored) {
       const arrivals = initialArrivals(every);
       const all = peers(member).map((peer) => ({
         peer,
@@ -147,6 +149,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
         peers: all,
         leader: null,
         term: null,
+        persisted: stored?.term?.number ?? 0,
         lastRunning: now.mono,
         catchingUp: false,
       };
@@ -180,20 +183,21 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   };
 
   function sendHeartbeats(
-    { member, peers: all, leader, term, catchingUp }: DetectorState,
+    { member, peers: all, leader, term, persisted, catchingUp }: DetectorState,
     now: Reading,
   ): Step<Detector> {
-    const message: Heartbeat = {
+    const beat: Heartbeat = {
       kind: 'heartbeat.beat',
       incarnation: member.incarnation,
       leader,
       term,
       sent: now.mono,
     };
+    const message = term === null && persisted > 0 ? { ...beat, highest: persisted } : beat;
     const effects: Effect<Detector>[] = [];
     for (const { peer: to } of all) effects.push({ kind: 'send', to, message });
     effects.push(nextHeartbeat);
-    return { state: { member, peers: all, leader, term, lastRunning: now.mono, catchingUp }, effects };
+    return { state: { member, peers: all, leader, term, persisted, lastRunning: now.mono, catchingUp }, effects };
   }
 
   /**
@@ -341,7 +345,7 @@ const extendStartupWait = (state: DetectorState, now: Reading): DetectorState =>
 
 /** Replaces the record of one peer. */
 function updatePeer(
-  { member, peers: all, leader, term, lastRunning, catchingUp }: DetectorState,
+  { member, peers: all, leader, term, persisted, lastRunning, catchingUp }: DetectorState,
   record: PeerRecord,
 ): DetectorState {
   return {
@@ -349,6 +353,7 @@ function updatePeer(
     peers: all.map((other) => (other.peer === record.peer ? record : other)),
     leader,
     term,
+    persisted,
     lastRunning,
     catchingUp,
   };

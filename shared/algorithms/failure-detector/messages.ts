@@ -1,13 +1,19 @@
 /** The schemas of heartbeats and their acknowledgements. */
-import { id, type MessageOf, mono, nullable, senderIncarnation, term } from '../../core/schema.ts';
+import { count, id, type MessageOf, mono, nullable, senderIncarnation, term } from '../../core/schema.ts';
 
 export const heartbeatShapes = {
   /**
    * `leader` is the node that the sender follows, possibly itself, and `term` is the newest term that it has accepted.
    * `sent` is the send time on the sender's monotonic clock; other nodes cannot compare it with their own clocks, and
-   * may only send it back.
+   * may only send it back. Until a restarted sender has accepted a term, `highest` is the number of its persisted term.
    */
-  'heartbeat.beat': { incarnation: senderIncarnation, leader: nullable(id), term: nullable(term), sent: mono },
+  'heartbeat.beat': {
+    incarnation: senderIncarnation,
+    leader: nullable(id),
+    term: nullable(term),
+    sent: mono,
+    highest: count.optional(),
+  },
   /**
    * In safe mode (Bully with majority votes), a voter renews its vote for the leader. `sent` is copied from the
    * leader's heartbeat.
@@ -15,5 +21,5 @@ export const heartbeatShapes = {
   'heartbeat.ack': { term, sent: mono },
 };
 type Message = MessageOf<typeof heartbeatShapes>;
-export type Heartbeat = Extract<Message, { kind: 'heartbeat.beat' }>;
+export type Heartbeat = Omit<Extract<Message, { kind: 'heartbeat.beat' }>, 'highest'> & { readonly highest?: number };
 export type HeartbeatAck = Extract<Message, { kind: 'heartbeat.ack' }>;

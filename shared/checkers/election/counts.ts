@@ -17,7 +17,7 @@ import type { MessageCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { Findings } from '../findings.ts';
-import type { Verdict } from '../verdict.ts';
+import { moreSevere, type Verdict, verdictOf } from '../verdict.ts';
 
 export type { ExpectedCounts, Limits } from '../../algorithms/elections/cost.ts';
 
@@ -82,6 +82,46 @@ export function checkElectionCounts(
     wrong.length === 0 ? undefined : { ...during, calm: 'quiet', description, proof: [] },
     expected && broken,
   );
+}
+
+/** The elections of a run, each of which was counted alone. */
+export interface CountedSeries {
+  readonly elections: number;
+  /** The delivered messages of the first `maxListed` elections. */
+  readonly delivered: readonly number[];
+  /** The most severe verdict, and which election has it, from 1. */
+  readonly worst: Verdict;
+  readonly worstIndex: number;
+}
+
+const maxListed = 10;
+
+export function addToSeries(
+  series: CountedSeries | undefined,
+  { verdict, delivered }: { readonly verdict: Verdict; readonly delivered: number },
+): CountedSeries {
+  const elections = (series?.elections ?? 0) + 1;
+  const worst = moreSevere(series?.worst, verdict);
+  return {
+    elections,
+    delivered: [...(series?.delivered ?? []), delivered].slice(0, maxListed),
+    worst,
+    worstIndex: worst === series?.worst ? series.worstIndex : elections,
+  };
+}
+
+export interface CountVerdict extends Verdict {
+  /** The number of elections, if there were several. */
+  readonly elections?: number;
+}
+
+export function verdictOnSeries({ elections, delivered, worst, worstIndex }: CountedSeries): CountVerdict {
+  if (elections === 1) return worst;
+  const summary = `${elections} elections delivered ${delivered.join(' + ')}${elections > maxListed ? ' + …' : ''} messages`;
+  const facts = worst.isViolated
+    ? { finding: `in election ${worstIndex}, ${worst.finding}`, summary }
+    : { finding: `${summary}, as the formula predicts for each` };
+  return { ...verdictOf({ ...worst, ...facts }), elections };
 }
 
 const describeMismatch = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>

@@ -19,6 +19,11 @@ export class ElectionMessages {
     return [...this.byKind.values()].reduce((sum, count) => sum + count[outcome], 0);
   }
 
+  /** Whether the received message was sent during this election. */
+  hasSent({ from, sentLamport }: EventOf<'message.received'>): boolean {
+    return this.#sends.get(from)?.has(sentLamport) ?? false;
+  }
+
   /** Returns the events that now count for this election. */
   add(event: MessageEvent): readonly MessageEvent[] {
     const name = countedNameOf(fullNameOf(event.message), this.byKind.keys());
@@ -39,7 +44,7 @@ export class ElectionMessages {
 
   #belongs(event: MessageEvent, { attempted, dropped, unanswered }: MessageCount): boolean {
     if (event.kind === 'message.sent') return true;
-    if (event.kind === 'message.received') return this.#sends.get(event.from)?.has(event.sentLamport) ?? false;
+    if (event.kind === 'message.received') return this.hasSent(event);
     // A loss does not name its send.
     return this.#sends.has(event.node) && dropped + unanswered < attempted;
   }

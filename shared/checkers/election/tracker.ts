@@ -23,11 +23,14 @@ import { maxElectionEvents } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
 import {
+  addToSeries,
+  type CountedSeries,
   checkElectionCounts,
   type ExpectedCounts,
   exemption,
   expectedCountsOf,
   explainMissingMajority,
+  verdictOnSeries,
 } from './counts.ts';
 import { ElectionMessages, type MessageEvent } from './messages.ts';
 
@@ -114,6 +117,8 @@ interface RunningElection {
   outstanding: number;
   readonly events: HistoryEvent[];
   isPartial: boolean;
+  /** Whether one of its messages arrived after it had ended. */
+  hasOverdueMessage: boolean;
 }
 
 /** `configOf` returns the current configuration, which changes if the cluster switches to another algorithm. */
@@ -129,6 +134,8 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   let missedUntil = Number.NEGATIVE_INFINITY;
   let running: RunningElection | undefined;
   let finished: FinishedElection | undefined;
+  /** The elections before the newest. */
+  let earlier: CountedSeries | undefined;
   let newestElection: RunningElection | undefined;
   /** The messages of the latest step outside an election. A node may answer a message before it records its start. */
   let beforeStart: readonly MessageEvent[] = [];
@@ -136,6 +143,12 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   /** The last election that has finished by `at`. */
   const last = (at: TrueTime): FinishedElection | undefined =>
     running !== undefined && isOver(running, at) ? summarise(running) : finished;
+
+  /** The verdict on all elections of a run that has ended. */
+  function finalVerdict(): Verdict | undefined {
+    const election = last(forever);
+    return election && verdictOnSeries(addToSeries(earlier, election));
+  }
 
   function latest(at: TrueTime): LatestElection | undefined {
     if (newestElection === undefined) return undefined;
@@ -152,14 +165,14 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   }
   brokenAssumptions.listen(noteMissedEvents);
 
-  function retain(event: HistoryEvent): void {
-    if (running !== undefined && running.events.length < maxElectionEvents) running.events.push(event);
+  function retain(event: HistoryEvent, election: RunningElection | undefined = running): void {
+    if (election !== undefined && election.events.length < maxElectionEvents) election.events.push(event);
   }
 
   const isDecided = ({ candidates }: RunningElection): boolean => cluster.live.every((id) => !candidates.has(id));
 
   const isOver = (election: RunningElection, at: TrueTime): boolean =>
-    elapsed(election.last, at) >= (quiet ?? silenceLimit(election.config)) && !awaitsDetector(election, at);
+    elapsed(election.last, at) >= (quiet ?? silenceLimit(election)) && !awaitsDetector(election, at);
 
   /** Whether the election is decided, no message is under way, and the event begins something new. */
   function isFollowedBy(election: RunningElection, event: HistoryEvent): boolean {
@@ -186,12 +199,24 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     return isOpen && elapsed(since, at) < faults.detectionTime + config.answerWithin;
   }
 
-  /** Longer than any node stays silent during an election. */
-  const silenceLimit = (config: ElectionConfig): Duration =>
-    waitsOf(electionDescriptorOf(config.algorithm, config.mode), config, cluster.members.size).silence;
+  /**
+   * Longer than any node stays silent during an election. Once all have accepted a leader, no node of a built-in
+   * algorithm waits for a message to pass through the members.
+   */
+  function silenceLimit(election: RunningElection): Duration {
+    const { config, outstanding, accepted } = election;
+    const isSettled =
+      config.algorithm !== 'program' &&
+      outstanding === 0 &&
+      accepted.size >= cluster.live.length &&
+      isDecided(election);
+    return waitsOf(electionDescriptorOf(config.algorithm, config.mode), config, isSettled ? 0 : cluster.members.size)
+      .silence;
+  }
 
   function recordStart(event: EventOf<'election.started'>): void {
     const { node, trueUs: at, number, why } = event;
+    if (running === undefined && finished !== undefined) earlier = addToSeries(earlier, finished);
     running ??= {
       config: configOf(),
       began: at,
@@ -215,9 +240,10 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       outstanding: 0,
       events: [],
       isPartial: at < missedUntil + configOf().answerWithin,
+      hasOverdueMessage: false,
     };
     newestElection = running;
-    for (const earlier of beforeStart) if (earlier.trueUs === at && earlier.node === node) recordMessage(earlier);
+    for (const message of beforeStart) if (message.trueUs === at && message.node === node) recordMessage(message);
     beforeStart = [];
     retain(event);
     running.last = at;
@@ -250,6 +276,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     const { kind } = event.message;
     if (!isElectionKind(kind)) return;
     if (running === undefined) {
+      if (event.kind === 'message.received') recordOverdue(event);
       beforeStart = [...beforeStart.filter((other) => other.trueUs === trueUs && other.node === node), event];
       return;
     }
@@ -261,6 +288,19 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       if (counted.kind === 'message.sent') running.present.add(node);
       if (counted.kind === 'message.received' && isJoinKind(kind)) invitedAt.set(counted.node, counted.trueUs);
     }
+  }
+
+  /** Counts a message that arrives after the silence that ended its election. The election's result stays. */
+  function recordOverdue(event: EventOf<'message.received'>): void {
+    const election = newestElection;
+    if (finished === undefined || election?.config !== configOf()) return;
+    if (election.down.includes(event.node) || !election.messages.hasSent(event)) return;
+    election.messages.add(event);
+    election.outstanding -= 1;
+    election.hasOverdueMessage = true;
+    retain(event, election);
+    const { messages, delivered, verdict } = summarise(election);
+    finished = { ...finished, messages, delivered, verdict };
   }
 
   function outcomeOf(election: RunningElection): ElectionOutcome {
@@ -313,6 +353,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     // has ended.
     if (outstanding > 0) return exemption('bounded-delay', 'messages are still in flight');
     if (outstanding < 0) return exemption('no-duplication', 'messages arrived twice');
+    if (election.hasOverdueMessage) return exemption('bounded-delay', 'messages arrived after the election had ended');
     if (election.isContinuation) return exemption('one-election', 'an earlier election had not finished');
     // A higher node challenged the winner although there was no fault. So the wrong node won, and the extra messages
     // must count as a violation.
@@ -373,5 +414,5 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     'message.dropped': recordMessage,
     'message.unanswered': recordMessage,
   };
-  return { on, last, latest };
+  return { on, last, latest, finalVerdict };
 }

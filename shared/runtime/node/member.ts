@@ -9,7 +9,8 @@ import { type ElectionConfig, fixedLeaderConfig } from '../../algorithms/electio
 import type { Election } from '../../algorithms/elections/election.ts';
 import { leaderMessageOf } from '../../algorithms/failure-detector/discovery.ts';
 import { detectStall, type PeerRecord, peerRecordOf } from '../../algorithms/failure-detector/heartbeat.ts';
-import { isStale } from '../../algorithms/failure-detector/leadership.ts';
+import { isStale, raiseHighest } from '../../algorithms/failure-detector/leadership.ts';
+import type { Heartbeat } from '../../algorithms/failure-detector/messages.ts';
 import { isKindOfLock, isTimerOf, lockTimersOf } from '../../algorithms/locks/index.ts';
 import { type Input, type NodeId, type Reading, type Signal, unchanged, unreachable } from '../../core/protocol.ts';
 import { type Duration, type Ppm, ppm, sum } from '../../core/time.ts';
@@ -45,7 +46,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
     start(self, now, stored) {
       const setup = initialSetup(config, electionConfig);
       const clockStart = clocks(setup.discipline).start(config.clock, self, now);
-      const detectorStart = detector.start(self, now);
+      const detectorStart = detector.start(self, now, stored);
       const electionPart = electionFor(setup).start(self, now, stored);
       const lockPart = lockFor(setup)?.start(self, now);
       const state: MemberState = {
@@ -205,7 +206,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
   function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
     const { kind } = message;
-    if (kind === 'heartbeat.beat') return receiveHeartbeat(state, input, now);
+    if (kind === 'heartbeat.beat') return receiveHeartbeat(learnPersistedTerm(state, message), input, now);
     if (kind === 'node.leader') return sendTo(state, from, leaderMessageOf(state.election.leadership));
     const term = isCommand(kind) && 'term' in message ? message.term : null;
     if (term !== null && isStale(state.election.leadership, term)) {
@@ -264,6 +265,12 @@ const initialSetup = (
   discipline: { cristian, berkeley }[settingsOf(clock)].discipline,
   mutex: lockConfig?.algorithm ?? null,
 });
+
+/** A peer's persisted term is learned before its heartbeat is handled, because that heartbeat may start the election. */
+function learnPersistedTerm(state: MemberState, { highest }: Heartbeat): MemberState {
+  if (highest === undefined) return state;
+  return { ...state, election: { ...state.election, leadership: raiseHighest(state.election.leadership, highest) } };
+}
 
 /** The signals that give the failure detector's current view of a peer to a part that starts later. */
 function signalsOf({ peer, incarnation, suspected }: PeerRecord): readonly Signal[] {

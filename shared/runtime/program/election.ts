@@ -117,6 +117,7 @@ export function programElection(
         leader: null,
         term: null,
         sent: now.mono,
+        highest: state.leadership.highest,
       } as const;
       return {
         state,

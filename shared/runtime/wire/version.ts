@@ -14,9 +14,9 @@ export interface Versions {
 
 /**
  * Version 2 adds the node id 0 and the algorithm `program`. A version 1 build refuses to start with either, so it never
- * receives them.
+ * receives them. Version 3 adds only optional fields.
  */
-export const wireVersions: Versions = { least: 1, most: 2 };
+export const wireVersions: Versions = { least: 1, most: 3 };
 
 /** The version to use: that of the older build. `undefined` if it is too old for the other build. */
 export function negotiateVersion(ours: Versions, theirs: Versions): number | undefined {

@@ -8,7 +8,7 @@
 import type { ElectionSettings } from '../../algorithms/elections/config.ts';
 import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../checkers/clock.ts';
-import { type CheckedCluster, countAsOneElection, RunChecker } from '../../checkers/run-checker.ts';
+import { type CheckedCluster, RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../../core/time.ts';
@@ -280,7 +280,7 @@ export function checkedClusterOf({
     checkedUntil,
     isFromConsole: hasUnknownFaults,
     hasOlderChecks: scenario.hasOlderChecks === true,
-    counting: isCounted ? countAsOneElection(delay.distribution === 'constant') : undefined,
+    counting: isCounted ? { equalDelays: delay.distribution === 'constant' } : undefined,
   };
 }
 

@@ -18,6 +18,7 @@ import { exitWhenInterrupted } from '../../interrupts.ts';
 import { adaptCommands } from '../../invocation.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { type Launcher, launch } from '../../launcher/launcher.ts';
+import { liveElectionTimeout } from '../../launcher/scaled-intervals.ts';
 import { buildWebUi } from '../../launcher/web-build.ts';
 import { coloured, outputColumns, wrapForTerminal } from '../../terminal/text.ts';
 import { formatProblems, summariseHeld } from '../../terminal/verdicts.ts';
@@ -42,7 +43,11 @@ export function registerDemo(program: Command): void {
       const log = (line: string): void => (json === true ? undefined : console.log(wrapForTerminal([line]).join('\n')));
       const buildError = await buildWebUi();
       if (buildError !== undefined) log(`The web UI could not be built: ${buildError}`);
-      const launcher = await launch({ nodes: clusterOf(), ports: { base: 0, console: 0 }, env: { SETTLE_MS: '3000' } });
+      const launcher = await launch({
+        nodes: clusterOf(),
+        ports: { base: 0, console: 0 },
+        env: { SETTLE_MS: '3000', ...liveElectionTimeout(5, process.env) },
+      });
       try {
         const result = await runDemo(launcher, log);
         if (json === true) console.log(JSON.stringify({ ok: result.bugs.length === 0, world: 'processes', ...result }));

@@ -30,7 +30,7 @@ import { definedVariables, type LaunchSettings, portOf } from '../../launcher/en
 import { type Launcher, launch, type UnexpectedExit } from '../../launcher/launcher.ts';
 import { requireWorkingProgram } from '../../launcher/own-program.ts';
 import { defaultConsolePort, defaultPortBase, loopback, readPortVariable } from '../../launcher/ports.ts';
-import { scaleIntervals } from '../../launcher/scaled-intervals.ts';
+import { liveElectionTimeout, scaleIntervals } from '../../launcher/scaled-intervals.ts';
 import { readSettings } from '../../launcher/settings.ts';
 import { buildWebUi, webBuildState } from '../../launcher/web-build.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
@@ -154,7 +154,8 @@ async function up({
   const view =
     json === true || !isInteractive() ? createPipedView(json === true, details) : createTerminalView(details);
   const members = clusterOf(nodes);
-  const scaled = scaleIntervals(members.filter(({ role }) => role === 'member').length, env);
+  const size = members.filter(({ role }) => role === 'member').length;
+  const scaled = scaleIntervals(size, env);
   if (scaled !== undefined) view.log(scaled.notice);
   let launcher: Launcher | undefined;
   let isStopping = false;
@@ -178,6 +179,7 @@ async function up({
     // SETTLE_MS delays the first clock correction, so that the user has time to see the initial clock offsets.
     env: {
       SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000',
+      ...liveElectionTimeout(size, env),
       ...scaled?.env,
       ...(hosts === undefined ? {} : { TRUE_TIME: emulatedTrueTime(0) }),
       // The output of a user's program goes to the logs, so they default to text, which is easier to read than JSON.

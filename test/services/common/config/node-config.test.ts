@@ -117,6 +117,16 @@ describe('a valid configuration', () => {
     expect(config({}).node.election).toEqual(electionDefaults);
     const slow = { LINK_DELAY: 'constant:200ms' };
     expect(config(slow).node.election?.answerWithin).toBe(milliseconds(500));
+    const live = { ELECTION_OK_MIN_MS: '400' };
+    expect(config(live).node.election).toMatchObject({
+      answerWithin: milliseconds(400),
+      coordinatorWithin: milliseconds(1_200),
+      backoffUnit: milliseconds(300),
+    });
+    expect(config({ ...live, LINK_DELAY: 'constant:400ms' }).node.election).toEqual(
+      config({ LINK_DELAY: 'constant:400ms' }).node.election,
+    );
+    expect(config({ ...live, ELECTION_OK_MS: '50' }).node.election?.answerWithin).toBe(milliseconds(50));
     expect(config({ ...slow, ELECTION_OK_MS: '50' }).node.election?.answerWithin).toBe(milliseconds(50));
     expect(config({ HEARTBEAT_MS: '100', ELECTION_OK_MS: '50', MODE: 'safe' }).node.election).toEqual({
       ...electionDefaults,

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { StartupWait } from '../../../../services/node/startup-wait.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { RunChecker } from '../../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
@@ -10,7 +11,7 @@ import { algorithms, ElectionCluster } from '../../../helpers/sim/election-clust
 const ids = [1, 2, 3, 4, 5];
 
 /** `startsMs` has the start time of each member, or `null` for one that does not start. `mutate` replaces the wait. */
-function startCluster(startsMs, settings = {}, mutate = undefined) {
+function startCluster(startsMs, settings = {}, mutate = undefined, terms = []) {
   const election = { ...electionDefaults, ...settings };
   const reports = [];
   const checker = new RunChecker({
@@ -24,7 +25,7 @@ function startCluster(startsMs, settings = {}, mutate = undefined) {
       const onGaveUp = (missing) => reports.push({ by: member.self, missing });
       const held = new StartupWait({ member, election, isLedgerMissing: () => false, onGaveUp }).hold(protocol);
       running.set(member.self, held);
-      return held.start(member, now, stored);
+      return held.start(member, now, terms[member.self - 1] ? { term: terms[member.self - 1] } : stored);
     },
     step: (state, input, now) => running.get(state.detector.member.self).step(state, input, now),
   });
@@ -58,6 +59,25 @@ it.each(variants)('with %j, elects the highest member once, soon after the last 
     expect([...eventsOf('heartbeat.suspected'), ...reports, ...violated]).toEqual([]);
   }
 });
+
+it.each([...electionNames.map((algorithm) => ({ algorithm })), { algorithm: 'bully', mode: 'safe' }])(
+  'with %j, the first winner has a term above every persisted one',
+  (settings) => {
+    const random = stream(2, 'chance', 1);
+    const upTo = (most) => 1 + Math.floor(most * random());
+    for (let round = 0; round < 12; round++) {
+      // A term may be of a node that is no longer a member.
+      const terms = ids.map(() => (random() < 0.2 ? null : { number: upTo(9), node: upTo(10), incarnation: upTo(3) }));
+      const starts = ids.map(() => upTo(3_000));
+      const { cluster, wins, eventsOf } = startCluster(starts, settings, undefined, terms);
+      cluster.run(seconds(12));
+      const input = JSON.stringify({ terms, starts });
+      expect(wins()[0].term.number, input).toBeGreaterThan(Math.max(...terms.map((term) => term?.number ?? 0)));
+      expect(eventsOf('election.stale'), input).toEqual([]);
+      if (settings.algorithm === 'bully') expect(wins(), input).toMatchObject([{ node: 5 }]);
+    }
+  },
+);
 
 it('puts no invariant at risk by its start, but by a later restart', () => {
   const { cluster, atRisk } = startCluster([0, 1_000, 2_000, 3_000, 4_000]);
