@@ -2,7 +2,9 @@
  * The logger that the node, the console and the key generator (`services/node/key.ts`) share, so that their lines have
  * the same shape.
  */
+
 import pino, { type Logger } from 'pino';
+import { withReadableAmounts } from '../../shared/core/text/amounts.ts';
 import { formatLogLine } from './log-text.ts';
 import { Printer } from './printer.ts';
 
@@ -28,6 +30,10 @@ export function createLog(name: string, level: string, format: LogFormat): Logge
  */
 export const routineLevel = <Level extends 'info' | 'warn'>(format: LogFormat, level: Level): Level | 'debug' =>
   format === 'json' ? level : 'debug';
+
+/** A JSON entry keeps its milliseconds, and the text format has `25 min`. */
+export const wordForLog = (format: LogFormat, text: string): string =>
+  format === 'text' ? withReadableAmounts(text) : text;
 
 const throttleMs = 10_000;
 

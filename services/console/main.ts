@@ -145,7 +145,7 @@ async function run(config: Config): Promise<void> {
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;
   const url =
     launcher === undefined ? webUiUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
-  const logProgress = progressLogger(log, url);
+  const logProgress = progressLogger(log, url, undefined, config.logFormat);
   let lastTickUs = nowUs();
   ticker.onTick(() => {
     const now = nowUs();

@@ -4,7 +4,7 @@
  */
 import type { NodeState } from '../../shared/core/node-state.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
-import type { Logger } from '../common/log.ts';
+import { type LogFormat, type Logger, wordForLog } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import { describeSplitBrain } from './protocol/leaders.ts';
 import type { ElectionView, StateView } from './protocol/live-frames.ts';
@@ -21,6 +21,7 @@ export function progressLogger(
   log: Logger,
   url: string | undefined,
   nowMs: () => number = () => performance.now(),
+  format: LogFormat = 'json',
 ): (state: StateView) => void {
   /** The last state of each node that has run. */
   const states = new Map<string, NodeState>();
@@ -44,7 +45,8 @@ export function progressLogger(
   function logBugs({ verdicts }: StateView): void {
     const bugs = verdicts.filter(({ verdict }) => verdict === 'bug');
     for (const { rule, detail } of bugs)
-      if (!rulesWithBug.includes(rule)) log.warn({ rule }, `the verdict of ${rule} is bug: ${detail}`);
+      if (!rulesWithBug.includes(rule))
+        log.warn({ rule }, wordForLog(format, `the verdict of ${rule} is bug: ${detail}`));
     rulesWithBug = bugs.map(({ rule }) => rule);
   }
 
@@ -63,7 +65,7 @@ export function progressLogger(
     // The first status is logged as soon as every member has reported, to show the spread before the first correction.
     const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
     if (now >= statusDueMs || (!hasStatus && isComplete)) {
-      logStatus(log, state);
+      logStatus(log, state, format);
       hasStatus = true;
       statusDueMs = now + statusEveryMs;
     }
@@ -75,7 +77,7 @@ export function progressLogger(
   };
 }
 
-function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
+function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, format: LogFormat): void {
   const absent = nodes.filter(({ up }) => !up);
   const down = absent.map(({ name }) => name);
   const absences = [...new Set(absent.map(({ state }) => state))].map((state) => {
@@ -92,7 +94,7 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
     ...(spreadUs === null ? [] : [`the clocks are ${formatMilliseconds(spreadUs)} apart (spread)`]),
     ...absences,
   ];
-  log.info({ leader, spreadUs, down }, parts.join('; '));
+  log.info({ leader, spreadUs, down }, wordForLog(format, parts.join('; ')));
 }
 
 function logElection(log: Logger, { algorithm, leader, term, durationUs, messages, delivered }: ElectionView): void {

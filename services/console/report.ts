@@ -5,6 +5,7 @@
  * server log.
  */
 
+import { withReadableAmounts } from '../../shared/core/text/amounts.ts';
 import { formatDuration } from '../../shared/core/time.ts';
 import type { StateView } from './protocol/live-frames.ts';
 
@@ -48,5 +49,5 @@ export function formatLeaderLine(
     spreadUs === null
       ? 'not known yet'
       : `${formatDuration(spreadUs, 'ms', spreadUs < 10_000 ? 1 : 0)}${spreadUs > largeSpreadUs ? ' -> watch it fall' : ''}`;
-  return `  ${leader}   spread ${spread}     Try:  ${suggestion}`;
+  return `  ${leader}   spread ${withReadableAmounts(spread)}     Try:  ${suggestion}`;
 }

@@ -7,6 +7,7 @@
  */
 
 import type { Server } from 'node:http';
+import { detectorDefaults, detectorTimeout } from '../../shared/algorithms/failure-detector/heartbeat.ts';
 import type { NodeId } from '../../shared/core/protocol.ts';
 import { stream } from '../../shared/core/random.ts';
 import { longest, milliseconds, seconds, shortest } from '../../shared/core/time.ts';
@@ -21,7 +22,7 @@ import type { Config } from '../common/config/node-config.ts';
 import { type NodeCommand, parseNodeCommand } from '../common/control/commands.ts';
 import { FirstSamples } from '../common/first-samples.ts';
 import { initTrueTime } from '../common/host-clock.ts';
-import { createLogThrottle, type Logger, routineLevel, sanitise } from '../common/log.ts';
+import { createLogThrottle, type Logger, routineLevel, sanitise, wordForLog } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import { startProcessMetrics } from '../common/metrics.ts';
 import {
@@ -350,7 +351,11 @@ export function startNode(
     isStarted = true;
     transport.start();
     watchStalls(ticker, (forUs) => {
-      log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
+      // Peers tolerate a shorter stall, and any stall while the members wait for each other.
+      const isNoticed =
+        forUs > detectorTimeout(nodeConfig.election?.detector ?? detectorDefaults) && startupWait?.isWaiting !== true;
+      const text = `was paused or too busy to run for ${formatMilliseconds(forUs)}`;
+      log[isNoticed ? 'warn' : routineLevel(config.logFormat, 'warn')]({ forUs }, wordForLog(config.logFormat, text));
       meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
     });
     started.resolve();

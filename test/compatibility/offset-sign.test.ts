@@ -65,7 +65,10 @@ describe('a clock that jumps 3 ms ahead', () => {
 
   function logOf(format: 'text' | 'json'): string {
     const lines: string[] = [];
-    eventLogger(pino({}, { write: (line) => lines.push(line) }), String, 'gamma', format)(status);
+    const logEvent = eventLogger(pino({}, { write: (line) => lines.push(line) }), String, 'gamma', format);
+    logEvent(status);
+    // The text format names a disruption once it has lasted.
+    logEvent({ ...status, kind: 'clock.line', trueUs: status.trueUs + 11e6 } as never);
     return lines.join('');
   }
 

@@ -2,8 +2,10 @@
  * The default report of `run` and `replay`: what happened, what was violated, the expectations, and one line for the
  * invariants that hold. `shared/simulation/report/report.ts` has the full report.
  */
+
 import { toOffset } from '../../../shared/core/offset.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
+import { withReadableAmounts } from '../../../shared/core/text/amounts.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import { type Duration, formatBound, formatOffset, formatSpan } from '../../../shared/core/time.ts';
@@ -44,8 +46,8 @@ export function formatRunSummary(
   const wrap = (text: string, indent?: string): readonly string[] => wrapLine(printable(text), columns, indent);
   const expectations = listExpectations(scenario, result).flatMap(({ met, text }) =>
     met
-      ? wrap(`  met  ${text}`, ' '.repeat(7))
-      : wrap(`  NOT MET  ${text}`, ' '.repeat(11)).map((line) => paint('red', line)),
+      ? wrap(`  met  ${withReadableAmounts(text)}`, ' '.repeat(7))
+      : wrap(`  NOT MET  ${withReadableAmounts(text)}`, ' '.repeat(11)).map((line) => paint('red', line)),
   );
   const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
   const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];
@@ -78,7 +80,7 @@ const maxClocks = 8;
 
 function formatClocks(scenario: Scenario, clocks: ReadonlyMap<NodeId, ClockAt>): readonly string[] {
   const names = namesOf(scenario);
-  const format = (us: Duration | null): string => (us === null ? '-' : formatOffset(us));
+  const format = (us: Duration | null): string => (us === null ? '-' : withReadableAmounts(formatOffset(us)));
   const all = [...clocks];
   const shown =
     all.length <= maxClocks

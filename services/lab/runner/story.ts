@@ -4,6 +4,7 @@
  */
 
 import type { NodeId } from '../../../shared/core/protocol.ts';
+import { withReadableAmounts } from '../../../shared/core/text/amounts.ts';
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import {
@@ -109,7 +110,8 @@ export class Story {
     const timeWidth = formatDuration(steps.at(-1)?.atUs ?? 0, 's', 3).length + 2;
     const format = (time: string, text: string): readonly string[] =>
       wrapLine(`${time.padStart(timeWidth)}  ${printable(text)}`, columns, ' '.repeat(timeWidth + 4));
-    const formatStep = (step: Step): readonly string[] => format(formatDuration(step.atUs, 's', 3), step.say(step));
+    const formatStep = (step: Step): readonly string[] =>
+      format(formatDuration(step.atUs, 's', 3), withReadableAmounts(step.say(step)));
     const untold = (topic: Topic): number => Math.max(0, (this.#counts.get(topic) ?? 0) - maxSteps);
     const total =
       this.#entries === 0 ? [] : format('', `nodes enter the critical section ${formatTimes(this.#entries)}`);

@@ -1,7 +1,7 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
 import { formatDuration } from '../../../shared/core/time.ts';
-import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
+import { maxInSyncUs, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 
@@ -75,6 +75,7 @@ function synchronisationChange(before: StateView | undefined, after: StateView):
 
 const isSynchronised = (state: StateView): boolean =>
   state.nodes.some(({ up }) => up) &&
+  (state.spreadUs ?? 0) <= maxInSyncUs &&
   state.nodes.every((node) => !node.up || node.role === 'ledger' || shownStatusOf(node, state) === 'synchronized');
 
 /** The number of a term, without its node and incarnation. */

@@ -1,6 +1,7 @@
 /** The state of the cluster as text: its leader, a table of the nodes, what happened last, and the verdicts. */
 
 import { toOffset } from '../../../shared/core/offset.ts';
+import { withReadableAmounts } from '../../../shared/core/text/amounts.ts';
 import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
@@ -13,6 +14,10 @@ import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
 import { formatProblems, listOutlooks, styleOfVerdict, summariseHeld } from './verdicts.ts';
 
 export const plain: Paint = (_, text) => text;
+
+/** The summary rewords what the detailed table prints as it is. */
+type Wording = (text: string) => string;
+const asItIs: Wording = (text) => text;
 
 interface Column {
   readonly title: string;
@@ -65,7 +70,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const width = layout.columns - 2;
   const wrap = (text: string): readonly string[] => wrapLine(text, width);
   const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
-  const head = formatHead(state, width, paint, ' (members only)');
+  const head = formatHead(state, width, paint, (spread) => `${withReadableAmounts(spread)} (members only)`);
   const recent = indent(
     [...explainLeaders(state), ...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap),
   );
@@ -88,7 +93,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const top = [
     ...head,
     '',
-    ...truncateList(nodeLines(state, nodes, paint), nodeRows + 1, 'nodes'),
+    ...truncateList(nodeLines(state, nodes, paint, withReadableAmounts), nodeRows + 1, 'nodes'),
     tableKey.length <= width ? paint('dim', `  ${tableKey}`) : '',
   ];
   const verdicts = [...problems, ...held];
@@ -113,9 +118,9 @@ export function formatStatusTable(state: StateView, paint: Paint): readonly stri
   ];
 }
 
-function formatHead(state: StateView, width: number, paint: Paint, remark = ''): readonly string[] {
+function formatHead(state: StateView, width: number, paint: Paint, word: Wording = asItIs): readonly string[] {
   const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
-  const leaders = wrapLine(`${formatLeaders(state)}   spread ${spread}${remark}`, width);
+  const leaders = wrapLine(`${formatLeaders(state)}   spread ${word(spread)}`, width);
   return [
     ...leaders.map((line) => (leadersOf(state).length > 1 ? paint('red', line) : line)),
     ...caveatsOf(state).flatMap((text) => wrapLine(text, width).map((line) => paint('yellow', line))),
@@ -147,10 +152,15 @@ function sortByImportance(state: StateView): readonly NodeView[] {
 }
 
 /** Returns the column titles and one line per node. */
-function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): readonly string[] {
+function nodeLines(
+  state: StateView,
+  nodes: readonly NodeView[],
+  paint: Paint,
+  word: Wording = asItIs,
+): readonly string[] {
   const rows = [
     columns.map(({ title }) => title),
-    ...nodes.map((node) => columns.map((column) => column.cell(node, state))),
+    ...nodes.map((node) => columns.map((column) => word(column.cell(node, state)))),
   ];
   const style = (cell: string, row: number, column: number): string => {
     const node = nodes[row - 1];
@@ -178,7 +188,7 @@ function describeRecent(state: StateView): readonly string[] {
   const { last, next } = state.elections;
   const nowUs = timeOf(state);
   const shown = faults.slice(faults.length > maxFaults ? 1 - maxFaults : 0);
-  const events = shown.map((fault) => ({ atUs: fault.sinceUs, text: formatFault(fault) }));
+  const events = shown.map((fault) => ({ atUs: fault.sinceUs, text: withReadableAmounts(formatFault(fault)) }));
   if (last !== null && !next) {
     const result = describeWinners(last.winners);
     const starters = last.initiators.length > 3 ? `${last.initiators.length} nodes` : formatAll(last.initiators);

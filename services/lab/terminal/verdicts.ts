@@ -2,6 +2,7 @@
 
 import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import { type Verdict, type VerdictKind, verdictOf } from '../../../shared/checkers/verdict.ts';
+import { withReadableAmounts } from '../../../shared/core/text/amounts.ts';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { formatWholeSpan } from '../../../shared/core/time.ts';
@@ -73,7 +74,7 @@ function formatGroups(
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
   const explain = (problem: ListedProblem): readonly string[] =>
-    wrap(`  ${problem.rule}${problem.age}: ${describeProblem(problem, depth)}`);
+    wrap(`  ${problem.rule}${problem.age}: ${withReadableAmounts(describeProblem(problem, depth))}`);
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
     const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);
     const shown = group.filter((problem) => problems.indexOf(problem) < explained);

@@ -7,14 +7,18 @@
  */
 
 import { fullNameOf } from '../../../shared/core/message-names.ts';
+import { withReadableAmounts } from '../../../shared/core/text/amounts.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
 import type { LogFormat, Logger } from '../../common/log.ts';
+import { ClockStory } from './clock-story.ts';
+import { LastingConditions } from './conditions.ts';
 import {
   describeMessage,
   isCorrection,
   isElectionMessage,
   type LineContext,
+  type LogLine,
   lineOf,
   type NameOf,
 } from './log-lines.ts';
@@ -36,10 +40,9 @@ export function eventLogger(
   isAbsent: LineContext['isAbsent'] = () => false,
 ): (event: HistoryEvent) => void {
   let wasCorrected = false;
-  let wasCorrectedInTerm = false;
-  let isReportedUnsynchronised = false;
+  const [clockStory, conditions] = [new ClockStory(), new LastingConditions()];
   const suspects = new Set<number>();
-  const explainFirstRound = firstRoundExplainer(nameOf);
+  const explainFirstRound = firstRoundExplainer(nameOf, { showsAdjustments: format === 'text' });
   let pending: Broadcast | undefined;
 
   function flush(): void {
@@ -59,6 +62,13 @@ export function eventLogger(
     pending.to.push(nameOf(to));
   }
 
+  /** People read the text format, so it tells a story. The JSON format has one released entry for each event. */
+  function retell(event: HistoryEvent, line: LogLine): LogLine {
+    for (const ending of conditions.end(event)) log.info({ event: event.kind }, ending);
+    const { level, text } = conditions.retell(event, clockStory.retell(event, line));
+    return { level, text: level === 'debug' ? text : withReadableAmounts(text) };
+  }
+
   return (event) => {
     if (event.kind === 'message.sent' && isElectionMessage(event.message)) addRecipient(event);
     // Three in four events are messages, and they have no other line above level debug.
@@ -66,20 +76,9 @@ export function eventLogger(
     // With AVERAGE=mean, every round would be explained.
     if (!wasCorrected || average !== 'mean')
       for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
-    const context = {
-      nameOf,
-      average,
-      format,
-      wasCorrected,
-      wasCorrectedInTerm,
-      isReportedUnsynchronised,
-      suspects,
-      isAbsent,
-    };
-    const { level, text } = lineOf(event, context);
+    const line = lineOf(event, { nameOf, average, format, wasCorrected, suspects, isAbsent });
+    const { level, text } = format === 'text' ? retell(event, line) : line;
     wasCorrected ||= isCorrection(event);
-    wasCorrectedInTerm = event.kind !== 'election.elected' && (wasCorrectedInTerm || isCorrection(event));
-    if (event.kind === 'clock.status' && level !== 'debug') isReportedUnsynchronised = event.status !== 'synchronized';
     if (event.kind === 'heartbeat.suspected' && level !== 'debug') suspects.add(event.peer);
     if (event.kind === 'heartbeat.trusted') suspects.delete(event.peer);
     if (level === 'debug') {

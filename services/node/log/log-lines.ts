@@ -8,7 +8,6 @@
 
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/core/message-names.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
 import { formatOffset } from '../../../shared/core/time.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
@@ -33,10 +32,6 @@ export interface LineContext {
   readonly format: LogFormat;
   /** Whether the clock has been corrected since this process started. */
   readonly wasCorrected: boolean;
-  /** Whether the clock has been corrected since this node last accepted a leader. */
-  readonly wasCorrectedInTerm: boolean;
-  /** Whether the last status of the clock that was logged above level debug is another than `synchronized`. */
-  readonly isReportedUnsynchronised: boolean;
   /** The peers that this node suspected before the event. */
   readonly suspects: ReadonlySet<number>;
   /** Whether the cluster has started without this member. One node has already warned of that. */
@@ -46,8 +41,8 @@ export interface LineContext {
 type Message = EventOf<'message.sent'>['message'];
 type Correction = EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>;
 
-const debug = (text: string): LogLine => ({ level: 'debug', text });
-const info = (text: string): LogLine => ({ level: 'info', text });
+export const debug = (text: string): LogLine => ({ level: 'debug', text });
+export const info = (text: string): LogLine => ({ level: 'info', text });
 const warn = (text: string): LogLine => ({ level: 'warn', text });
 
 export function lineOf(event: HistoryEvent, context: LineContext): LogLine {
@@ -76,10 +71,7 @@ function toSentence(event: HistoryEvent, nameOf: NameOf): EventSentence | undefi
 }
 
 /** The level of an event whose line is its sentence. */
-function levelOf(
-  event: HistoryEvent,
-  { format, isAbsent, wasCorrectedInTerm }: LineContext,
-): LogLine['level'] | undefined {
+function levelOf(event: HistoryEvent, { format, isAbsent }: LineContext): LogLine['level'] | undefined {
   switch (event.kind) {
     case 'mutex.entered':
     case 'mutex.exited':
@@ -97,6 +89,7 @@ function levelOf(
       return 'info';
     case 'berkeley.round-refused':
     case 'berkeley.excluded':
+    case 'cristian.failed':
     case 'cristian.disproved':
     case 'mutex.skipped':
     case 'mutex.lapsed':
@@ -106,11 +99,11 @@ function levelOf(
       return 'warn';
     case 'heartbeat.suspected':
       return isAbsent(event.peer) ? routineLevel(format, 'warn') : 'warn';
-    case 'cristian.failed':
-      // In a healthy cluster, a device may ask a new leader just before that leader's first Berkeley round.
-      return event.reason === 'server-not-synchronized' && !wasCorrectedInTerm && format === 'text' ? 'info' : 'warn';
+    case 'clock.fault':
+      return format === 'text' ? 'info' : undefined;
     case 'mutex.blocked':
-      return event.on.length === 0 ? 'info' : 'warn';
+      if (event.on.length > 0) return 'warn';
+      return format === 'text' ? 'info' : undefined;
     case 'ledger.accepted':
       return event.stale ? 'warn' : undefined;
     default:
@@ -168,6 +161,9 @@ function lineWithContext(event: HistoryEvent, context: LineContext): LogLine | u
     case 'message.dropped':
       if (!isElectionMessage(event.message)) return undefined;
       return info(`${describeMessage(event.message, nameOf)} to ${nameOf(event.to)} ${dropCauses[event.why]}`);
+    // JSON logs keep the released sentence.
+    case 'mutex.blocked':
+      return info('is no longer waiting for a suspected node');
     case 'clock.status':
       return statusLine(event, context);
     case 'berkeley.round-finished':
@@ -185,22 +181,12 @@ function lineWithContext(event: HistoryEvent, context: LineContext): LogLine | u
   }
 }
 
-/** The reasons why a clock runs without corrections for a moment after an election. */
-const leaderChanges: readonly Reason['kind'][] = ['leader-changed', 'stepped-down', 'took-over'];
-
-/** The text format leaves out the changes that every election causes, and the end of a problem that it did not show. */
-function statusLine(
-  event: EventOf<'clock.status'>,
-  { nameOf, format, isReportedUnsynchronised }: LineContext,
-): LogLine {
+function statusLine(event: EventOf<'clock.status'>, { nameOf, format }: LineContext): LogLine {
   const { status, why } = event;
-  const routine = routineLevel(format, 'info');
-  if (status === 'synchronized')
-    return { level: isReportedUnsynchronised ? 'info' : routine, text: 'clock is synchronised' };
+  if (status === 'synchronized') return info('clock is synchronised');
   // A JSON entry has the sign of the history.
   const reason = format === 'text' ? toSentence(event, nameOf)?.reason : why;
-  const text = `clock is ${status === 'unknown' ? 'not synchronised' : status}: ${reason}`;
-  return { level: leaderChanges.includes(decodeReason(why).kind) ? routine : 'info', text };
+  return info(`clock is ${status === 'unknown' ? 'not synchronised' : status}: ${reason}`);
 }
 
 const algorithmOf = {

@@ -60,3 +60,9 @@ it('suggests no node to kill before there is a leader', () => {
   expect(lines[1]).toBe('  All nodes are up. Waiting for a leader.');
   expect(lines.join()).not.toContain('kill');
 });
+
+it('is not ready while the clocks are more than 10 ms apart', () => {
+  report({ ...allUp, spreadUs: 14_000 });
+  report(stateView({ nodes: [kmc, nodeView('mobile', { status: 'synchronized', offsetUs: 14_000 })] }));
+  expect(lines).toEqual([]);
+});

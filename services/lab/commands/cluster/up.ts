@@ -6,6 +6,7 @@
  */
 
 import { type Command, Option } from 'commander';
+import { withReadableAmounts } from '../../../../shared/core/text/amounts.ts';
 import { runnable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { validateElection } from '../../../common/config/elections.ts';
 import {
@@ -337,7 +338,7 @@ function createPipedView(json: boolean, details: boolean): View {
     },
     bindKeys: () => undefined,
     show: (state, before) => {
-      if (!json) for (const change of changesOf(before, state)) log(change);
+      if (!json) for (const change of changesOf(before, state)) log(details ? change : withReadableAmounts(change));
     },
     log,
     explain: (sentences) => {

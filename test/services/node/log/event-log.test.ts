@@ -49,7 +49,6 @@ it.each([
     'info OK to mit was lost on the link',
   ],
   [{ kind: 'message.dropped', to: 2, message: { kind: 'berkeley.poll' }, why: 'lost' }, 'debug message.dropped'],
-  [{ kind: 'clock.status', status: 'disrupted', why: 'drift 900 ppm' }, 'info clock is disrupted: drift 900 ppm'],
   [
     {
       kind: 'clock.status',
@@ -67,19 +66,11 @@ it.each([
     "debug clock is free-running: this node is the new leader, and first reads the group's time",
   ],
   [
-    { kind: 'berkeley.round-refused', round: 3, reason: 'no majority' },
-    'warn Berkeley round 3 corrected no clock: no majority',
-  ],
-  [
-    { kind: 'cristian.failed', of: 5, reason: 'timeout' },
-    'warn could not read the clock of master: no answer arrived in time',
-  ],
-  [
     { kind: 'mutex.entered', waited: 12_000, token: null },
     'debug entered the critical section with no token, after waiting 12.0 ms',
   ],
   [{ kind: 'mutex.blocked', on: [5, 2] }, 'warn cannot enter the critical section: no answer from master, mit'],
-  [{ kind: 'mutex.blocked', on: [] }, 'info is no longer waiting for a suspected node'],
+  [{ kind: 'mutex.blocked', on: [] }, 'info is no longer kept from the lock by a suspected node'],
   [
     { kind: 'mutex.recovered', from: 5, message: { kind: 'lamport.ack' } },
     'debug received lamport.ack from master after it was resent',
@@ -100,13 +91,38 @@ it.each([
   ],
 ])('logs %o', async (event, expected) => expect(await sentences([event], { level: 'debug' })).toEqual([expected]));
 
-it('does not warn a reader of the text format that the leader is not synchronised before its first correction of the term', async () => {
-  const refused = { kind: 'cristian.failed', of: 5, reason: 'server-not-synchronized' };
-  const read = { kind: 'cristian.read', by: 1_000, how: 'step' };
-  const events = [refused, read, refused, { kind: 'election.elected', leader: 5, term }, refused, read, refused];
-  const levels = async (format) => (await logOf(events, { format })).map(({ level }) => level);
-  expect(await levels('text')).toEqual(['info', 'info', 'warn', 'info', 'info', 'info', 'warn']);
-  expect(await levels('json')).toEqual(['warn', 'info', 'warn', 'info', 'warn', 'info', 'warn']);
+it.each([
+  [{ kind: 'clock.status', status: 'disrupted', why: 'drift 900 ppm' }, 'info clock is disrupted: drift 900 ppm'],
+  [
+    { kind: 'berkeley.round-refused', round: 3, reason: 'no majority' },
+    'warn Berkeley round 3 corrected no clock: no majority',
+  ],
+  [
+    { kind: 'cristian.failed', of: 5, reason: 'timeout' },
+    'warn could not read the clock of master: no answer arrived in time',
+  ],
+  [{ kind: 'mutex.blocked', on: [] }, 'info is no longer waiting for a suspected node'],
+])('has the released JSON entry for %o', async (event, expected) =>
+  expect(await sentences([event], { format: 'json' })).toEqual([expected]),
+);
+
+it.each([
+  [
+    { kind: 'cristian.failed', of: 5, reason: 'server-not-synchronized' },
+    { kind: 'cristian.read', by: 1, how: 'slew' },
+  ],
+  [
+    { kind: 'berkeley.round-refused', round: 1, reason: 'why' },
+    { kind: 'berkeley.adjusted', by: 1, how: 'slew' },
+  ],
+])('warns of %o in text only if it lasts, and then once', async (failure, success) => {
+  async function levels(times, format = 'text') {
+    const events = [success, ...times.map((s) => ({ ...failure, trueUs: s * 1e6 })), success];
+    return (await logOf(events, { format })).slice(1).map(({ level }) => level);
+  }
+  expect(await levels([0, 2])).toEqual([]);
+  expect(await levels([0, 2, 4, 6, 8, 10])).toEqual(['warn', 'info']);
+  expect(await levels([0, 2], 'json')).toEqual(['warn', 'warn']);
 });
 
 it('logs the status of a clock after a change of leader at level info in JSON, and not in text', async () => {
@@ -128,7 +144,11 @@ it('says in text that a clock is synchronised only after it has said otherwise, 
     ...[status('unknown', 'no reading'), afterElection, synchronised],
     ...[afterElection, synchronised],
   ];
-  expect(await sentences(events)).toEqual(['info clock is not synchronised: no reading', 'info clock is synchronised']);
+  const withSegments = events.flatMap((event) => [event, { ...event, kind: 'clock.line', pendingUs: 0, offsetUs: 0 }]);
+  expect(await sentences(withSegments)).toEqual([
+    'info clock is not synchronised: no reading',
+    'info clock is synchronised',
+  ]);
   expect(await logOf(events, { format: 'json' })).toMatchObject(
     events.map(() => ({ level: 'info', event: 'clock.status' })),
   );
@@ -187,6 +207,7 @@ it('logs the sum of a round that takes the mean, but only of the first if every 
   expect(await sentences([...round(1), ...round(2)], { average: 'mean' })).toEqual([
     "info Berkeley round 1: each clock minus kmc's clock, in ms: kmc 0, mit -10.0",
     'info Berkeley round 1: the mean is (0 - 10.0) / 2 = -10.0 / 2 = -5.0 ms; every clock moves to the mean',
+    'info Berkeley round 1: each adjustment is the mean minus the offset, in ms: kmc -5.0, mit +5.0',
     'info first clock correction (Berkeley): moves its clock back by 5.02 ms, gradually',
   ]);
 });

@@ -43,7 +43,7 @@ describe('a sentence', () => {
       'kmc received lamport.ack from mit after it was resent',
       'plain',
     ],
-    ['mutex.blocked', { on: [] }, 'kmc is no longer waiting for a suspected node', 'good'],
+    ['mutex.blocked', { on: [] }, 'kmc is no longer kept from the lock by a suspected node', 'good'],
     [
       'mutex.fenced',
       { token: { term: { number: 2 }, count: 7 }, highest: { term: { number: 2 }, count: 8 } },

@@ -1,0 +1,93 @@
+/** What the text log says about a node's own clock: how far it moves, for how long, and when it is synchronised. */
+
+import { defaultPolicy } from '../../../shared/algorithms/clocks/correction.ts';
+import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
+import { formatLongSpan } from '../../../shared/core/text/amounts.ts';
+import { type Duration, later, seconds } from '../../../shared/core/time.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
+import { pendingAt } from '../../../shared/runtime/oracle.ts';
+import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
+import { formatMilliseconds } from '../../common/log-text.ts';
+import { debug, info, isCorrection, type LogLine } from './log-lines.ts';
+
+type Segment = EventOf<'clock.line'>;
+
+/** The reasons why a clock runs without corrections for a moment after an election. */
+const leaderChanges: readonly Reason['kind'][] = ['leader-changed', 'stepped-down', 'took-over'];
+
+/** Every jump disrupts the clocks for a round or two, and the line about the move explains that better. */
+const shortDisruption = seconds(10);
+
+/** A frozen or fast clock needs a large correction in every round. Only the first ones are announced. */
+const maxMovesInARow = 2;
+
+const isFar = (us: number | null): boolean => Math.abs(us ?? 0) > maxInSyncUs;
+
+export class ClockStory {
+  #largeInARow = 0;
+  /** A large correction that has no line yet. It is overdue once another correction has followed it. */
+  #move: { readonly by: Duration; readonly isOverdue: boolean } | undefined;
+  #isMoving = false;
+  #disruption: { readonly since: number; readonly line: LogLine } | undefined;
+  /** Whether the reader has last been told that the clock is off. */
+  #isSaidToBeOff = false;
+
+  /** Takes each event with its usual line, and returns the line to log. */
+  retell(event: HistoryEvent, line: LogLine): LogLine {
+    if (event.kind === 'clock.status') return this.#handleStatus(event, line);
+    if (event.kind === 'clock.line') return this.#handleSegment(event) ?? line;
+    if (event.kind === 'clock.fault') this.#largeInARow = 0;
+    if (!isCorrection(event)) return line;
+    this.#largeInARow = isFar(event.by) ? this.#largeInARow + 1 : 0;
+    const isNews = isFar(event.by) && this.#largeInARow <= maxMovesInARow && line.level === 'debug';
+    if (this.#move !== undefined)
+      this.#move = { by: (this.#move.by + (isNews ? event.by : 0)) as Duration, isOverdue: true };
+    else if (isNews) this.#move = { by: event.by, isOverdue: false };
+    return line;
+  }
+
+  #handleStatus({ status, why, trueUs }: EventOf<'clock.status'>, line: LogLine): LogLine {
+    this.#disruption = status === 'disrupted' ? { since: trueUs, line } : undefined;
+    if (status === 'synchronized') return debug('knows its offset, within an error bound');
+    if (status === 'disrupted' || leaderChanges.includes(decodeReason(why).kind)) return debug(line.text);
+    this.#isSaidToBeOff = true;
+    return line;
+  }
+
+  #handleSegment(segment: Segment): LogLine | undefined {
+    if (this.#move !== undefined) return this.#announceMove(this.#move, segment);
+    const disruption = this.#disruption;
+    if (disruption !== undefined && segment.trueUs - disruption.since > shortDisruption) {
+      this.#disruption = undefined;
+      this.#isSaidToBeOff = true;
+      return disruption.line;
+    }
+    if (isFar(segment.pendingUs)) return undefined;
+    const hasArrived = this.#isMoving;
+    this.#isMoving = false;
+    if (!this.#isSaidToBeOff || segment.status !== 'synchronized' || isFar(segment.offsetUs))
+      return hasArrived ? info('has finished moving its clock') : undefined;
+    this.#isSaidToBeOff = false;
+    return info(hasArrived ? 'has finished moving its clock, which is now synchronised' : 'clock is synchronised');
+  }
+
+  #announceMove(
+    { by, isOverdue }: { readonly by: Duration; readonly isOverdue: boolean },
+    segment: Segment,
+  ): LogLine | undefined {
+    const { pendingUs, trueUs, leader, node } = segment;
+    const ratePpm = Math.abs(pendingUs - pendingAt(segment, later(trueUs, seconds(1))));
+    const takesS = Math.abs(pendingUs) / ratePpm;
+    // A leader speeds up one round after its correction, and only then is the duration known.
+    if (leader === node && !isOverdue && takesS > 10 && ratePpm < 0.9 * defaultPolicy.follower) return undefined;
+    const rest = this.#isMoving ? ', on top of its unfinished move' : '';
+    this.#move = undefined;
+    this.#isMoving = true;
+    this.#isSaidToBeOff = true;
+    const duration =
+      segment.slewing && Number.isFinite(takesS)
+        ? `; this takes about ${formatLongSpan(seconds(Math.max(1, Math.round(takesS))))}`
+        : '';
+    return info(`moves its clock ${by < 0 ? 'back' : 'forward'} by ${formatMilliseconds(by)}${rest}${duration}`);
+  }
+}
