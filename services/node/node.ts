@@ -7,13 +7,17 @@
  */
 
 import type { Server } from 'node:http';
-import { detectorDefaults, detectorTimeout } from '../../shared/algorithms/failure-detector/heartbeat.ts';
 import type { NodeId } from '../../shared/core/protocol.ts';
 import { stream } from '../../shared/core/random.ts';
 import { longest, milliseconds, seconds, shortest } from '../../shared/core/time.ts';
 import { MessageCounter } from '../../shared/runtime/driver/counts.ts';
 import type { HistoryEvent } from '../../shared/runtime/history.ts';
-import { type NodeConfig, node as nodeProtocol } from '../../shared/runtime/node/node.ts';
+import {
+  detectorDefaults,
+  detectorTimeout,
+  type NodeConfig,
+  node as nodeProtocol,
+} from '../../shared/runtime/node/node.ts';
 import { ProgramError } from '../../shared/runtime/program/process.ts';
 import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 import { bootId, trueNow, wallNow } from '../common/clock.ts';

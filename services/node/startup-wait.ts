@@ -7,14 +7,15 @@
  * 2. The highest member that is there then starts the election. The others start one only if it does not. On a busy
  *    machine an answer can miss its timeout, and a lower member would then lead for a moment.
  * 3. The automatic requests for the lock also wait for the ledger.
- * 4. If a peer's first heartbeat has a term, the cluster is already running, and nothing waits.
+ * 4. If a peer's first heartbeat has a term, the cluster is already running, and only `rejoin-wait.ts` applies.
  *
- * Only timers are postponed. Messages and commands are handled as usual.
+ * Rules 1 to 3 only postpone timers. Messages and commands are handled as usual.
  */
 import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
 import { type Member, type NodeId, type Protocol, peers } from '../../shared/core/protocol.ts';
 import { later, longest, type MonoTime, milliseconds } from '../../shared/core/time.ts';
 import { maxDetectorTimeout, maxStartupWait, type Node } from '../../shared/runtime/node/node.ts';
+import { RejoinWait } from './rejoin-wait.ts';
 
 interface Options {
   readonly member: Member;
@@ -36,6 +37,7 @@ export class StartupWait {
   readonly #options: Options;
   /** The members that have sent no heartbeat yet. */
   readonly #missing: Set<NodeId>;
+  readonly #rejoin: RejoinWait;
   #phase: Phase = { kind: 'waiting' };
   #deadline = 0 as MonoTime;
   #hasSeenLedger = false;
@@ -43,6 +45,7 @@ export class StartupWait {
   constructor(options: Options) {
     this.#options = options;
     this.#missing = new Set(peers(options.member));
+    this.#rejoin = new RejoinWait(options.member, maxDetectorTimeout(options.election.detector));
   }
 
   get isWaiting(): boolean {
@@ -71,9 +74,10 @@ export class StartupWait {
           }
         }
         this.#advance(state.role === 'member' && state.election.leadership.term !== undefined, now.mono);
+        const hasJoined = this.#phase.kind === 'joined-running-cluster';
         return input.kind === 'timer' && this.#isHeld(input.timer, now.mono)
           ? { state, effects: [{ kind: 'set-timer', timer: input.timer, after: retryAfter }] }
-          : protocol.step(state, input, now);
+          : protocol.step(state, hasJoined ? this.#rejoin.filter(state, input, now.mono) : input, now);
       },
     };
   }
@@ -93,7 +97,7 @@ export class StartupWait {
 
   #isHeld(timer: Node['timer'], now: MonoTime): boolean {
     const phase = this.#phase;
-    if (phase.kind === 'joined-running-cluster') return false;
+    if (phase.kind === 'joined-running-cluster') return timer === 'election.listen' && this.#rejoin.isWaiting(now);
     const { listen, detector } = this.#options.election;
     // The last member to start needs a moment to connect to all the others.
     const isConnecting = phase.kind === 'waiting' || now < phase.at + listen;

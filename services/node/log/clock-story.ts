@@ -1,6 +1,5 @@
 /** What the text log says about a node's own clock: how far it moves, for how long, and when it is synchronised. */
 
-import { defaultPolicy } from '../../../shared/algorithms/clocks/correction.ts';
 import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
 import { formatLongSpan } from '../../../shared/core/text/amounts.ts';
 import { type Duration, later, seconds } from '../../../shared/core/time.ts';
@@ -78,8 +77,8 @@ export class ClockStory {
     const { pendingUs, trueUs, leader, node } = segment;
     const ratePpm = Math.abs(pendingUs - pendingAt(segment, later(trueUs, seconds(1))));
     const takesS = Math.abs(pendingUs) / ratePpm;
-    // A leader speeds up one round after its correction, and only then is the duration known.
-    if (leader === node && !isOverdue && takesS > 10 && ratePpm < 0.9 * defaultPolicy.follower) return undefined;
+    // A leader may speed up one round after its correction, and only then is a long duration known.
+    if (leader === node && !isOverdue && takesS > 10) return undefined;
     const rest = this.#isMoving ? ', on top of its unfinished move' : '';
     this.#move = undefined;
     this.#isMoving = true;

@@ -186,14 +186,16 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     { member, peers: all, leader, term, persisted, catchingUp }: DetectorState,
     now: Reading,
   ): Step<Detector> {
-    const beat: Heartbeat = {
+    let message: Heartbeat = {
       kind: 'heartbeat.beat',
       incarnation: member.incarnation,
       leader,
       term,
       sent: now.mono,
     };
-    const message = term === null && persisted > 0 ? { ...beat, highest: persisted } : beat;
+    if (term === null && persisted > 0) message = { ...message, highest: persisted };
+    const suspects = all.filter(({ suspected }) => suspected).map(({ peer }) => peer);
+    if (suspects.length > 0) message = { ...message, suspects };
     const effects: Effect<Detector>[] = [];
     for (const { peer: to } of all) effects.push({ kind: 'send', to, message });
     effects.push(nextHeartbeat);

@@ -1,11 +1,13 @@
 /** The schemas of heartbeats and their acknowledgements. */
-import { count, id, type MessageOf, mono, nullable, senderIncarnation, term } from '../../core/schema.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { count, id, type MessageOf, memberList, mono, nullable, senderIncarnation, term } from '../../core/schema.ts';
 
 export const heartbeatShapes = {
   /**
    * `leader` is the node that the sender follows, possibly itself, and `term` is the newest term that it has accepted.
    * `sent` is the send time on the sender's monotonic clock; other nodes cannot compare it with their own clocks, and
    * may only send it back. Until a restarted sender has accepted a term, `highest` is the number of its persisted term.
+   * `suspects` is absent if the sender suspects no member.
    */
   'heartbeat.beat': {
     incarnation: senderIncarnation,
@@ -13,6 +15,7 @@ export const heartbeatShapes = {
     term: nullable(term),
     sent: mono,
     highest: count.optional(),
+    suspects: memberList(id).optional(),
   },
   /**
    * In safe mode (Bully with majority votes), a voter renews its vote for the leader. `sent` is copied from the
@@ -21,5 +24,8 @@ export const heartbeatShapes = {
   'heartbeat.ack': { term, sent: mono },
 };
 type Message = MessageOf<typeof heartbeatShapes>;
-export type Heartbeat = Omit<Extract<Message, { kind: 'heartbeat.beat' }>, 'highest'> & { readonly highest?: number };
+export type Heartbeat = Omit<Extract<Message, { kind: 'heartbeat.beat' }>, 'highest' | 'suspects'> & {
+  readonly highest?: number;
+  readonly suspects?: readonly NodeId[];
+};
 export type HeartbeatAck = Extract<Message, { kind: 'heartbeat.ack' }>;

@@ -15,7 +15,13 @@ import { register } from './register.ts';
 import { isHousekeeping } from './routing.ts';
 import type { Node, NodeConfig, ProgramParts, State } from './types.ts';
 
-export { maxDetectorTimeout, maxStartupWait } from '../../algorithms/failure-detector/heartbeat.ts';
+export { electionDescriptorOf } from '../../algorithms/elections/index.ts';
+export {
+  detectorDefaults,
+  detectorTimeout,
+  maxDetectorTimeout,
+  maxStartupWait,
+} from '../../algorithms/failure-detector/heartbeat.ts';
 export type { Choice, ClockAlgorithmName, SetupVersion } from './setup.ts';
 export { compareSetupVersions, settingsOf } from './setup.ts';
 export { noLeaderToSwitch } from './switch-arguments.ts';

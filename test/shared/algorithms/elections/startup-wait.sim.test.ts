@@ -20,6 +20,8 @@ function startCluster(startsMs, settings = {}, mutate = undefined, terms = []) {
     counting: { equalDelays: false, members: ids },
   });
   const running = new Map();
+  /** The pairs `from to` whose connection is not open. */
+  const isCut = new Set();
   const withWait = (protocol) => ({
     start(member, now, stored) {
       const onGaveUp = (missing) => reports.push({ by: member.self, missing });
@@ -27,7 +29,10 @@ function startCluster(startsMs, settings = {}, mutate = undefined, terms = []) {
       running.set(member.self, held);
       return held.start(member, now, terms[member.self - 1] ? { term: terms[member.self - 1] } : stored);
     },
-    step: (state, input, now) => running.get(state.detector.member.self).step(state, input, now),
+    step: (state, input, now) =>
+      isCut.has(`${input.from} ${state.detector.member.self}`)
+        ? { state, effects: [] }
+        : running.get(state.detector.member.self).step(state, input, now),
   });
   const observe = (event) => checker.observe(event);
   const cluster = new ElectionCluster({ size: 5, election, down: ids, observe, mutate: mutate ?? withWait });
@@ -43,7 +48,7 @@ function startCluster(startsMs, settings = {}, mutate = undefined, terms = []) {
     });
   const eventsOf = (wanted) => cluster.history.filter(({ kind }) => kind === wanted);
   const wins = () => eventsOf('election.elected').filter(({ node, leader }) => node === leader);
-  return { cluster, atRisk, reports, violated, eventsOf, wins };
+  return { cluster, atRisk, reports, violated, eventsOf, wins, isCut };
 }
 
 const variants = [...algorithms.map((algorithm) => ({ algorithm })), { mode: 'safe' }];
@@ -135,7 +140,7 @@ it('waits again after all members have crashed', () => {
   expect(wins().map(({ node }) => node)).toEqual([5, 5]);
 });
 
-it('delays neither a failover nor a restart into a running cluster that lacks a member', () => {
+it('does not delay a failover, and lets a returning leader wait for heartbeats but not for a missing member', () => {
   const [waiting, plain] = [undefined, (protocol) => protocol].map((mutate) => {
     const { cluster, reports, eventsOf, wins } = startCluster([0, 0, 0, 0, 0], {}, mutate);
     for (const id of [1, 5]) cluster.at(seconds(10), () => cluster.process(id).crash());
@@ -145,8 +150,31 @@ it('delays neither a failover nor a restart into a running cluster that lacks a 
   });
   expect(waiting).toMatchObject([{ node: 4 }, { node: 5 }, { node: 5, peer: 1 }]);
   // The two runs draw different link delays.
-  for (const [i, { trueUs }] of waiting.entries()) expect(trueUs).toBeLessThan(plain[i].trueUs + milliseconds(20));
+  // The returning leader needs its own heartbeat, the peers' next ones, and then the next claim of its successor.
+  const waitsMs = [0, 3 * 250, 0];
+  for (const [i, { trueUs }] of waiting.entries())
+    expect(trueUs).toBeLessThan(plain[i].trueUs + milliseconds(waitsMs[i] + 20));
 });
+
+it.each([
+  [2_500, 25],
+  [60_000, 19],
+])(
+  'lets a returning leader wait for a connection that opens after %i ms, and has one election until %d s',
+  (opensMs, latestS) => {
+    const { cluster, wins, eventsOf, isCut } = startCluster([0, 0, 0, 0, 0]);
+    cluster.at(seconds(10), () => cluster.process(5).crash());
+    cluster.at(seconds(15), () => {
+      isCut.add('2 5').add('5 2');
+      cluster.process(5).start();
+    });
+    cluster.at(milliseconds(15_000 + opensMs), () => isCut.clear()).run(seconds(latestS));
+    expect(wins().map(({ node }) => node)).toEqual([5, 4, 5]);
+    expect(eventsOf('election.started').find(({ trueUs }) => trueUs > seconds(15)).trueUs).toBeGreaterThan(
+      seconds(17.5),
+    );
+  },
+);
 
 it.each([
   [true, 14, false],
