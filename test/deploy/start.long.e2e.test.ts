@@ -79,6 +79,33 @@ test.each(cases)('starts calmly $name', { timeout: rounds * 600_000 }, async ({ 
     }
 });
 
+test('has one election and rejects no write, whatever was killed before the start', { timeout: 900_000 }, async () => {
+  const compose = composeOn('0,1');
+  const waitForState = (what, holds) => eventually(what, 60_000, () => json(`${here.console}/api/state`), holds, 250);
+  await watchStart(() => compose('up', '--detach', '--no-build'));
+  const leaders = members.toReversed();
+  for (const kills of [1, 2, 4, 5]) {
+    for (const [i, name] of leaders.slice(0, kills).entries()) {
+      await compose('kill', name);
+      await waitForState(`${name} is replaced`, ({ leader }) => leader === (leaders[i + 1] ?? null));
+    }
+    // After five kills, the other containers stay up, as they do for the button Restart all.
+    if (kills < 5) await compose('down');
+    const since = new Date().toISOString();
+    await (kills < 5 ? compose('up', '--detach', '--no-build') : compose('start', ...members));
+    const readLog = () => here.compose('logs', '--no-color', '--no-log-prefix', '--since', since);
+    await eventually('the first round', 60_000, readLog, (log) => /master: first clock correction/.test(log), 1_000);
+    await waitForState('the clocks have met', ({ spreadUs }) => spreadUs !== null && spreadUs < 10_000);
+    await compose('run', '--rm', '-T', 'lockstep', 'enter', 'kmc');
+    const log = await readLog();
+    expect
+      .soft(log.match(/\w+: (?:starts an election|is now the leader)/g), `${kills} kills`)
+      .toEqual(['master: starts an election', 'master: is now the leader']);
+    expect.soft(log, `${kills} kills`).not.toMatch(/rejected/);
+    expect.soft(log, `${kills} kills`).toMatch(/the mean is .* \/ 5 = /);
+  }
+});
+
 test('starts without a missing member, and says so once', async () => {
   const { having, warnings } = await watchStart(() => upWithoutMaster(composeOn('0,1')), 4);
   expect(warnings).toEqual([expect.stringContaining('waited for master')]);
