@@ -6,6 +6,7 @@
 import { isElectionKind } from '../../algorithms/elections/index.ts';
 import { settlingTimeOf } from '../../checkers/election.ts';
 import { isFailure, type Verdict, verdictOf } from '../../checkers/verdict.ts';
+import { isSilent, notedState } from '../../core/node-state.ts';
 import { type Duration, elapsed, none, ppm, type TrueTime } from '../../core/time.ts';
 import { parseDelay } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
@@ -70,6 +71,7 @@ export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[
   const fileScenario = record === undefined ? guessScenario(sorted) : recordedScenario(record);
   const from = (record?.fromUs ?? sorted[0]?.trueUs ?? 0) as TrueTime;
   const span = elapsed(from, (record?.untilUs ?? sorted.at(-1)?.trueUs ?? from) as TrueTime);
+  const firstSilence = sorted.find((event) => isSilent(notedState(event)))?.trueUs;
   const isOlder = record === undefined || /^0\.[0-4]\./.test(record.release);
   const jitter = (record?.scenario?.jitterUs ?? none) as Duration;
   return {
@@ -81,7 +83,10 @@ export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[
       checkedUntil: record?.checkedUntilUs as TrueTime | undefined,
       hasUnknownFaults: record?.scenario?.timeline === undefined,
     },
-    starts: inferStarts(recorded, fileScenario.nodes, record?.switches),
+    // A history can begin with the note of a pause, and its node must have started before that.
+    starts: inferStarts(recorded, fileScenario.nodes, record?.switches).map((start) =>
+      firstSilence !== undefined && firstSilence < start.trueUs ? { ...start, trueUs: firstSilence } : start,
+    ),
     hasExpectations: given !== undefined || record?.scenario !== undefined,
     caveats: [
       ...new Set([

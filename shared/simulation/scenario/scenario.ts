@@ -302,7 +302,8 @@ export const checkRun = (run: Run): CheckResult => compareWithExpectations(run, 
 export const verdictsOf = (run: Run): readonly Verdict[] => checkHistory(run).finalVerdicts(endOf(run));
 
 /** The clock of every node that is running at the end of the history. */
-export const finalClocks = (run: Run): ReadonlyMap<NodeId, ClockAt> => clocksOf(run.scenario, checkHistory(run));
+export const finalClocks = (run: Run): ReadonlyMap<NodeId, ClockAt> =>
+  clocksOf(run.scenario, checkHistory(run), run.history.at(-1)?.trueUs);
 
 /** The clock of every running node at `at`, which must not be before the last event. */
 export function clocksOf(

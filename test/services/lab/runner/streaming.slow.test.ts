@@ -152,7 +152,8 @@ describe.each(histories)('%s', (_, textOf) => {
       const { file } = readHistory(text, path);
       const replay = replayOf(file);
       const result = checkReplay(replay);
-      const history = [...replay.run.history, ...file.events.filter(({ kind }) => isNote(kind))].sort(
+      // The notes of a pause are checked, so the run has them already.
+      const history = [...new Set([...replay.run.history, ...file.events.filter(({ kind }) => isNote(kind))])].sort(
         (a, b) => a.trueUs - b.trueUs,
       );
       const report = formatRunReport({ ...replay.run, history }, result, { withTranscript: true });
