@@ -116,8 +116,27 @@ it.each([
     {},
     [2, 3],
   ],
+  [
+    'if not hasattr(self, "ring"): return\n        self.ring = [n for n in self.ring if n > 1]',
+    'if (!this.ring) return; this.ring = this.ring\n.filter((n) => n > 1)',
+    {},
+    [2, 3],
+  ],
+  [
+    'if getattr(self, "ring", None): self.ring = [*self.ring, 4]',
+    'if (this.ring) this.ring = [...this.ring, 4]',
+    {},
+    [1, 2, 3, 4],
+  ],
+  [
+    'self.ring = self.ring[1:] if hasattr(self, "ring") else 7',
+    'this.ring = this.ring ? this.ring.slice(1) : 7',
+    {},
+    7,
+  ],
 ])('a program may assign its own ring: %s', (inPython, inJavaScript, fields, value) => {
-  const [inputs, expected] = [[{ ...init, ...fields }], [[{ type: 'store', value }]]];
+  const warnings = value === 7 ? [{ type: 'log', text: expect.stringMatching(/^Lockstep warning: \w+\.ring/) }] : [];
+  const [inputs, expected] = [[{ ...init, ...fields }], [[...warnings, { type: 'store', value }]]];
   expect(runJavaScript(`onInit() { ${inJavaScript}; this.store(this.ring); }`, inputs).actions).toEqual(expected);
   if (hasPython)
     expect(runPython(`def on_init(self):\n        ${inPython}\n        self.store(self.ring)`, inputs).actions).toEqual(
@@ -127,7 +146,7 @@ it.each([
 
 it.runIf(hasPython).each([
   ['self.send(2, "a", v=[{1: 2}])', 'arrive as strings'],
-  ['self.send(2, "a", v={1: 0, "1": 2})', "both the keys 1 and '1'"],
+  ['self.send(2, "a", v={1: 3, "1": 2})', "both the keys 1 and '1'"],
   ['self.store((1, 2))', 'arrives as a list'],
   ['self.send(2, "a", v=2**53 + 1)', 'is rounded'],
   ["this.send(2, 'a', { type: 'b' })", 'called type is replaced'],
