@@ -33,6 +33,7 @@ export const correctSubmissions: readonly (readonly [AssignmentName, string])[] 
   ['ring', 'should-pass/ring-stop-and-wait.mjs'],
   ['ricart-agrawala', 'should-pass/ricart-agrawala-piggyback.mjs'],
   ['mutex', 'should-pass/raymond.mjs'],
+  ['vector-clock', 'should-pass/vector_own_entry.py'],
 ];
 
 /**
@@ -57,6 +58,7 @@ export const wrongSubmissions: readonly (readonly [AssignmentName, string, point
 export const subtleBugs: readonly (readonly [AssignmentName, string, stage: string, invariant: string])[] = [
   ['bully', 'subtle-bugs/bully_ping_no_relay.py', 'successor-dies', 'election.agreement'],
   ['cristian', 'subtle-bugs/cristian_forward_only.py', 'offsets', 'clock.precision'],
+  ['berkeley', 'subtle-bugs/berkeley_old_master_goes_on.py', 'crashes', 'clock.precision'],
 ];
 
 export const hasJava = spawnSync('javac', ['-version']).status === 0;

@@ -1,4 +1,4 @@
-/** Each hint about a logical clock is followed, and the program must then pass. */
+/** A hint names the mistake. Each hint about a logical clock is followed, and the program must then pass. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createProgramLauncher } from '../../../services/common/program/launcher.ts';
@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../helpers/run-command.ts';
 import { writeFiles } from '../../programs/messy-class.ts';
 import { hasPython } from '../../programs/released.ts';
 import { python } from '../../programs/solutions.ts';
-import { answerMs } from '../../programs/submissions.ts';
+import { answerMs, failuresOf, launchSubmission } from '../../programs/submissions.ts';
 import { trialOf } from '../../programs/trials.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
@@ -58,7 +58,7 @@ function check(source: string): string | undefined {
 
 test.runIf(hasPython).each([
   [
-    /both the keys 1 and '1'.*int\(k\)/,
+    /int\(k\).*both the keys 1 and '1'/,
     dict(`for k, t in ${converted}.items(): self.vector[k] = max(self.vector.get(k, 0), t)`),
     converted,
     'message["vector"]',
@@ -84,4 +84,21 @@ test.runIf(hasPython).each([
 ])('the hint %s leads to a program that passes', (hint, source, advised, mistake) => {
   expect(check(source.replaceAll(advised, mistake))).toMatch(hint);
   expect(check(source)).toBeUndefined();
+});
+
+test.runIf(hasPython)('a dict may have a key both as a number and as a string', () => {
+  expect(check(read('test/programs/should-pass/vector_own_entry.py'))).toBeUndefined();
+});
+
+test.runIf(hasPython).each([
+  ['hints/berkeley_averages_times.py', 'berkeley', 'offsets', /different moments.*offset/],
+  ['hints/berkeley_one_by_one.py', 'berkeley', 'offsets', /leader n\d has never adjusted/],
+  ['hints/berkeley_waits_for_all.py', 'berkeley', 'crashes', /none from n4, which is down.*waits for all/],
+  ['subtle-bugs/berkeley_old_master_goes_on.py', 'berkeley', 'crashes', /n3 still sends corrections/],
+  ['hints/bully_follows_nobody.py', 'bully', 'successor-dies', /from n2, which is now down.*time-out/],
+  ['hints/bully_without_on_elect.py', 'bully', 'one-notices', /did nothing.*on_elect/],
+])('the hint names the mistake of %s, also with secret seeds', (name, assignment, stage, mistake) => {
+  const [{ hint, secret }] = failuresOf(assignment, launchSubmission(name), { stage, seeds: 1 });
+  for (const text of [hint, secret.hint]) expect(text).toMatch(mistake);
+  expect(secret.hint).not.toMatch(/"|\d ms/);
 });

@@ -6,9 +6,9 @@ import { errorAt } from '../../../runtime/oracle.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { formatLength, nameOf } from '../text.ts';
-import type { Check, Observed, Violation } from './check.ts';
+import type { Check, Violation } from './check.ts';
+import { explainGap } from './clock-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
-import { explainRunningTimer } from './timers.ts';
 
 /** The time that clocks have to converge, after the start and after each fault. */
 export const convergenceTime = seconds(15);
@@ -55,46 +55,38 @@ function* sampleClocks(run: Run): Generator<Sample> {
   }
 }
 
-export const checkPrecision: Check = (observed) => {
-  for (const sample of sampleClocks(observed.run)) {
-    const sorted = sample.clocks.toSorted((a, b) => a.error - b.error);
-    const [behind, ahead] = [sorted[0], sorted.at(-1)];
-    if (behind === undefined || ahead === undefined || ahead.error - behind.error <= precision) continue;
-    const gap = ahead.error - behind.error;
-    const nodes = [ahead.node, behind.node];
-    return {
-      invariant: 'clock.precision',
-      message: (quote) =>
-        `${describeTime(sample.at, sample.period, convergenceTime, quote)}, the clock of ${nameOf(ahead.node)} is ${quote(formatLength(gap), 'too far')} ahead of the clock of ${nameOf(behind.node)}, but the limit is ${formatLength(precision)}.`,
-      hint: explainGap(observed, sample, nodes, gap),
-      at: sample.at,
-      since: sample.period.from,
-      nodes,
-    };
-  }
-  return undefined;
-};
+/** `target` changes only the hint. */
+export const checkPrecisionFor =
+  (target: ClockTarget): Check =>
+  (observed) => {
+    for (const sample of sampleClocks(observed.run)) {
+      const sorted = sample.clocks.toSorted((a, b) => a.error - b.error);
+      const [behind, ahead] = [sorted[0], sorted.at(-1)];
+      if (behind === undefined || ahead === undefined || ahead.error - behind.error <= precision) continue;
+      const gap = ahead.error - behind.error;
+      const nodes = [ahead.node, behind.node];
+      return {
+        invariant: 'clock.precision',
+        message: (quote) =>
+          `${describeTime(sample.at, sample.period, convergenceTime, quote)}, the clock of ${nameOf(ahead.node)} is ${quote(formatLength(gap), 'too far')} ahead of the clock of ${nameOf(behind.node)}, but the limit is ${formatLength(precision)}.`,
+        hint: explainGap(observed, {
+          ahead: ahead.node,
+          behind: behind.node,
+          size: gap,
+          from: sample.at - convergenceTime,
+          at: sample.at,
+          period: sample.period,
+          isAveraged: target === 'average' || target === 'mean',
+        }),
+        at: sample.at,
+        since: sample.period.from,
+        nodes,
+      };
+    }
+    return undefined;
+  };
 
-function explainGap({ run, steps }: Observed, { at, period }: Sample, nodes: readonly number[], gap: number): Wording {
-  const adjustments = steps.filter((step) => step.at <= at && step.actions.some(({ type }) => type === 'adjust'));
-  const recent = adjustments.filter(
-    (step) => step.at >= Math.max(period.from, at - convergenceTime) && nodes.includes(step.node),
-  );
-  const timer = explainRunningTimer(
-    { run, steps },
-    { at, since: period.from, nodes: [...period.running.keys()] },
-    'the next synchronisation',
-  );
-  if (recent.length === 0 && timer !== undefined) return timer;
-  if (adjustments.length === 0)
-    return 'No node has adjusted its clock. Send a message to read another clock, and call adjust with the difference.';
-  if (recent.length === 0)
-    return `Neither node has adjusted its clock in the last ${formatLength(convergenceTime)}. Repeat the synchronisation with a timer, also if a reply does not come or the leader changes.`;
-  const { delay } = run.scenario;
-  if (delay.distribution === 'uniform' && gap >= delay.least / 2 && gap <= 2 * delay.most)
-    return 'The difference is about the delay of a message. A clock reading is half a round trip old when it arrives.';
-  return 'Compare the amount of each adjustment with the clock readings in the messages. A positive amount moves the clock forwards.';
-}
+export const checkPrecision = checkPrecisionFor('range');
 
 interface Target {
   /** The range of acceptable errors, given the errors of all uncorrected clocks in id order. */

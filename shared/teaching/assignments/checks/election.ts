@@ -11,6 +11,7 @@ import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
 import type { Check, Observed, Send, Violation } from './check.ts';
+import { explainCrashedLeader, explainNoLeader, explainTwoLeaders } from './election-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
 import { explainRunningTimer } from './timers.ts';
@@ -85,31 +86,31 @@ function winnerOf(observed: Observed, { from, running }: QuietPeriod): number {
 const rankInvariantOf = ({ winner }: Observed): Violation['invariant'] =>
   winner === 'lowest' ? 'election.lowest' : 'election.highest';
 
-type Finding = Pick<Violation, 'invariant' | 'nodes'> & { readonly text: string; readonly hint: string };
+type Finding = Pick<Violation, 'invariant' | 'nodes'> & { readonly text: string; readonly hint: Wording };
 
-function findDisagreement(period: QuietPeriod, leaderOf: (node: number) => number | null): Finding | undefined {
+function findDisagreement(
+  steps: readonly TimedExchange[],
+  period: QuietPeriod,
+  leaderOf: (node: number) => number | null,
+): Finding | undefined {
   const invariant = 'election.agreement';
   const nodes = [...period.running.keys()];
   const undecided = nodes.find((node) => leaderOf(node) === null);
   if (undecided !== undefined) {
-    const hint = nodes.every((node) => leaderOf(node) === null)
-      ? 'No node follows a leader. Start an election when a node starts, and call follow on every node with the id of the winner.'
-      : 'Every node must call follow with the id of the winner, also the winner itself and a node that has restarted.';
+    const hint = explainNoLeader(steps, period, undecided);
     return { invariant, text: `${nameOf(undecided)} has no leader`, hint, nodes };
   }
   const follows = (node: number): string =>
     `follows ${leaderOf(node) === node ? 'itself' : nameOf(leaderOf(node) ?? 0)}`;
   const orphan = nodes.find((node) => !period.running.has(leaderOf(node) ?? 0));
   if (orphan !== undefined) {
-    const hint =
-      'An election must start, and it must end even if a node that it needs is down. Look for a node that waits for a message that never comes.';
+    const hint = explainCrashedLeader(steps, period, leaderOf(orphan) ?? 0);
     return { invariant, text: `${nameOf(orphan)} still ${follows(orphan)}, which is down`, hint, nodes };
   }
   const last = Math.max(...nodes);
   const other = nodes.find((node) => leaderOf(node) !== leaderOf(last));
   if (other === undefined) return undefined;
-  const hint =
-    'Every running node must learn the result of an election. A node that starts must ask the others who leads.';
+  const hint = explainTwoLeaders(steps, period, [other, last]);
   return { invariant, text: `${nameOf(other)} ${follows(other)}, but ${nameOf(last)} ${follows(last)}`, hint, nodes };
 }
 
@@ -145,8 +146,9 @@ export const checkAgreement: Check = (observed) => {
     ]) {
       const leaderOf = (node: number): number | null =>
         choices.findLast((choice) => choice.node === node && choice.at <= at)?.leader ?? null;
+      const steps = observed.steps.filter((step) => step.at <= at);
       const found =
-        findDisagreement(period, leaderOf) ??
+        findDisagreement(steps, period, leaderOf) ??
         (winner === 'any' ? undefined : findWrongWinner(observed, period, leaderOf));
       if (found === undefined) continue;
       const { text, ...rest } = found;

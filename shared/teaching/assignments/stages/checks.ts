@@ -1,7 +1,7 @@
 /** Turns the rules of a stage, which are data, into the functions that check its runs. */
 import type { Workload } from '../../../runtime/program/protocol.ts';
 import type { Check } from '../checks/check.ts';
-import { checkBound, checkPrecision, checkValidity } from '../checks/clock.ts';
+import { checkBound, checkPrecision, checkPrecisionFor, checkValidity } from '../checks/clock.ts';
 import { checkRoundTrip } from '../checks/clock-algorithm.ts';
 import { checkMessageLimit } from '../checks/cost.ts';
 import {
@@ -42,7 +42,7 @@ export const checksByInvariant: Readonly<Record<Workload, Partial<Record<Assignm
     'clock.precision': { checks: [checkPrecision] },
     'clock.validity': { checks: [checkValidity('range')] },
     'clock.leader': { checks: [checkPrecision, checkValidity('leader', 'clock.leader')] },
-    'clock.mean': { checks: [checkPrecision, checkValidity('mean', 'clock.mean')] },
+    'clock.mean': { checks: [checkPrecisionFor('mean'), checkValidity('mean', 'clock.mean')] },
     'clock.median': { checks: [checkPrecision, checkValidity('median', 'clock.median')] },
     'clock.causality': { algorithmChecks: [checkRoundTrip] },
   },

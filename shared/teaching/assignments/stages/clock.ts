@@ -4,7 +4,8 @@ import { type Random, randomInteger } from '../../../core/random.ts';
 import { microseconds, milliseconds, none, seconds, sum } from '../../../core/time.ts';
 import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import type { ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import { type ClockTarget, checkBound, checkPrecision, checkValidity, convergenceTime } from '../checks/clock.ts';
+import { sendsOf } from '../checks/check.ts';
+import { type ClockTarget, checkBound, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
 import { checkRoundTrip } from '../checks/clock-algorithm.ts';
 import { crash, createNode, type DrawContext, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
 
@@ -79,7 +80,30 @@ function drawCrashes(context: DrawContext, isLeaderDown: boolean): Setup {
   return { ...base, nodes: drawClocks(context, 4), election: {}, timeline, span: sum(second, downTime, base.span) };
 }
 
+/**
+ * The crashed leader n4 returns at the end, and replaces n3. Two coordinators do harm only if their rounds overlap. So
+ * if n3 goes on polling, n4 returns so much later that both poll at the same time.
+ */
+function addReturn({ rehearse }: DrawContext, setup: Setup): Setup {
+  const returnAt = (at: number): Setup => ({
+    ...setup,
+    timeline: setup.timeline.map((entry) =>
+      entry.verb === 'kill' && entry.lasts === undefined ? crash(4, entry.at, microseconds(at - entry.at)) : entry,
+    ),
+    span: microseconds(at + base.span),
+  });
+  const planned = returnAt(setup.span);
+  const sends = sendsOf(
+    rehearse(planned).steps.filter(({ at, input }) => at >= setup.span && input.type !== 'message'),
+  );
+  const poll = sends.find(({ from }) => from === 4);
+  const rival =
+    poll && sends.find(({ at, from, type }) => from === 3 && type === poll.type && at > poll.at + seconds(1));
+  return poll && rival ? returnAt(setup.span + rival.at - poll.at) : planned;
+}
+
 export function clockStages(target: ClockTarget): readonly StagePlan[] {
+  const checkPrecision = checkPrecisionFor(target);
   const checks = [checkBound, checkPrecision, checkValidity(target)];
   // After a fault, the common time depends on which clocks took part.
   const checksWithFaults = [checkBound, checkPrecision, checkValidity('range')];
@@ -148,11 +172,15 @@ export function clockStages(target: ClockTarget): readonly StagePlan[] {
     },
     {
       name: 'crashes',
-      description: 'The leader or another node crashes. Later a node restarts, and has lost its corrections.',
+      description: `The leader or another node crashes. Later a node restarts, and has lost its corrections.${isBerkeley ? ' A crashed leader returns at the end.' : ''}`,
       seeds: 4,
       checks: checksWithFaults,
       algorithmChecks,
-      draw: (context) => drawCrashes(context, context.cycle([false, true])),
+      draw(context) {
+        const isLeaderDown = context.cycle([false, true]);
+        const setup = drawCrashes(context, isLeaderDown);
+        return isBerkeley && isLeaderDown ? addReturn(context, setup) : setup;
+      },
     },
   ];
 }

@@ -1,0 +1,151 @@
+/**
+ * Explains why two clocks differ. A hint says what the run shows. It names one cause if the run points to it, and else
+ * the usual ones.
+ */
+import { milliseconds } from '../../../core/time.ts';
+import type { Wording } from '../../../runtime/program/wording.ts';
+import { formatLength, nameOf } from '../text.ts';
+import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
+import { type Observed, sendsOf } from './check.ts';
+import type { QuietPeriod } from './periods.ts';
+import { explainRunningTimer } from './timers.ts';
+
+interface Gap {
+  readonly ahead: number;
+  readonly behind: number;
+  readonly size: number;
+  /** The clocks had the time between `from` and `at` to converge. */
+  readonly from: number;
+  readonly at: number;
+  readonly period: QuietPeriod;
+  /** Whether the clocks must meet at their average, so that the leader's moves too. */
+  readonly isAveraged: boolean;
+}
+
+interface Evidence extends Gap {
+  readonly observed: Observed;
+  /** The steps until `at`. */
+  readonly steps: readonly CausalStep[];
+  /** Those since `from`. */
+  readonly recent: readonly CausalStep[];
+  readonly leader: number | undefined;
+}
+
+/** A correct reading of a clock may be wrong by this much. */
+const readingError = milliseconds(5);
+
+const adjusts = ({ actions }: CausalStep): boolean => actions.some(({ type }) => type === 'adjust');
+const amountOf = ({ actions }: CausalStep): number =>
+  actions.reduce((total, action) => total + (action.type === 'adjust' ? action.by : 0), 0);
+const becomesLeader = ({ node, input }: CausalStep): boolean => input.type === 'leader' && input.id === node;
+
+export function explainGap(observed: Observed, gap: Gap): Wording {
+  const steps = causalStepsOf(observed).filter(({ at }) => at <= gap.at);
+  const recent = steps.filter(({ at }) => at >= gap.from);
+  const named = steps.findLast(({ input }) => input.type === 'leader')?.input;
+  const leader = (named?.type === 'leader' && named.id) || undefined;
+  const evidence = { ...gap, observed, steps, recent, leader };
+  if (!recent.some((step) => adjusts(step) && [gap.ahead, gap.behind].includes(step.node)))
+    return explainNoAdjustment(evidence);
+  return (
+    explainOldLeader(evidence) ??
+    explainUnmovedClock(evidence) ??
+    explainOldReading(evidence) ??
+    explainAmounts(evidence)
+  );
+}
+
+function explainNoAdjustment({ observed, steps, recent, from, at, period }: Evidence): Wording {
+  const hasAdjusted = steps.some(adjusts);
+  const fact = hasAdjusted
+    ? `Neither node has adjusted its clock in the last ${formatLength(at - from)}.`
+    : 'No node has adjusted its clock.';
+  const sends = sendsOf(recent);
+  const answer = recent.findLast(
+    (step) => senderOf(step) !== undefined && step.trigger && senderOf(originOf(step.trigger)) === step.node,
+  );
+  const toCrashed = sends.findLast(({ to }) => !period.running.has(to));
+  if (answer !== undefined && toCrashed?.from === answer.node)
+    return `${fact} ${nameOf(answer.node)} gets answers, but none from ${nameOf(toCrashed.to)}, which is down. If a round waits for all nodes, it never ends. It must go on with the answers that have arrived.`;
+  const nodes = [...period.running.keys()];
+  const timer = explainRunningTimer(observed, { at, since: period.from, nodes }, 'the next synchronisation');
+  if (timer !== undefined) return timer;
+  if (answer !== undefined)
+    return `${fact} But ${nameOf(answer.node)} gets answers. Usual causes: it waits for more answers, it ignores them, or the call of adjust is missing or skipped.`;
+  const last = sends.at(-1);
+  if (last !== undefined)
+    return period.running.has(last.to)
+      ? `${fact} ${nameOf(last.from)} sent to ${nameOf(last.to)}, and got no answer. Usual causes: the receiver does not reply to this type of message, or the sender waits for a message that was lost.`
+      : `${fact} ${nameOf(last.from)} sent to ${nameOf(last.to)}, which is down. Usual causes: it waits for that answer, or it still uses the old leader.`;
+  if (recent.some(({ input }) => input.type === 'timer'))
+    return `${fact} A timer expired, but no message was sent. Usual causes: the node waits for a reply that was lost, it does not know the leader, or the timer is not set again.`;
+  return sendsOf(steps).length === 0 && !hasAdjusted
+    ? `${fact} Send a message to read another clock, and call adjust with the difference.`
+    : `${fact} The nodes have stopped sending, and no timer is running. A timer must start the next synchronisation, also if a reply does not come or the leader changes.`;
+}
+
+function explainOldLeader({ steps, recent, leader, isAveraged }: Evidence): Wording | undefined {
+  if (!isAveraged || leader === undefined) return undefined;
+  const replaced = steps.findLast(becomesLeader)?.at ?? 0;
+  const late = recent.filter(adjusts).flatMap((step) => {
+    const start = traceBack(step, ({ input }) => input.type === 'message');
+    // A round that was open at the change may still end.
+    return start.node !== step.node && start.node !== leader && start.at > replaced + milliseconds(2_000)
+      ? [start.node]
+      : [];
+  });
+  const old = steps.find((step) => becomesLeader(step) && late.includes(step.node));
+  return (
+    old &&
+    `${nameOf(old.node)} still sends corrections, although ${nameOf(leader)} has replaced it as the leader. A node must stop its rounds when another node leads.`
+  );
+}
+
+function explainUnmovedClock({
+  steps,
+  recent,
+  leader,
+  ahead,
+  behind,
+  isAveraged,
+  from,
+  at,
+}: Evidence): Wording | undefined {
+  if (isAveraged && leader !== undefined && !steps.some((step) => step.node === leader && adjusts(step)))
+    return `The leader ${nameOf(leader)} has never adjusted its own clock. It must move to the average too.`;
+  const unmoved = [ahead, behind].find(
+    (node) => node !== leader && !recent.some((step) => step.node === node && adjusts(step)),
+  );
+  if (unmoved === undefined) return undefined;
+  return `${nameOf(unmoved)} has not adjusted its clock in the last ${formatLength(at - from)}. Usual causes: it is left out of the synchronisation, it waits for a message that was lost, or its call of adjust is missing or skipped.`;
+}
+
+/** A leader that averages times leaves each clock ahead by the age of its reading. */
+function explainOldReading({ steps, leader, ahead, behind, size }: Evidence): Wording | undefined {
+  function ageOf(node: number): number {
+    if (node === leader) return 0;
+    const correction = steps.findLast((step) => step.node === node && adjusts(step))?.trigger;
+    if (correction === undefined || correction.node !== leader) return Number.NaN;
+    const reading = steps.findLast(
+      (step) => step.index <= correction.index && step.node === leader && senderOf(step) === node,
+    );
+    return correction.at - (reading?.at ?? Number.NaN);
+  }
+  const age = ageOf(ahead) - ageOf(behind);
+  if (!(Math.abs(size - age) <= readingError)) return undefined;
+  return (quote) =>
+    `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${formatLength(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much. Times from different moments cannot be averaged: when an answer arrives, keep its offset from the leader’s clock.`;
+}
+
+function explainAmounts({ observed, steps, size }: Evidence): Wording {
+  const { delay, nodes } = observed.run.scenario;
+  if (delay.distribution === 'uniform' && size >= delay.least / 2 && size <= 2 * delay.most)
+    return 'The difference is about the delay of a message. A clock reading is half a round trip old when it arrives. Usual causes: this half is left out, subtracted, or added twice.';
+  for (const { id, offset } of nodes) {
+    const first = steps.find((step) => step.node === id && adjusts(step));
+    const by = first === undefined ? 0 : amountOf(first);
+    if (Math.abs(by) > readingError && nodes.every((other) => other.id === id || (offset - other.offset) * by > 0))
+      return `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment moved it further away. Usual causes: the sign is wrong (a positive amount moves a clock forwards), the amount is meant for another node, or it is a time and not a difference.`;
+  }
+  return 'The clocks are adjusted, but by wrong amounts. Usual causes: the amount is not the target time minus this node’s clock, it uses an old reading, or it is applied twice.';
+}
