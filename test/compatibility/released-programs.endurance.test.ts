@@ -11,6 +11,7 @@ import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../helpers/interface/cli.ts';
 import { releasedPath, root } from '../helpers/interface/records.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
+import { importCanvasGrades } from '../programs/importers.ts';
 import { copyReleased, copySolution, readReleased, releasedSolutions } from '../programs/released.ts';
 import { python } from '../programs/solutions.ts';
 
@@ -199,6 +200,7 @@ describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assig
   });
 });
 
+const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
 const headingsOf = (report: string) => report.match(/^== .*/gm);
 
 /** The last column of scores.csv is a note for people. */
@@ -221,7 +223,6 @@ it.for([
   const results = copyReleased(commit, 'grade');
   const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;
   const { submissions } = JSON.parse((await run(line, {}, results)).out);
-  const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
   expect(submissions.map(scoreOf)).toEqual(readJson(`${commit}/grade/grade.json`).submissions.map(scoreOf));
 
   const read = (name) => readFileSync(join(results, name), 'utf8');
@@ -230,28 +231,48 @@ it.for([
     expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
 });
 
-describe.each(readReleased('690dceca/gradebook/commands.txt').match(/.+/g))('a gradebook of 0.4.0: %s', (line) => {
+const gradebookCommands = ['690dceca', '8d7ef3b7'].flatMap((commit) =>
+  readReleased(`${commit}/gradebook/commands.txt`)
+    .match(/.+/g)
+    .map((line) => [commit, line]),
+);
+
+describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
   const words = line
     .replace(/ > .*/, '')
     .match(/"[^"]*"|\S+/g)
     .map((word) => word.replaceAll('"', ''));
-  const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words[words.indexOf(flag) + 1]);
+  const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words.find((_, i) => words[i - 1] === flag));
+  const json = / > (.*)/.exec(line)?.[1];
   const [filled, feedback] = ['-filled.csv', '-feedback.zip'].map((end) => gradebook.replace('.csv', end));
 
   it.each([gradebook, filled])('gives the same marks and reports from %s', async (source) => {
-    const folder = copyReleased('690dceca');
-    writeFileSync(join(folder, gradebook), readReleased(`690dceca/${source}`));
-    for (const name of [scores, filled, feedback]) rmSync(join(folder, name));
-    const { code, err } = await run(words, {}, folder);
-    expect(code, err).toBe(0);
+    const folder = copyReleased(commit);
+    const exported = readReleased(`${commit}/${source}`);
+    writeFileSync(join(folder, gradebook), exported);
+    for (const name of [scores ?? [], filled, feedback].flat()) rmSync(join(folder, name));
+    const { code, out, err } = await run(words, {}, folder);
+    const recorded = json && readJson(`${commit}/${json}`);
+    expect(code, err).toBe(recorded?.ok === false ? 1 : 0);
+    const summaryOf = (result) => ({ ...result, submissions: result.submissions.map(scoreOf) });
+    if (recorded) expect(summaryOf(JSON.parse(out))).toEqual(summaryOf(recorded));
+    // Version 1 of the file for Canvas has more rows, so the marks after its import are compared.
+    const marksIn = (csv: string) =>
+      gradebook.includes('canvas') ? importCanvasGrades(csv, importCanvasGrades(exported)) : csv;
     const resultsIn = (place: string) => ({
-      scores: scoresIn(readFileSync(join(place, scores), 'utf8')),
-      filled: readFileSync(join(place, filled), 'utf8'),
+      scores: scores && scoresIn(readFileSync(join(place, scores), 'utf8')),
+      filled: marksIn(readFileSync(join(place, filled), 'utf8')),
       reports: Object.entries(unzipSync(readFileSync(join(place, feedback)))).map(([name, bytes]) => [
         name,
         headingsOf(strFromU8(bytes)),
       ]),
     });
-    expect(resultsIn(folder)).toEqual(resultsIn(releasedPath('690dceca')));
+    expect(resultsIn(folder)).toEqual(resultsIn(releasedPath(commit)));
+  });
+
+  it('reads the filled file as that of the last run', async () => {
+    const { out, err } = await run(words, {}, copyReleased(commit));
+    expect(out + err).toMatch(/[12] marks? entered/);
+    expect(out + err).not.toContain('-old.csv');
   });
 });

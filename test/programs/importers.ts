@@ -3,7 +3,9 @@
  *
  *     moodle/moodle            mod/assign/feedback/offline/importgradeslib.php and locallib.php,
  *                              mod/assign/feedback/file/importziplib.php
- *     instructure/canvas-lms   lib/gradebook_importer.rb, and infer_comment_context_from_filename of an assignment
+ *     instructure/canvas-lms   lib/gradebook_importer.rb, ui/features/gradebook_uploads/jquery/process_gradebook_upload.js,
+ *                              process_bulk_update of a submission, and grade_student and
+ *                              infer_comment_context_from_filename of an assignment
  */
 import { unzipSync } from 'fflate';
 
@@ -36,8 +38,8 @@ export interface MoodleLanguage {
 }
 
 /** Returns the grade of each participant. An empty grade, and one beyond the maximum, are skipped. */
-export function importMoodleGrades(csv: string, language: MoodleLanguage, maximum: number) {
-  const [header, ...rows] = readCsv(csv, ',');
+export function importMoodleGrades(csv: string, language: MoodleLanguage, maximum: number, separator = ',') {
+  const [header, ...rows] = readCsv(csv, separator);
   const [id, grade, modified] = [language.identifier, language.grade, language.modified].map((title) =>
     header.indexOf(title),
   );
@@ -57,8 +59,18 @@ export function importMoodleFeedback(zip: Uint8Array) {
   });
 }
 
-/** Returns the grades by the id of the assignment and of the user. */
-export function importCanvasGrades(csv: string) {
+/** By the id of the assignment and of the user. */
+type CanvasGrades = Record<string, Record<string, string>>;
+
+/**
+ * Returns the grades after the import. Canvas posts each cell that differs from the grade at the time of the upload, in
+ * every assignment's column, and an empty cell removes the grade. `groups` has the users who share one grade.
+ */
+export function importCanvasGrades(
+  csv: string,
+  before: CanvasGrades = {},
+  groups: readonly (readonly string[])[] = [],
+) {
   const [line] = csv.split('\n');
   const [header, ...rows] = readCsv(csv, line.split(';').length > line.split(',').length ? ';' : ',');
   const id = header[0] === 'LastName' ? 2 : 1;
@@ -70,12 +82,23 @@ export function importCanvasGrades(csv: string) {
   const students = rows.filter(
     (row) => !row[0].includes('Points Possible') && !row.every((cell) => /^(?:Muted|Manual Posting.*)?$/.test(cell)),
   );
-  const columns = header.flatMap((title, index) => {
-    if (index <= section || /(?:Current|Final) (?:Score|Points|Grade)/.test(title)) return [];
-    const grades = students.filter((row) => row[index] !== '').map((row) => [row[id], row[index].replace(',', '.')]);
-    return [[/ \((\d+)\)$/.exec(title)?.[1] ?? `a new assignment ${title}`, Object.fromEntries(grades)]];
-  });
-  return Object.fromEntries(columns);
+  const after = structuredClone(before);
+  for (const [index, title] of header.entries()) {
+    if (index <= section || /(?:Current|Final) (?:Score|Points|Grade)/.test(title)) continue;
+    const assignment = / \((\d+)\)$/.exec(title)?.[1] ?? `a new assignment ${title}`;
+    after[assignment] ??= {};
+    const grades = after[assignment];
+    const cells = students.map((row) => [row[id], row[index].trim().replace(',', '.')]).toSorted(([a], [b]) => a - b);
+    if (cells.every(([user, cell]) => cell === (grades[user] ?? ''))) continue;
+    // The page compares an unquoted empty cell, which is nil, with an empty string. So it always posts such a cell.
+    for (const [user, cell] of cells.filter(([user, cell]) => cell !== grades[user]))
+      for (const member of (cell !== 'EX' && groups.find((group) => group.includes(user))) || [user]) {
+        if (member !== user && grades[member] === 'EX') continue;
+        if (cell === '') delete grades[member];
+        else grades[member] = cell;
+      }
+  }
+  return after;
 }
 
 /**

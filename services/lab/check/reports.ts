@@ -18,6 +18,8 @@ export interface Report {
   /** What was done to the submission before the check, as clauses without a full stop. */
   readonly remarks?: readonly string[];
   readonly buildOutput?: string;
+  /** If the student gets no mark, the report has this clause in place of the points. */
+  readonly whyNoMark?: string | undefined;
   /**
    * Returns the command that replays a failure. If this function is `undefined`, the seeds are secret, and a report
    * shows no seed, no trace, and nothing that the program chose in a run.
@@ -54,8 +56,16 @@ function describeSubmission({ remarks = [], buildOutput, results, replayCommandO
   ].flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')]));
 }
 
-const formatOpening = (report: Report): string =>
-  [formatSummary(report.assignment, report.results), ...describeSubmission(report)].join('\n\n');
+export const hasMark = (textReport: string): boolean => !/^.*: no mark, because /.test(textReport);
+
+function formatOpening(report: Report): string {
+  const { assignment, results, whyNoMark } = report;
+  const summary =
+    whyNoMark === undefined
+      ? formatSummary(assignment, results)
+      : `${assignment}: no mark, because ${printable(whyNoMark)}`;
+  return [summary, ...describeSubmission(report)].join('\n\n');
+}
 
 const explain = (failure: Failure, { replayCommandOf }: Report): Explanation =>
   replayCommandOf === undefined ? failure.secret : failure;
@@ -82,7 +92,7 @@ function describeStage({ stage, seeds, status, failure, startOutput }: StageResu
 
 export function formatTextReport(whole: Report): string {
   const report = concealHiddenStages(whole);
-  const showsPoints = hasPoints(report.results.map(({ stage }) => stage));
+  const showsPoints = report.whyNoMark === undefined && hasPoints(report.results.map(({ stage }) => stage));
   const formatPoints = (result: StageResult): string =>
     showsPoints ? `, ${pointsOf(result)} of ${pluralise(result.stage.points, 'point')}` : '';
   const stages = report.results.map(

@@ -1,6 +1,6 @@
 /**
- * Canvas' gradebook has the marks of the whole course. Only the column of this assignment is written again, so that an
- * import cannot undo a later change to another one.
+ * Canvas' gradebook has the marks of the whole course. Its importer applies every cell of a file, however old the file
+ * is, and an empty cell removes a mark. So the filled file has only the column and the rows of the entered marks.
  */
 import { foldName } from '../../../shared/core/text/names.ts';
 import { formatNames, isLibrary, isZipName } from './file-names.ts';
@@ -58,8 +58,11 @@ export function readCanvasSheet(
     students,
     column,
     written: [...titles.keys()].filter((index) => index <= Math.max(idColumn, sectionColumn) || index === column),
+    idColumn,
+    fixedRows: [header, points],
     maximum,
     findRows: ({ id }) => matchOneRow(byId.get(id)),
+    findReaders: (file) => byId.get(file.split('_')[1] ?? '') ?? [],
     // Canvas takes the first two numbers of the name as the user and a submitted file, and shows the report under the
     // name of that file. So the report of a zip file is a zip file.
     packReport({ name, id, fileIds = new Map() }, report) {

@@ -145,32 +145,49 @@ export async function takeCanvasSubmissions(
     for (const group of findCrowded(groups).slice(0, 5)) warn(`Read as the files of one student: ${describe(group)}`);
   }
   for (const { entry } of groups.flat()) rest.delete(entry);
-  return groups.map((group) => toSubmission(group, wanted));
+  return Array.fromAsync(groups, (group) => toSubmission(group, wanted));
+}
+
+interface Attempt {
+  readonly files: readonly CanvasFile[];
+  /** The names of files that may be attempts at one program, or different programs. */
+  readonly rivals: readonly string[];
 }
 
 /**
- * A second export that is unpacked over the first leaves two attempts. Of the versions of a file, the latest has the
- * highest id. A late program also replaces one of another name that came in time.
+ * A second export that is unpacked over the first leaves two attempts. A late program replaces one that came in time.
+ * Of the versions of a file, the latest has the highest id. But the number in `ring-2.py` may be the student's own.
  */
-function findLatestAttempt(group: Group, wanted: string | undefined): readonly CanvasFile[] {
+async function findLatestAttempt(group: Group, wanted: string | undefined): Promise<Attempt> {
   const isCode = ({ file }: CanvasFile): boolean => isSourceName(file) || isZipName(file);
   const wantedName = basename(wanted ?? '');
   // If the command names `lab-1.py`, then `lab-2.py` is another file and not a version.
   const nameOf = ({ file }: CanvasFile): string => (file === wantedName ? file : originalNameOf(file));
   const hasLateProgram = group.some((each) => each.isLate && isCode(each) && !isLibrary(each.file));
-  const files = group.filter(({ isLate }) => isLate || !hasLateProgram);
-  return files.filter(
-    (each) =>
-      !isCode(each) || !files.some((other) => nameOf(other) === nameOf(each) && Number(other.id) > Number(each.id)),
-  );
+  const files = new Set(group.filter(({ isLate }) => isLate || !hasLateProgram));
+  const byName = Map.groupBy([...files].filter(isCode), nameOf);
+  const hasOneProgram = byName.get(wantedName)?.length === 1;
+  const rivals: string[] = [];
+  for (const [name, versions] of byName) {
+    const names = new Set(versions.map(({ file }) => file));
+    if (versions.length === 1 || (hasOneProgram && !names.has(name))) continue;
+    if (names.size > 1 && !isLibrary(name)) rivals.push(...names);
+    const programs: CanvasFile[] = [];
+    for (const each of versions) if (await holdsProgram(rename(each.entry, each.file), undefined)) programs.push(each);
+    const latest = Math.max(
+      ...(programs.length > 0 && names.size > 1 ? programs : versions).map(({ id }) => Number(id)),
+    );
+    for (const each of versions) if (Number(each.id) < latest) files.delete(each);
+  }
+  return { files: [...files], rivals };
 }
 
-function toSubmission(all: Group, wanted: string | undefined): Submission {
+async function toSubmission(all: Group, wanted: string | undefined): Promise<Submission> {
   const [{ name, user }] = all;
-  const group = findLatestAttempt(all, wanted);
+  const { files: group, rivals } = await findLatestAttempt(all, wanted);
   const remarks = group.some(({ isLate }) => isLate) ? ['Canvas marks the submission as late'] : [];
   const earlier = all.filter((each) => !group.includes(each)).map(({ file }) => file);
-  if (earlier.length > 0) remarks.push(`the latest attempt was graded, without the earlier ${formatNames(earlier)}`);
+  if (earlier.length > 0) remarks.push(`the latest upload was graded, without the earlier ${formatNames(earlier)}`);
   const entries = group.map(({ entry, file }) => {
     const original = originalNameOf(file);
     if (original === file || group.filter((other) => originalNameOf(other.file) === original).length > 1)
@@ -180,5 +197,9 @@ function toSubmission(all: Group, wanted: string | undefined): Submission {
   });
   const fileIds = new Map(group.flatMap(({ file, id }) => (id === undefined ? [] : [[file, id] as const])));
   const author = { name: name.slice(0, -1), id: user, fileIds };
-  return { name: name + user, platform: 'Canvas', author, remarks, list: () => entries };
+  const doubt =
+    rivals.length > 0
+      ? `it is not clear which of ${formatNames(rivals)} is meant. Keep one, and grade again`
+      : undefined;
+  return { name: name + user, platform: 'Canvas', author, remarks, doubt, list: () => entries };
 }

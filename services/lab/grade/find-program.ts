@@ -218,8 +218,15 @@ function findByName(wanted: string, files: readonly string[], sourceOf: (path: s
   const best =
     exact.find((path) => path === wanted) ??
     exact.find((path) => similar.every((other) => isBelow(posix.dirname(path), other)));
-  if (best !== undefined)
-    return { candidates: [best], unused: similar.filter((path) => sourceOf(path) !== sourceOf(best)) };
+  if (best !== undefined) {
+    const isVersion = (path: string): boolean =>
+      similar.includes(path) ||
+      (simplifyName(path).includes(stemOf(simple)) &&
+        isSourceName(path) &&
+        !isLibrary(path) &&
+        looksLikeProgram(sourceOf(path)));
+    return { candidates: [best], unused: files.filter((path) => isVersion(path) && sourceOf(path) !== sourceOf(best)) };
+  }
 
   let candidates = similar;
   if (similar.length === 0 && isSourceName(wanted)) {

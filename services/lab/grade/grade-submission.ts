@@ -5,7 +5,7 @@ import { formatStartFailure, isStartFailure } from '../../common/program/start-f
 import type { BuildResult } from '../check/build.ts';
 import { describeTimeLimit, type Program } from '../check/options.ts';
 import { runCheck } from '../check/run-check.ts';
-import { type CheckPlan, initialResults } from '../check/stages.ts';
+import { type CheckPlan, initialResults, scoreOf } from '../check/stages.ts';
 import { reasonOf } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
 import { copySubmission } from './copy.ts';
@@ -27,7 +27,7 @@ interface GradeOptions {
 
 interface Ending {
   /** `broke-off` is a failure of Lockstep or of the machine, and not of the submission. */
-  readonly outcome: 'checked' | 'not-started' | 'broke-off';
+  readonly outcome: 'checked' | 'timed-out' | 'not-started' | 'broke-off';
   readonly stopReason: string | undefined;
 }
 
@@ -44,7 +44,7 @@ export async function gradeSubmission(
 ): Promise<Grade & Ending> {
   const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
   const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeLimitMs)]);
-  const timedOut: Ending = { outcome: 'checked', stopReason: describeTimeLimit(timeLimitMs) };
+  const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
   let results = initialResults(plan);
   let build: BuildResult | undefined;
@@ -87,7 +87,13 @@ export async function gradeSubmission(
         : { outcome: 'broke-off', stopReason: `Lockstep failed: ${reason}` };
     },
   );
+  const { score, maxScore } = scoreOf(results);
+  const doubt = score < maxScore ? submission.doubt : undefined;
+  if (doubt !== undefined) remarks.push(doubt);
+  // The cause may be on the lecturer's side, such as a missing module.
+  const failsAtStart = score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
   return {
+    whyNoMark: doubt ?? ending.stopReason ?? (failsAtStart ? 'the program could not start' : undefined),
     submission: submission.name,
     results,
     remarks,

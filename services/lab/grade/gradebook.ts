@@ -4,8 +4,11 @@
  * compare them.
  */
 import { printable } from '../../../shared/core/text/printable.ts';
+import { endSentence } from '../../../shared/teaching/assignments/failure.ts';
 import { usageFailure } from '../failure.ts';
 import { readCanvasSheet } from './canvas-sheet.ts';
+import { type EarlierFiles, readEarlierRun } from './earlier-run.ts';
+import { formatNames } from './file-names.ts';
 import { readMoodleSheet } from './moodle-sheet.ts';
 import type { Submission } from './platforms.ts';
 import type { Match, Sheet } from './sheet.ts';
@@ -20,12 +23,11 @@ import {
   type Table,
 } from './table.ts';
 
-export interface Mark {
-  readonly submission: Submission;
-  /** The score as a part of the highest score, or `undefined` if the program could not start. */
-  readonly share: number | undefined;
-  readonly report: string;
-}
+/** `share` is the score as a part of the highest score. `whyNoMark` is a clause. */
+export type Mark = { readonly submission: Submission } & (
+  | { readonly share: number; readonly report: string }
+  | { readonly whyNoMark: string }
+);
 
 export interface GradebookOptions {
   /** The title of the marks. */
@@ -39,6 +41,8 @@ interface Filled {
   readonly zip: Uint8Array;
   /** Each student of the gradebook is in one of these counts. */
   readonly counts: Readonly<Record<'entered' | 'kept' | 'empty', number>>;
+  /** Whether the earlier files have a mark that is neither in the gradebook nor in `csv`. */
+  readonly dropsEarlier: boolean;
   /** Sentences about the scores that were not entered. */
   readonly problems: readonly string[];
   /** Other sentences for the lecturer. */
@@ -49,7 +53,8 @@ export interface Gradebook {
   readonly platform: Sheet['platform'];
   readonly title: string;
   readonly maximum: number;
-  fill(marks: readonly Mark[]): Filled;
+  /** A cell that would stay empty gets its mark from `earlier`, the files of the last run. */
+  fill(marks: readonly Mark[], earlier?: EarlierFiles): Filled;
 }
 
 /** Canvas writes EX for an excused student, and N/A for one who cannot get a mark. */
@@ -65,7 +70,7 @@ export async function readGradebook(
   const refuse: Refuse = (reason) => {
     throw usageFailure(printable(`${path} cannot be filled in: ${reason}.`));
   };
-  const { zipSync } = await import('fflate');
+  const { unzipSync, zipSync } = await import('fflate');
   const table = readTable(bytes, refuse);
   const authors = submissions.flatMap(({ author }) => author ?? []);
   const sheet =
@@ -81,22 +86,30 @@ export async function readGradebook(
       `none of its rows can take a score. ${unmatched[0]} Export it and the submissions from one assignment in ${platform}`,
     );
 
-  function fill(marks: readonly Mark[]): Filled {
-    const entered = new Map<Row, string>();
+  function fill(marks: readonly Mark[], earlierFiles?: EarlierFiles): Filled {
+    const earlier = readEarlierRun(sheet, earlierFiles, unzipSync);
+    const scored = new Set(marks.flatMap((mark) => ('share' in mark && rowsOf.get(mark.submission)) || []));
+    const carried = new Map<Row, string>();
+    for (const [row, { text, fits }] of earlier.marks)
+      if (fits && cellOf(row, column) === '' && !scored.has(row)) carried.set(row, text);
+    const entered = new Map(carried);
     const files: Record<string, Uint8Array> = {};
     const problems = unmatched.map((sentence) => `${sentence} Enter its score in ${platform}.`);
     const notices: string[] = [];
     let canReplace = false;
 
     /** Returns whether the cell now agrees with the report. */
-    function enter(row: Row, { submission: { name }, share }: Mark): boolean {
+    function enter(row: Row, mark: Mark): boolean {
+      const { name } = mark.submission;
       const old = cellOf(row, column);
       const place = `line ${row.line} of ${path}`;
-      if (share === undefined) {
-        problems.push(`${name} could not start, so ${place} ${old === '' ? 'stays empty' : `keeps the grade ${old}`}.`);
-        return old === '';
+      if ('whyNoMark' in mark) {
+        const result = old === '' ? 'stays empty' : `keeps the grade ${old}`;
+        if (!carried.has(row))
+          problems.push(endSentence(`${name} gets no mark, so ${place} ${result}: ${mark.whyNoMark}`));
+        return false;
       }
-      const points = Math.min(maximum, Math.round(share * maximum * 100) / 100);
+      const points = Math.min(maximum, Math.round(mark.share * maximum * 100) / 100);
       const score = `${points}`.replace('.', decimalMark);
       if (parseNumber(old) === points) return true;
       if (old !== '' && (!options.replace || isExempt(old))) {
@@ -112,7 +125,7 @@ export async function readGradebook(
     for (const mark of marks) {
       const { name, author } = mark.submission;
       const agreements = (rowsOf.get(mark.submission) ?? []).map((row) => enter(row, mark));
-      if (author === undefined || !agreements.includes(true)) continue;
+      if (author === undefined || 'whyNoMark' in mark || !agreements.includes(true)) continue;
       const packed = sheet.packReport(author, Buffer.from(mark.report));
       if (Object.keys(packed).length === 0)
         notices.push(
@@ -120,15 +133,30 @@ export async function readGradebook(
         );
       Object.assign(files, packed);
     }
-    if (canReplace) problems.push(`To replace these grades in the column "${cellOf(header, column)}", add --replace.`);
-    // The importers expect the titles in the first line.
-    const rows = table.rows.slice(table.rows.indexOf(header));
+    if (canReplace)
+      problems.push(
+        `To enter one new score, clear its cell in ${path}, and grade again. --replace replaces all these grades, also those that you gave by hand.`,
+      );
+    if (carried.size > 0) {
+      const names = [...carried].map(([row, text]) => `${cellOf(row, 0)} (${text})`);
+      notices.push(`These marks are from the last run's filled file: ${formatNames(names, 50)}.`);
+    }
+    const isSame = (a: string, b = ''): boolean => a === b || parseNumber(a) === parseNumber(b);
+    for (const [file, report] of Object.entries(earlier.reports))
+      if (sheet.findReaders(file).some((row) => carried.has(row))) files[file] = report;
+    const dropsEarlier =
+      earlier.hasOthers ||
+      [...earlier.marks].some(
+        ([row, { text }]) => !isSame(text, cellOf(row, column)) && !isSame(text, entered.get(row)),
+      );
+    const fixedRows = new Set(sheet.fixedRows);
+    const rows = table.rows.filter((row) => fixedRows.has(row) || entered.has(row));
     const cells = rows.map((row) =>
       sheet.written.map((index) => (index === column && entered.get(row)) || (row.cells[index] ?? '')),
     );
     const empty = students.filter((row) => !entered.has(row) && cellOf(row, column) === '').length;
     const counts = { entered: entered.size, kept: students.length - entered.size - empty, empty };
-    return { csv: formatTable(table, cells), zip: zipSync(files), counts, problems, notices };
+    return { csv: formatTable(table, cells), zip: zipSync(files), counts, dropsEarlier, problems, notices };
   }
   return { platform, title: cellOf(header, column), maximum, fill };
 }

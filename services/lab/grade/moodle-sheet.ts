@@ -67,8 +67,11 @@ export function readMoodleSheet(
     students,
     column,
     written: [...header.cells.keys()],
+    idColumn: 0,
+    // The importer expects the titles in the first line.
+    fixedRows: rows.slice(rows.indexOf(header)),
     maximum,
-    findRows: createMatcher(sheet, column, authors),
+    ...createMatcher(sheet, column, authors),
     // Moodle reads the participant or the group from the second part of the name. The default group has no id.
     packReport: ({ name, id }, report) =>
       id === '' ? {} : { [`${wordsOf(name).join(' ')}_${id}_assignsubmission_file_feedback.txt`]: report },
@@ -93,6 +96,7 @@ function findMarks(
   }
 
   function findCandidates(): readonly number[] {
+    if (grades.length > 0 && titledMaximum !== undefined) return grades;
     const titled = [...grades, titledMaximum];
     const beforeNumbers = columns.filter(
       (column) =>
@@ -140,7 +144,7 @@ function createMatcher(
   { header, students, refuse }: Worksheet,
   marksColumn: number,
   authors: readonly Author[],
-): Sheet['findRows'] {
+): Pick<Sheet, 'findRows' | 'findReaders'> {
   const byId = Map.groupBy(students, idOf);
   const byText = header.cells
     .slice(0, marksColumn)
@@ -167,6 +171,13 @@ function createMatcher(
 
   function matchGroup(author: Author, column: number): Match {
     const rows = findNamed(author, column);
+    const lost = authors.find(
+      (other) => parseNumber(other.name) === parseNumber(author.name) && findNamed(other, column).length === 0,
+    );
+    if (lost !== undefined && rows.length > 0)
+      return {
+        doubt: `a spreadsheet may have changed the group ${lost.name} into ${author.name}`,
+      };
     const names = [...new Set(rows.map((row) => `"${cellOf(row, column)}"`))];
     return names.length > 1 ? { doubt: `its name fits the groups ${formatAll(names)}` } : { rows };
   }
@@ -184,5 +195,16 @@ function createMatcher(
     return fits ? { rows: [row] } : { doubt: `its id is in line ${row.line}, but the name there is "${listed}"` };
   }
 
-  return groupColumn === undefined ? matchStudent : (author) => matchGroup(author, groupColumn);
+  return {
+    findRows: groupColumn === undefined ? matchStudent : (author) => matchGroup(author, groupColumn),
+    findReaders(file) {
+      const [name, id] = file.split('_');
+      if (groupColumn === undefined) return byId.get(id) ?? [];
+      // The file has only the words of the group's name, which several groups may share.
+      const author = authors.find((each) => each.id === id);
+      return author === undefined
+        ? students.filter((row) => wordsOf(toFileName(cellOf(row, groupColumn))).join(' ') === name)
+        : findNamed(author, groupColumn);
+    },
+  };
 }

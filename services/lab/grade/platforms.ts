@@ -19,6 +19,8 @@ export interface Submission {
   readonly name: string;
   /** What the lecturer should know about the submission, as clauses without a full stop. */
   readonly remarks: readonly string[];
+  /** Why `list` may have the wrong program, as a clause. Only a full score is then certain. */
+  readonly doubt?: string | undefined;
   /** The real path of the submission, if it is a folder outside a zip file. */
   readonly folder?: string;
   readonly platform?: Platform;

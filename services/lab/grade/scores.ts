@@ -10,6 +10,8 @@ export interface Grade {
   readonly results: readonly StageResult[];
   /** Why the check ended before its last stage. */
   readonly stopReason: string | undefined;
+  /** Why the score is not certain enough for a gradebook, as a clause. */
+  readonly whyNoMark?: string | undefined;
   readonly remarks?: readonly string[];
   readonly buildOutput?: string;
 }

@@ -15,11 +15,17 @@ export interface Sheet {
   readonly column: number;
   /** The indexes of the columns that the filled file has. */
   readonly written: readonly number[];
+  /** The index of the cell that identifies a student. It is the same in the filled file. */
+  readonly idColumn: number;
+  /** The rows that the filled file has even if no mark is entered in them. */
+  readonly fixedRows: readonly Row[];
   /** The most points, as the file writes them. */
   readonly maximum: string;
   findRows(author: Author): Match;
   /** The files for the upload of feedback, by their names. There is none if the platform cannot take a report. */
   packReport(author: Author, report: Uint8Array): Files;
+  /** The students who get a file of `packReport`. */
+  findReaders(file: string): readonly Row[];
 }
 
 /** `rows` are those with the id of one student. */

@@ -1,4 +1,5 @@
 /** The two files that go back to Moodle or Canvas. They are written beside the gradebook, which stays as it is. */
+import { lstatSync, readFileSync } from 'node:fs';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { locateReportFile, writeReportFile } from '../check/report-file.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
@@ -8,11 +9,15 @@ import { type GradebookOptions, type Mark, readGradebook } from './gradebook.ts'
 import type { Submission } from './platforms.ts';
 
 const maxGradebookBytes = 50e6;
-/** An upload of reports also counts as a change. */
-const moodleAdvice =
-  'Moodle skips each student whose record has changed since the download. So keep this order, and download the worksheet again before you grade again.';
+const advice = {
+  // An upload of reports also counts as a change.
+  Moodle:
+    'Moodle skips each student whose record has changed since the download. So keep this order, and download the worksheet again before you grade again.',
+  Canvas:
+    'Canvas overwrites the marks of the students in this file. If you have marked one of them since the export, export and grade again.',
+};
 
-type Paths = Readonly<Record<'gradebook' | 'csv' | 'zip', string>>;
+type Paths = Readonly<Record<'gradebook' | 'csv' | 'zip' | 'oldCsv' | 'oldZip', string>>;
 
 interface UploadPaths {
   readonly typed: Paths;
@@ -21,9 +26,24 @@ interface UploadPaths {
 
 /** `submitted` is the real path of the students' files. */
 export function locateUploads(gradebook: string, submitted: string): UploadPaths {
-  const [csv, zip] = [`${stemOf(gradebook)}-filled.csv`, `${stemOf(gradebook)}-feedback.zip`];
-  const locate = (path: string): string => locateReportFile(path, submitted);
-  return { typed: { gradebook, csv, zip }, real: { gradebook: locate(gradebook), csv: locate(csv), zip: locate(zip) } };
+  const stem = stemOf(gradebook);
+  const listPaths = (locate: (path: string) => string): Paths => ({
+    gradebook: locate(gradebook),
+    csv: locate(`${stem}-filled.csv`),
+    zip: locate(`${stem}-feedback.zip`),
+    oldCsv: locate(`${stem}-filled-old.csv`),
+    oldZip: locate(`${stem}-feedback-old.zip`),
+  });
+  return { typed: listPaths((path) => path), real: listPaths((path) => locateReportFile(path, submitted)) };
+}
+
+/** `path` is a real path, so a link in its place may come from a submission. */
+export function readEarlierFile(path: string): Buffer | undefined {
+  try {
+    return lstatSync(path, { throwIfNoEntry: false })?.isFile() ? readFileSync(path) : undefined;
+  } catch (error) {
+    throw usageFailure(`${path} cannot be read: ${reasonOf(error)}`);
+  }
 }
 
 interface Uploads {
@@ -45,15 +65,25 @@ export async function openUploads(
     throw usageFailure(`${typed.gradebook} cannot be read: ${reasonOf(error)}`);
   }
   const { platform, title, maximum, fill } = await readGradebook(bytes, typed.gradebook, options, submissions);
+  const [oldCsv, oldZip] = [real.csv, real.zip].map(readEarlierFile);
   return {
     write(marks) {
-      const { csv, zip, counts, problems, notices } = fill(marks);
+      const { csv, zip, counts, dropsEarlier, problems, notices } = fill(marks, oldCsv && { csv: oldCsv, zip: oldZip });
+      if (dropsEarlier && oldCsv) writeReportFile(real.oldCsv, oldCsv);
+      if (dropsEarlier && oldZip) writeReportFile(real.oldZip, oldZip);
       writeReportFile(real.csv, csv);
       writeReportFile(real.zip, zip);
       const summary = [
+        ...(dropsEarlier
+          ? [`The last run wrote marks that the new ${typed.csv} does not have. Its file is now ${typed.oldCsv}.`]
+          : []),
         `Column "${title}" (${pluralise(maximum, 'point')}): ${pluralise(counts.entered, 'mark')} entered, ${counts.kept} kept, ${counts.empty} left empty.`,
-        `Upload to ${platform}: first ${typed.csv} with the marks, and then ${typed.zip} with the reports.`,
-        ...(platform === 'Moodle' ? [moodleAdvice] : []),
+        ...(counts.entered === 0
+          ? ['There is no new mark to upload.']
+          : [
+              `Upload to ${platform}: first ${typed.csv} with the marks, and then ${typed.zip} with the reports.`,
+              advice[platform],
+            ]),
       ];
       return { notices: [...notices, ...summary], problems };
     },

@@ -12,7 +12,7 @@ import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
 import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
-import { formatTextReport } from '../../check/reports.ts';
+import { formatTextReport, hasMark } from '../../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../../check/stages.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { findWantedFile, listNamedFolders } from '../../grade/find-program.ts';
@@ -20,7 +20,7 @@ import { gradeSubmission } from '../../grade/grade-submission.ts';
 import type { Mark } from '../../grade/gradebook.ts';
 import { formatCsvHeader, formatCsvRow, type Grade, noteOf } from '../../grade/scores.ts';
 import { type Layout, layouts, openSubmissions } from '../../grade/submissions.ts';
-import { locateUploads, openUploads } from '../../grade/uploads.ts';
+import { locateUploads, openUploads, readEarlierFile } from '../../grade/uploads.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseTimeoutOption } from '../../options.ts';
 import { refuseToOverwrite } from '../../output.ts';
@@ -80,7 +80,7 @@ export function registerGrade(program: Command): void {
     )
     .option(
       '--time-limit <duration>',
-      'real time for one submission; unfinished stages get no point (default: 5min)',
+      'real time for one submission; an unfinished check gives no mark (default: 5min)',
       parseTimeoutOption,
     );
   addSharedOptions(command, 'random').action(gradeAll);
@@ -119,12 +119,22 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     const replayCommandOf = reveal
       ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
       : undefined;
-    return formatTextReport({ assignment: name, stopReason, replayCommandOf, ...rest });
+    return formatTextReport({
+      assignment: name,
+      stopReason,
+      replayCommandOf,
+      ...rest,
+      whyNoMark: uploadPaths && rest.whyNoMark,
+    });
   }
 
   function writeReport(reportFolder: string, grade: Grade): void {
+    const file = join(reportFolder, `${grade.submission}.txt`);
     try {
-      writeReportFile(join(reportFolder, `${grade.submission}.txt`), formatReport(grade));
+      // The mark of an earlier run stays, and so does its report.
+      const earlier = uploadPaths && grade.whyNoMark !== undefined && readEarlierFile(file);
+      if (earlier && hasMark(earlier.toString())) return;
+      writeReportFile(file, formatReport(grade));
     } catch (error) {
       console.error(printable(reasonOf(error)));
       process.exitCode = exitCodes.failed;
@@ -166,7 +176,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
       });
       showProgress('');
       if (interrupted.aborted) break;
-      const { submission, results, outcome, buildOutput } = grade;
+      const { submission, results, outcome, buildOutput, whyNoMark } = grade;
       const { score, maxScore } = scoreOf(results);
       const note = noteOf(grade);
       if (outcome === 'broke-off') {
@@ -175,10 +185,9 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         );
         process.exitCode = exitCodes.failed;
       } else if (uploads !== undefined) {
-        // The cause may be on the lecturer's side, such as a missing module.
-        const failsAtStart = score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
-        const share = outcome === 'not-started' || failsAtStart ? undefined : score / (maxScore || 1);
-        marks.push({ submission: each, share, report: formatReport(grade) });
+        const result =
+          whyNoMark === undefined ? { share: score / (maxScore || 1), report: formatReport(grade) } : { whyNoMark };
+        marks.push({ submission: each, ...result });
       }
       addToTable(formatCsvRow(grade, firstSeed));
       if (reports !== undefined) writeReport(reports, grade);

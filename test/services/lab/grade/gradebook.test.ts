@@ -15,15 +15,19 @@ import {
 import { zip } from '../../../programs/zip.ts';
 
 /** `shares` has the names of the export's files, and the part of the points that each one's submission gets. */
-async function fill(shares, exported, column?, replace = false) {
+async function fill(shares, exported, column?, replace = false, earlier = undefined) {
   const path = join(temporaryFolder(), 'export.zip');
   writeFileSync(path, zip(Object.fromEntries(Object.keys(shares).map((name) => [name, '']))));
   const { submissions, close } = await openSubmissions(path);
   close();
   const { title, fill } = await readGradebook(Buffer.from(exported), 'grades.csv', { column, replace }, submissions);
   const shareOf = ({ name }) => Object.entries(shares).find(([file]) => file.replace('LATE_', '').startsWith(name))[1];
-  const marks = submissions.map((submission) => ({ submission, share: shareOf(submission), report: submission.name }));
-  return { title, ...fill(marks) };
+  const marks = submissions.map((submission) =>
+    shareOf(submission) === undefined
+      ? { submission, whyNoMark: 'it cannot start' }
+      : { submission, share: shareOf(submission), report: submission.name },
+  );
+  return { title, ...fill(marks, earlier) };
 }
 
 describe('Moodle', () => {
@@ -123,6 +127,8 @@ describe('Moodle', () => {
     [['Ramp;D 1_7'], ['R&D_1', 'R&D_2'], { 1: 10 }, /^$/],
     [['111_7', 'B_8'], ['1/11', '11/1', 'B'], { 3: 10 }, /"1\/11" and "11\/1"/],
     [['A_7', 'A_9', 'B_8'], ['A', 'A', 'B'], { 3: 10 }, /^A_7.*A_9.* also fits line 2/],
+    [['1.1_71', '1.10_80', '1.2_72'], ['1.1', '1.1', '1.2'], { 3: 10 }, /changed the group 1\.10 into 1\.1/],
+    [['1.1_71', '1.10_80'], ['1.1', '1.10'], { 1: 10, 2: 10 }, /^$/],
     [['Default group'], ['Default group', 'B'], { 1: 10 }, /^Default group.* gets no report/],
   ])('the submissions %j of the groups %j give %j', async (authors, groups, marks, says) => {
     const { csv, problems, notices } = await fill(from(...authors), withGroups(...groups));
@@ -146,11 +152,29 @@ describe('Moodle', () => {
     expect(csv).toContain('已提交,100,100.00');
   });
 
+  test('takes the column that Moodle reads, beside an added column of numbers', async () => {
+    const exported = `Identifier,Full name,${lastTitles},Week\nParticipant 1,Ana,,100,Yes,-,,6\n`;
+    expect(importMoodleGrades((await fill(from('Ana_1'), exported)).csv, english, 100)).toEqual({ 1: 100 });
+  });
+
+  test("a run with only the late work keeps the other groups' marks and reports", async () => {
+    const exported = withGroups('Team A', 'Team B');
+    const { csv, zip } = await fill(
+      from('Team B_1'),
+      exported,
+      undefined,
+      false,
+      await fill(from('Team A_2'), exported),
+    );
+    expect(importMoodleGrades(csv, english, 10)).toEqual({ 1: 10, 2: 10 });
+    expect(importMoodleFeedback(zip).map(([id]) => id)).toEqual(['1', '2']);
+  });
+
   test('asks which of two columns is meant', async () => {
     const exported =
-      'Identifier,Full name,Grade,Maximum grade,Viva,Viva out of\nParticipant 1,Ana,,100,4,5\nParticipant 2,Bea,,100,3,5\n';
-    await expect(fill(from('Ana_1'), exported)).rejects.toThrow(/"Grade" and "Viva".*--column "Grade"/);
-    expect((await fill(from('Ana_1'), exported, 'Grade')).csv).toBe(exported.replace(',,', ',100,'));
+      'Identifier,Full name,Note,Note maximale,Viva,Viva out of\nParticipant 1,Ana,,100,4,5\nParticipant 2,Bea,,100,3,5\n';
+    await expect(fill(from('Ana_1'), exported)).rejects.toThrow(/"Note" and "Viva".*--column "Note"/);
+    expect((await fill(from('Ana_1'), exported, 'Note')).csv).toBe(exported.replace(',,', ',100,'));
   });
 
   test.each(['', 'sep=;\n', 'Lab 6, marks;;;\n\n', 'Course 1\nLab 6;2027\n'])(
@@ -194,7 +218,7 @@ describe('Canvas', () => {
 "Roe, Dan",34,010,droe,B,,,EX,
 "Poe, Eve",35,011,epoe,B,,,,
 `;
-  const expected = { 71: { 31: '10', 32: '2.5', 33: '0', 34: 'EX' } };
+  const expected = { 71: { 31: '10', 32: '2.5', 33: '0' } };
 
   test('gets the grades of one assignment, and a report that the student can open', async () => {
     const { csv, zip, problems } = await fill(shares, gradebook, 'lab 6, ring', true);
@@ -212,7 +236,33 @@ describe('Canvas', () => {
 
   test('names the only assignment, which may be another lab, and keeps its marks', async () => {
     const exported = 'Student,ID,Section,Lab 5 (70)\nPoints Possible,,,5.00\nAna,31,A,4.00\n';
-    expect(await fill(shares, exported)).toMatchObject({ title: 'Lab 5 (70)', csv: exported });
+    expect(await fill(shares, exported)).toMatchObject({ title: 'Lab 5 (70)', csv: exported.replace(/Ana.*\n/, '') });
+  });
+
+  test('an empty cell would remove a newer mark, and that of its group, so the file has none', async () => {
+    const exported =
+      'Student,ID,Section,Lab 5 (70),Lab 6 (71)\nPoints Possible,,,5,10\nAna,31,A,,\nBea,32,A,,\nChen,33,A,,\n';
+    const upload = (csv) => importCanvasGrades(csv, { 70: { 31: '4' }, 71: { 33: '7' } }, [['31', '32']]);
+    expect(upload(exported.replace('31,A,,', '31,A,,10'))).toEqual({ 70: {}, 71: {} });
+    const { csv } = await fill({ 'team_31_900_ring.py': 1 }, exported, 'Lab 6');
+    expect(upload(csv)).toEqual({ 70: { 31: '4' }, 71: { 31: '10', 32: '10', 33: '7' } });
+  });
+
+  test.each([
+    ['another assignment', '(71)', '(72)'],
+    ['another maximum', '10.00', '20.00'],
+    ['a newer mark', '4.00,,', '4.00,6,'],
+  ])("the last run's mark does not go into a gradebook with %s", async (_, text, replacement) => {
+    const first = await fill({ 'gil_31_900_ring.py': 1 }, gradebook, 'Lab 6, ring');
+    const second = await fill(
+      { 'li_33_903_ring.py': 1 },
+      gradebook.replace(text, replacement),
+      'Lab 6, ring',
+      true,
+      first,
+    );
+    expect(second).toMatchObject({ dropsEarlier: true, csv: expect.not.stringContaining('Ana') });
+    expect(importCanvasFeedback(second.zip, files).map(([user]) => user)).toEqual(['33']);
   });
 
   test('counts the members of a group who get no mark', async () => {

@@ -3,11 +3,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import fc from 'fast-check';
+import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
-import { importMoodleFeedback, readCsv } from '../../../programs/importers.ts';
+import { importCanvasGrades, importMoodleFeedback, importMoodleGrades, readCsv } from '../../../programs/importers.ts';
 import { zip } from '../../../programs/zip.ts';
 
 const names = [
@@ -34,14 +35,20 @@ const student = fc.record({
   group: fc.nat(groups.length - 1),
   old: fc.constantFrom('', '', '', '', '0', '7', '10', 'absent', 'EX'),
   extra: fc.constantFrom('', '3', 'said "no",\nthen; left', ...names, ...groups),
+  /** A mark that the lecturer gives on the platform after the export. */
+  byHand: fc.constantFrom(undefined, undefined, '3.5'),
+  /** The run whose command starts the program. */
+  run: fc.nat(1),
   /** The points of each attempt. A program with `null` cannot start. */
   attempts: fc.array(fc.option(fc.nat(10)), { maxLength: 3 }),
 });
 
 const course = fc.record({
-  kind: fc.constantFrom('students', 'groups', 'Canvas'),
+  kind: fc.constantFrom('students', 'groups', 'Canvas', 'Canvas groups'),
   students: fc.array(student, { minLength: 1, maxLength: 8 }),
   language: fc.constantFrom(...Object.values(titles)),
+  replace: fc.boolean(),
+  exportsAgain: fc.boolean(),
   hasViva: fc.boolean(),
   separator: fc.constantFrom(',', ';', '\t'),
   top: fc.constantFrom('', '\uFEFF', 'Lab 6\n\n'),
@@ -97,46 +104,106 @@ function exportCanvas({ students }) {
   };
 }
 
+/** In a group of Canvas, one member submits, and all have the same mark. */
+function shareInGroups(students) {
+  return students.map((each) => {
+    const first = students.find(({ group }) => group === each.group);
+    return first === each ? each : { ...each, old: first.old, byHand: first.byHand, attempts: [] };
+  });
+}
+
+async function openCourse(drawn, path: string) {
+  const isCanvas = drawn.kind.startsWith('Canvas');
+  const exported = isCanvas ? exportCanvas(drawn) : exportMoodle(drawn);
+  fc.pre(Object.keys(exported.files).length > 0);
+  writeFileSync(path, zip(exported.files));
+  const { submissions, close } = await openSubmissions(path, {
+    wanted: 'ring.py',
+    layout: isCanvas ? 'canvas' : undefined,
+  });
+  const marks = await Array.fromAsync(submissions, async (submission) => {
+    const program = submission.list().find(({ name }) => name === 'ring.py');
+    const score = JSON.parse(await readText(program.read()));
+    return score === null ? withoutMark({ submission }) : { submission, share: score / 10, report: submission.name };
+  });
+  close();
+
+  function read(rows, replace = false) {
+    const lines = rows.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(drawn.separator));
+    const open = (column?: string) =>
+      readGradebook(Buffer.from(drawn.top + lines.join('\r\n')), 'grades.csv', { column, replace }, submissions);
+    return open().catch((error) => {
+      expect(error.message).toContain('--column');
+      return open(exported.title);
+    });
+  }
+  return { ...exported, isCanvas, marks, read };
+}
+
+const withoutMark = ({ submission }) => ({ submission, whyNoMark: 'it cannot start' });
+
 test('a score goes into its own empty cell, all other cells stay, and a second grading changes nothing', async () => {
   const path = join(temporaryFolder(), 'export.zip');
   const property = fc.asyncProperty(course, async (drawn) => {
-    const { kind, separator, top } = drawn;
-    const { files, rows, scores, title, select } = kind === 'Canvas' ? exportCanvas(drawn) : exportMoodle(drawn);
-    fc.pre(Object.keys(files).length > 0);
-    writeFileSync(path, zip(files));
-    const { submissions, close } = await openSubmissions(path, {
-      wanted: 'ring.py',
-      layout: kind === 'Canvas' ? 'canvas' : undefined,
-    });
-    const marks = await Array.fromAsync(submissions, async (submission) => {
-      const score = JSON.parse(
-        await readText(
-          submission
-            .list()
-            .find(({ name }) => name === 'ring.py')
-            .read(),
-        ),
-      );
-      return { submission, share: score === null ? undefined : score / 10, report: submission.name };
-    });
-    close();
+    const { rows, scores, select, isCanvas, marks, read } = await openCourse(drawn, path);
+    const first = (await read(rows)).fill(marks);
+    const expected = rows.map((row, i) => row.with(4, row[4] || `${scores[i] ?? ''}`));
+    const entered = expected.filter((row, i) => row[4] !== rows[i][4]);
+    expect(readCsv(first.csv, drawn.separator)).toEqual(
+      (isCanvas ? [...rows.slice(0, 2), ...entered] : expected).map(select),
+    );
+    expect(first.counts.entered).toBe(entered.length);
+    for (const [id, , report] of importMoodleFeedback(first.zip)) expect(report).toContain(`_${id}_`);
+    const second = (await read(expected)).fill(marks, first);
+    expect(second).toMatchObject({ counts: { entered: 0 }, dropsEarlier: false });
+    expect(readCsv(second.csv, drawn.separator)).toEqual((isCanvas ? rows.slice(0, 2) : expected).map(select));
+  });
+  await fc.assert(property, { numRuns: 200 });
+});
 
-    async function grade(text: string) {
-      const read = (column?: string) => readGradebook(Buffer.from(text), 'grades.csv', { column }, submissions);
-      const gradebook = await read().catch((error) => {
-        expect(error.message).toContain('--column');
-        return read(title);
-      });
-      return gradebook.fill(marks);
+test('after two runs and marks given by hand, an import loses no mark, and changes only those that were graded', async () => {
+  const path = join(temporaryFolder(), 'export.zip');
+  // Canvas reads no tabs.
+  const courses = course.filter(({ separator }) => separator !== '\t');
+  const property = fc.asyncProperty(courses, async (drawn) => {
+    const { kind, replace, exportsAgain, language, separator } = drawn;
+    const students = kind === 'Canvas groups' ? shareInGroups(drawn.students) : drawn.students;
+    const { rows, scores, isCanvas, marks, read } = await openCourse({ ...drawn, students }, path);
+    const top = rows.length - students.length;
+    const current = students.map(({ old, byHand }) => byHand ?? old);
+    const latest = exportsAgain ? rows.map((row, i) => (i < top ? row : row.with(4, current[i - top]))) : rows;
+    const marksOf = (run) => marks.map((mark, i) => (students[i].run === run ? mark : withoutMark(mark)));
+    const first = (await read(rows)).fill(marksOf(0));
+    const second = (await read(latest, replace)).fill(replace ? marks : marksOf(1), first);
+
+    function upload(): readonly string[] {
+      if (!isCanvas) {
+        const titles = { identifier: language[0], grade: language[4], modified: 'Notes', participant: language[6] };
+        const grades = importMoodleGrades(second.csv, { ...titles, decimalMark: ',' }, 10, separator);
+        // Moodle skips a record that has changed since the download.
+        return students.map(({ byHand }, i) => (byHand && !exportsAgain ? byHand : `${grades[i + 1] ?? current[i]}`));
+      }
+      const ids = students.map((_, i) => `${310 + i}`);
+      const teams = kind === 'Canvas groups' ? [...Map.groupBy(ids, (_, i) => students[i].group).values()] : [];
+      const before = Object.fromEntries(ids.map((id, i) => [id, current[i]]).filter(([, mark]) => mark !== ''));
+      const after = importCanvasGrades(second.csv, { 70: { ...before }, 71: before }, teams);
+      expect(after[70]).toEqual(before);
+      return ids.map((id) => after[71][id] ?? '');
     }
 
-    const lines = rows.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(separator));
-    const first = await grade(top + lines.join('\r\n'));
-    const expected = rows.map((row, i) => row.with(4, row[4] || `${scores[i] ?? ''}`));
-    expect(readCsv(first.csv, separator)).toEqual(expected.map(select));
-    expect(first.counts.entered).toBe(rows.filter((row, i) => row[4] !== expected[i][4]).length);
-    for (const [id, , report] of importMoodleFeedback(first.zip)) expect(report).toContain(`_${id}_`);
-    expect(await grade(first.csv)).toMatchObject({ csv: first.csv, counts: { entered: 0 } });
+    const expected = students.map(({ group, byHand }, i) => {
+      const submitter = kind === 'Canvas groups' ? students.findIndex((each) => each.group === group) : i;
+      const [score, cell] = [`${scores[top + submitter] ?? ''}`, latest[top + i][4]];
+      const isEntered = score !== '' && (cell === '' || (replace && cell !== 'EX' && cell !== score));
+      // No file can protect a mark in Canvas that is newer than the last export, if its student is graded too.
+      return isEntered && (isCanvas || exportsAgain || !byHand) ? score : current[i];
+    });
+    expect(upload()).toEqual(expected);
+    const reportsOf = ({ zip }) => Object.keys(unzipSync(zip));
+    const reportsInOneRun = async (table) => reportsOf((await read(table, replace)).fill(marks));
+    const onlyEmpty = latest.map((row, i) => (i < top || row[4] === '' ? row : row.with(4, 'EX')));
+    expect(reportsOf(second)).toEqual(expect.arrayContaining(await reportsInOneRun(onlyEmpty)));
+    expect(await reportsInOneRun(latest)).toEqual(expect.arrayContaining(reportsOf(second)));
   });
   await fc.assert(property, { numRuns: 200 });
 });

@@ -1,0 +1,127 @@
+/** `grade` enters only the marks that are certain, and a second run loses none. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { importCanvasGrades } from '../../../programs/importers.ts';
+import { writeFiles } from '../../../programs/messy-class.ts';
+import { hasPython } from '../../../programs/released.ts';
+import { python } from '../../../programs/solutions.ts';
+import { createWorkspace } from '../../../programs/workspace.ts';
+
+const lab = `lockstep-assignment: 1
+name: lab
+workload: election
+stages: [{ name: two, points: 3, seeds: 1, scenario: { nodes: 2 }, check: [election.agreement] }]
+`;
+const right = 'from lockstep import Node, run\nclass P(Node):\n    def on_init(self): self.follow(2)\nrun(P)\n';
+const wrong = right.replace('2', 'self.id');
+const guardsRing = `import { Node, run } from './lockstep.mjs';
+class P extends Node {
+  onInit() {
+    this.choose();
+  }
+  onSuspect(peer) {
+    this.ring = this.ring.filter((id) => id !== peer);
+    this.choose();
+  }
+  choose() {
+    if (!this.ring || this.ring.length === 0) return;
+    this.follow(Math.max(...this.ring));
+  }
+}
+run(P);
+`;
+const moodle = (...marks) =>
+  `Identifier,Full name,Grade,Maximum grade\n${marks.map((mark, i) => `Participant ${i + 1},${['Ana', 'Bea'][i]},${mark},10\n`).join('')}`;
+const canvas = (...marks) =>
+  `Student,ID,Section,Lab (7)\nPoints Possible,,,10\n${marks.map((mark, i) => `Student ${i},${311 + i},A,${mark}\n`).join('')}`;
+const ana = 'Ana_1_assignsubmission_file';
+
+function createClass(gradebook: string, files) {
+  const { folder, lockstep, read } = createWorkspace({ 'lab/assignment.yaml': lab, 'grades.csv': gradebook });
+  writeFiles(join(folder, 'class'), files);
+  async function grade(flags = [], command = [python, '-S', 'ring.py']) {
+    const result = await lockstep(
+      'grade',
+      './lab',
+      'class',
+      '--jobs',
+      '1',
+      '--gradebook',
+      'grades.csv',
+      ...flags,
+      '--',
+      ...command,
+    );
+    const reports = Object.values(unzipSync(readFileSync(join(folder, 'grades-feedback.zip'))));
+    return { ...result, filled: read('grades-filled.csv'), reports: reports.map((bytes) => strFromU8(bytes)) };
+  }
+  return { folder, read, grade };
+}
+
+describe.runIf(hasPython)('a class', () => {
+  test('with numbered files in Canvas gets no lower mark from a guess', async () => {
+    const { grade } = createClass(canvas('', '', ''), {
+      'gil_311_901_ring.py': right,
+      'gil_311_902_ring-2.py': 'print("the second part")',
+      'ng_312_903_ring.py': wrong,
+      'ng_312_950_ring-1.py': right,
+      'roy_313_904_lab6-1.py': right,
+      'roy_313_905_lab6-2.py': wrong,
+    });
+    const { code, err, filled, reports } = await grade(['--layout', 'canvas']);
+    expect([code, importCanvasGrades(filled), reports.length]).toEqual([1, { 7: { 311: '10', 312: '10' } }, 2]);
+    expect(err).toMatch(/roy_313 gets no mark.*lab6-1\.py, lab6-2\.py/);
+  });
+
+  test('in two languages is graded in two runs, and a program may guard the ring that it gets', async () => {
+    const { grade, read } = createClass(moodle('', ''), {
+      [`${ana}/ring.py`]: right,
+      'Bea_2_assignsubmission_file/ring.mjs': guardsRing,
+    });
+    const [flags, full] = [['--reports', 'feedback'], expect.stringContaining('3 of 3 points')];
+    expect(await grade(flags)).toMatchObject({ code: 1, filled: moodle(10, ''), reports: [full] });
+    expect(read('feedback/Bea_2_assignsubmission_file.txt')).toMatch(/^lab: no mark(?!.*points)/s);
+    expect(await grade(flags, [process.execPath, 'ring.mjs'])).toMatchObject({
+      code: 0,
+      filled: moodle(10, 10),
+      reports: [full, full],
+    });
+    expect(read(`feedback/${ana}.txt`)).toEqual(full);
+  });
+
+  test('gets no mark from a check that reaches its time limit', async () => {
+    const { grade } = createClass(moodle(''), { [`${ana}/ring.py`]: `while True: pass\n${right}` });
+    expect(await grade(['--time-limit', '50ms'])).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/no mark.*time limit/),
+      filled: moodle(''),
+      reports: [],
+    });
+  });
+
+  test('keeps a penalty if the lecturer follows the advice for late work', async () => {
+    const { folder, grade } = createClass(canvas(6, 0), {
+      'gil_311_901_ring.py': right,
+      'ng_LATE_312_950_ring.py': right,
+    });
+    expect((await grade()).err).toMatch(/clear its cell.*--replace.*by hand/);
+    writeFiles(folder, { 'grades.csv': canvas(6, '') });
+    expect(importCanvasGrades((await grade()).filled, { 7: { 311: '6', 312: '0' } })).toEqual({
+      7: { 311: '6', 312: '10' },
+    });
+  });
+
+  test("is told of a second version of a program, and of the last run's other mark", async () => {
+    const { folder, grade, read } = createClass(moodle(''), {
+      [`${ana}/ring.py`]: wrong,
+      [`${ana}/ring_v2.py`]: right,
+    });
+    writeFiles(folder, { 'grades-filled.csv': moodle(7) });
+    const { out, err, filled } = await grade();
+    expect(out).toContain('not used: ring_v2.py');
+    expect(err).toContain('grades-filled-old.csv');
+    expect([filled, read('grades-filled-old.csv')]).toEqual([moodle(0), moodle(7)]);
+  });
+});
