@@ -36,7 +36,7 @@ export const beyondPanicLimit = 'a correction beyond the panic limit was refused
 /** Chooses how to apply a correction of `by`. Returns `undefined` if it exceeds the panic limit. */
 export function planCorrection(s: SyncState, by: Duration, policy: CorrectionPolicy): Adjustment | undefined {
   const isEarly = s.updates < policy.stepsWithin;
-  if (magnitude(by) > earlyPanicLimit) return undefined;
+  if (!Number.isFinite(by) || magnitude(by) > earlyPanicLimit) return undefined;
   if (s.leading) {
     // A leader has no followers until it completes its first round. After that it must slew, so that they can track it.
     if (s.status !== 'synchronized' && isEarly) return { how: 'step', by };

@@ -71,9 +71,13 @@ export function slewEndsAt(d: CorrectionState, raw: RawTime): RawTime | undefine
   return raw < end ? end : undefined;
 }
 
-/** Changes the target. An unfinished slew continues; only a step is applied at once. */
+/**
+ * Changes the target. An unfinished slew continues; only a step is applied at once. An adjustment that is not finite
+ * changes nothing: no later one could undo it, and the frequency even survives a restart.
+ */
 export function applyAdjustment(d: CorrectionState, raw: RawTime, adjustment: Adjustment): CorrectionState {
   const { by } = adjustment;
+  if (!Number.isFinite(by + (adjustment.frequency ?? 0) + (adjustment.how === 'slew' ? adjustment.rate : 0))) return d;
   const frequency = ppm(Math.min(Math.max(adjustment.frequency ?? d.frequency, -maxFrequency), maxFrequency));
   const now = { ...d, since: raw, frequency };
   if (adjustment.how === 'step')

@@ -20,10 +20,12 @@ interface FitEstimate {
   readonly ahead: number;
 }
 
-/** Fits a line to the recent exchanges. Returns `undefined` before the first exchange. */
+/** Fits a line to the recent exchanges. Returns `undefined` if they give none. */
 export function fitLine(discipline: DisciplineDescriptor, { exchanges, expected }: Track): FittedLine | undefined {
-  return isNonEmpty(exchanges) ? discipline.fit(exchanges, expected) : undefined;
+  return isNonEmpty(exchanges) ? ifFinite(discipline.fit(exchanges, expected)) : undefined;
 }
+const ifFinite = (line: FittedLine): FittedLine | undefined =>
+  Number.isFinite(line.ahead + line.rate + line.margin) ? line : undefined;
 const isNonEmpty = <T>(list: readonly T[]): list is readonly [T, ...T[]] => list.length > 0;
 
 /**
@@ -38,7 +40,7 @@ export function evaluateFit(
   rho: Ppm,
   prediction?: Prediction,
 ): FitEstimate {
-  const line = prediction === undefined ? measured : withHoldover(discipline, measured, track, prediction);
+  const line = (prediction && ifFinite(withHoldover(discipline, measured, track, prediction))) ?? measured;
   const bounds = ageBounds(track.bounds, now, rho);
   const fittedOffset = aheadAt(line, now);
   // Clamp the estimate to the guaranteed bounds. A new leader that is still learning the group's time may be wrong while

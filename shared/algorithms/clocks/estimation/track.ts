@@ -75,11 +75,14 @@ export const emptyTrack = (at: RawTime, expected: Ppm): Track => ({
   steady: undefined,
 });
 
-/** Adds an exchange. If it contradicts the current bounds, the track is reset. */
+/**
+ * Adds an exchange. The track is reset if the exchange contradicts the current bounds, or if our raw clock has gone back.
+ * The bounds alone do not show that if both clocks have jumped together.
+ */
 export function addExchange(track: Track, exchange: Exchange, rho: Ppm): Track {
   const { at } = exchange;
   const bounds = narrowBounds(track.bounds, exchange, rho);
-  if (bounds.low <= bounds.high) {
+  if (bounds.low <= bounds.high && at >= track.bounds.at) {
     const kept = track.exchanges.length < maxExchanges ? track.exchanges : track.exchanges.slice(1 - maxExchanges);
     const exchanges = kept.toSpliced(kept.length, 0, exchange);
     const nextProbation = exchanges.length === maxExchanges ? initialProbation : track.nextProbation;
