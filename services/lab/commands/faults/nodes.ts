@@ -5,6 +5,7 @@
 import type { Command } from 'commander';
 import { describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import type { NodeFault } from '../../../../shared/runtime/faults/types.ts';
+import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
@@ -136,6 +137,8 @@ async function injectNodeFault(
   const parsed = parseFaultCommand([commandName, name, ...args], { nodes: state.nodes, seed: 0 });
   if (!parsed.ok) throw usageFailure(parsed.error);
   await executeCommand(console, commandName, [name, ...args]);
-  const summary = commandName === 'crash' ? 'crashes' : describeNodeFault(parsed.command as NodeFault<string>);
-  return { fields: { verb: commandName, node: name, args }, text: `${name}: ${summary}` };
+  const fault = parsed.command as NodeFault<string>;
+  const summary = `${name}: ${commandName === 'crash' ? 'crashes' : describeNodeFault(fault)}`;
+  const repair = fault.verb === 'clock' && fault.fault.fault === 'step' && describeRepair(state, name, fault.fault.by);
+  return { fields: { verb: commandName, node: name, args }, text: repair ? `${summary}\n${repair}` : summary };
 }

@@ -22,7 +22,7 @@ export function ClockDialog({ node, onClose }: { readonly node: string; readonly
   function buildCommand(): OperatorCommand | undefined {
     const view = store.shown.peek()?.nodes.find(({ name }) => name === node);
     if (fault.value === 'freeze') return freezeCommand(node);
-    if (fault.value === 'step') return stepCommand(node, value.value);
+    if (fault.value === 'step') return stepCommand(node, value.value, store.shown.peek());
     return view && driftCommand(view, value.value);
   }
   return (

@@ -4,6 +4,7 @@
  *
  * This file has no view code and sends nothing.
  */
+import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 
 export interface OperatorCommand {
@@ -101,10 +102,12 @@ export function linkFaultCommand(
   };
 }
 
-export const stepCommand = (node: string, ms: number): OperatorCommand => ({
+export const stepCommand = (node: string, ms: number, state?: StateView): OperatorCommand => ({
   verb: 'step',
   args: [node, `${ms}ms`],
-  summary: `The raw clock of ${node} jumped by ${ms} ms`,
+  summary: [`The raw clock of ${node} jumped by ${ms} ms`, state && describeRepair(state, node, 1_000 * ms)]
+    .filter(Boolean)
+    .join('. '),
   undo: {
     label: 'Undo',
     command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The raw clock of ${node} jumped back` },
