@@ -232,6 +232,10 @@ it.each(phases)('a Berkeley leader that freezes at $second s does not move the g
     // The round in which the clock runs again may misread a minority, and the next round corrects that.
     const ends = { ...run, samples: [...since(run, second).slice(0, 1), ...run.samples.slice(-1)] };
     for (const name of followers) expect(movementOf(ends, name, second)).toBeLessThan(10_000);
+    const peaks = followers.map((name) => movementOf(run, name, second));
+    // One period of slewing at 5 % is 100 ms.
+    expect(Math.max(...peaks)).toBeLessThan(105_000);
+    expect(peaks.filter((us) => us > 10_000).length).toBeLessThanOrEqual(2);
     expect(run.bugs).toEqual([]);
   }
 });
