@@ -1,30 +1,23 @@
 /**
- * Writes out the arithmetic of a Berkeley round that takes the mean of all clocks, so that a student can check it by
+ * Writes out the arithmetic of a Berkeley round that takes the mean or the median of all clocks, so that a student can check it by
  * hand. That is the first round, and the one after a scramble. The leader logs it, and `up`, `demo` and `scramble` print it.
  */
 import type { HistoryEvent } from '../../shared/runtime/history.ts';
 
 /**
  * Returns the function to call with each event. That function returns `undefined` unless the event finishes a round.
- * For such an event it returns the sentences, or none if the round did not take the plain mean.
+ * For such an event it returns the sentences, or none if the round took another average, or did not record its clocks.
  */
 export function firstRoundExplainer(
   nameOf: (id: number) => string,
   { showsAdjustments = false } = {},
 ): (event: HistoryEvent) => readonly string[] | undefined {
-  /** By coordinator and peer: the offset that was read last. */
-  const offsetsUs = new Map<string, number>();
   return (event) => {
-    if (event.kind === 'berkeley.sampled') offsetsUs.set(`${event.node} ${event.of}`, event.offset);
     if (event.kind !== 'berkeley.round-finished') return undefined;
-    const { node, round, rule, averaged } = event;
-    if (rule !== 'mean') return [];
-    const clocks = averaged
-      .toSorted((a, b) => a - b)
-      .map((id) => ({ name: nameOf(id), us: id === node ? 0 : offsetsUs.get(`${node} ${id}`) }));
+    const { node, round, rule, counted, average } = event;
+    if ((rule !== 'mean' && rule !== 'median') || counted === undefined) return [];
     // The sum is calculated from the rounded offsets, so that it is exactly what a reader gets.
-    const terms = clocks.flatMap(({ name, us }) => (us === undefined ? [] : [{ name, tenths: Math.round(us / 100) }]));
-    if (terms.length < clocks.length) return [];
+    const terms = counted.map(({ of, offset }) => ({ name: nameOf(of), tenths: Math.round(offset / 100) }));
     const total = terms.reduce((sum, { tenths }) => sum + tenths, 0);
     const offsets = terms.map(({ name, tenths }) => `${name} ${formatSigned(tenths)}`).join(', ');
     const sum = terms
@@ -32,13 +25,15 @@ export function firstRoundExplainer(
         i === 0 ? formatTenths(tenths) : `${tenths < 0 ? '-' : '+'} ${formatTenths(Math.abs(tenths))}`,
       )
       .join(' ');
-    const mean = Math.sign(total) * Math.round(Math.abs(total) / terms.length);
-    const adjustments = terms.map(({ name, tenths }) => `${name} ${formatSigned(mean - tenths)}`).join(', ');
+    const result =
+      rule === 'mean' ? Math.sign(total) * Math.round(Math.abs(total) / terms.length) : Math.round(average / 100);
+    const working = rule === 'mean' ? `(${sum}) / ${terms.length} = ${formatTenths(total)} / ${terms.length} = ` : '';
+    const adjustments = terms.map(({ name, tenths }) => `${name} ${formatSigned(result - tenths)}`).join(', ');
     return [
       `Berkeley round ${round}: each clock minus ${nameOf(node)}'s clock, in ms: ${offsets}`,
-      `Berkeley round ${round}: the mean is (${sum}) / ${terms.length} = ${formatTenths(total)} / ${terms.length} = ${formatTenths(mean)} ms; every clock moves to the mean`,
+      `Berkeley round ${round}: the ${rule} is ${working}${formatTenths(result)} ms; every clock moves to the ${rule}`,
       ...(showsAdjustments
-        ? [`Berkeley round ${round}: each adjustment is the mean minus the offset, in ms: ${adjustments}`]
+        ? [`Berkeley round ${round}: each adjustment is the ${rule} minus the offset, in ms: ${adjustments}`]
         : []),
     ];
   };

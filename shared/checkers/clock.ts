@@ -11,7 +11,8 @@ import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } f
 import type { HistoryEvent } from '../runtime/history.ts';
 import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
 import { boundChecker } from './clock/bound.ts';
-import { convergenceChecker } from './clock/convergence.ts';
+import { convergenceCheckers } from './clock/convergence.ts';
+import { trackCountedClocks } from './clock/counted-clocks.ts';
 import { monotonicChecker } from './clock/monotonic.ts';
 import { progressChecker } from './clock/progress.ts';
 import type { Tallies } from './clock/tally.ts';
@@ -84,9 +85,10 @@ export class ClockChecker {
     const monotonic = monotonicChecker(segments, observer);
     const waits = setup && trackWaits(segments, observer, setup);
     const liveness = waits
-      ? [progressChecker(observer, waits), convergenceChecker(segments, hosts, observer, waits, gamma)]
+      ? [progressChecker(observer, waits), ...convergenceCheckers(segments, hosts, observer, waits, gamma)]
       : [];
-    const average = averageChecker(segments, hosts, observer, { configured: rule, gamma });
+    const countedClocks = trackCountedClocks(observer, { configured: rule, gamma });
+    const average = averageChecker(segments, hosts, observer, { configured: rule, gamma }, countedClocks);
     this.#invariants = combineCheckers([monotonic, ...liveness, average]);
     this.tallies = () => ({
       'clock.bound': this.bound.tallyOf('clock.bound'),
@@ -97,7 +99,13 @@ export class ClockChecker {
     this.#dispatcher = dispatcher;
     dispatcher.subscribe({
       observer,
-      route: routeTo([...observer.handlers, ...this.#invariants.handlers, ...(waits?.handlers ?? []), this.bound.on]),
+      route: routeTo([
+        ...observer.handlers,
+        ...this.#invariants.handlers,
+        ...(waits?.handlers ?? []),
+        countedClocks.on,
+        this.bound.on,
+      ]),
     });
   }
 

@@ -72,7 +72,11 @@ export const messageSchema = <K extends string, S extends z.core.$ZodLooseShape>
 
 /** The fields of a protocol's messages, by kind. */
 export type Shapes<Kind extends string = string> = Readonly<Record<Kind, Readonly<Record<string, z.ZodType>>>>;
-type Inferred<F extends Readonly<Record<string, z.ZodType>>> = { readonly [N in keyof F]: z.infer<F[N]> };
+type Inferred<F extends Readonly<Record<string, z.ZodType>>> = {
+  readonly [N in keyof F as F[N] extends z.ZodOptional ? never : N]: z.infer<F[N]>;
+} & {
+  readonly [N in keyof F as F[N] extends z.ZodOptional ? N : never]?: z.infer<F[N]>;
+};
 /** Any message of these kinds. */
 export type MessageOf<S extends Shapes> = { readonly [K in keyof S]: { readonly kind: K } & Inferred<S[K]> }[keyof S];
 

@@ -1,15 +1,17 @@
 /** A cluster that is updated node by node. */
-import { fork } from 'node:child_process';
+import { execFileSync, fork } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { caveatsOf } from '../../services/console/protocol/caveats.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory, fetchNewestSeq } from '../../services/lab/client/console-client.ts';
 import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 import { failuresBeyondLoad } from '../helpers/integration/history-checks.ts';
 import { type TestCluster, up } from '../helpers/integration/lab/command-line.ts';
 import { ignored, newerBuild, refusals, total } from '../helpers/mixed-builds.ts';
+import { temporaryFolder } from '../helpers/run-command.ts';
 
 /** Stops the node, and starts the other build with the same environment. */
 async function update(cluster: TestCluster, name: string, build: string): Promise<void> {
@@ -82,3 +84,47 @@ test.runIf(process.platform === 'linux')(
     expect(total(await metricsOf(cluster, newer), ignored)).toBe(0);
   },
 );
+
+test.runIf(process.platform === 'linux').each([
+  { older: ['kmc', 'mit'], recordsClocks: true },
+  { older: ['kmc', 'master'], recordsClocks: false },
+])('with $older of release 0.5.0, clocks that jump return to the group', async ({ older, recordsClocks }) => {
+  const [root, build] = [fileURLToPath(new URL('../..', import.meta.url)), temporaryFolder()];
+  execFileSync(
+    'git',
+    ['archive', '--output', join(build, 'source.tar'), '8d7ef3b7', 'shared', 'services', 'package.json'],
+    { cwd: root },
+  );
+  execFileSync('tar', ['-xf', 'source.tar'], { cwd: build });
+  symlinkSync(join(root, 'node_modules'), join(build, 'node_modules'));
+  const cluster = await up([], { HEARTBEAT_MS: '1000', PING_MS: '3000' });
+  await cluster.until(inStep, 60_000);
+  for (const name of older) {
+    await update(cluster, name, build);
+    const isOlder = ({ builds }: StateView) => builds.some(({ wire, nodes }) => wire === 2 && nodes.includes(name));
+    await cluster.until((state) => isOlder(state) && inStep(state) && state.leader === 'master', 60_000);
+  }
+  const eventsOf = async (wanted: string, since = 0) =>
+    (await fetchHistory(cluster, since)).filter(({ kind }) => kind === wanted);
+  const patience = { timeout: 60_000, interval: 1_000 };
+  const ofTapmi = ({ node }) => node === 3;
+  await expect
+    .poll(async () => (await eventsOf('berkeley.adjusted')).filter(ofTapmi).length, patience)
+    .toBeGreaterThan(3);
+
+  // tapmi refuses its adjustments, and says so in a field that release 0.5.0 does not know.
+  const since = await fetchNewestSeq(cluster);
+  await cluster.send('step', 'tapmi', '25min');
+  await cluster.send('step', 'kmc', '200ms');
+  await expect
+    .poll(async () => (await eventsOf('berkeley.ignored', since)).filter(ofTapmi).length, patience)
+    .toBeGreaterThan(2);
+  await cluster.send('restart', 'tapmi');
+  const after = await cluster.until((state) => inStep(state) && (state.spreadUs ?? Infinity) < 10_000, 60_000);
+
+  expect(new Set((await eventsOf('berkeley.round-finished', since)).map((round) => 'counted' in round))).toEqual(
+    new Set([recordsClocks]),
+  );
+  expect(failuresBeyondLoad(after.verdicts)).toEqual([]);
+  for (const series of refusals) expect(total(await metricsOf(cluster, [...older, 'master']), series)).toBe(0);
+});

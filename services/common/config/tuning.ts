@@ -9,7 +9,9 @@ import { parseJson } from '../../../shared/simulation/formats/json.ts';
 import { clockSettingsSchemas } from '../../../shared/simulation/scenario/file/fields.ts';
 
 const time = z.int().min(0).max(3_600_000_000);
-const schema = z.strictObject(clockSettingsSchemas(time, time.positive(), { firstRound: z.enum(['mean', 'median']) }));
+const schema = z.strictObject(
+  clockSettingsSchemas(time, time.positive(), { firstRound: z.enum(['usual', 'mean', 'median']) }),
+);
 
 type ClockTuning = Pick<Tuning, 'cristian' | 'berkeley'>;
 

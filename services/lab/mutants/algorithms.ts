@@ -52,6 +52,10 @@ const withJump = (node: string, ms: number): Scenario => ({
   timeline: [{ at: seconds(8), verb: 'clock', node, fault: { fault: 'step', by: milliseconds(ms) } }],
   span: seconds(50),
 });
+const restart = (node: string, killedAt = seconds(5)): readonly TimelineEntry[] => [
+  { at: killedAt, verb: 'kill', node },
+  { at: seconds(7), verb: 'restart', node },
+];
 /** Scenarios for the clock mutants that the default scenario does not expose. */
 const exposingScenarios: Readonly<Record<string, Scenario>> = {
   // The leader corrects its own clock gradually, and the mutant ignores the part of that correction which is not
@@ -83,6 +87,7 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
     delay: constantDelay(milliseconds(50)),
     span: seconds(14),
   },
+  'berkeley/counts-a-restarted-clock': { ...berkeleyCluster, timeline: restart('p1') },
   'berkeley/slews-back-and-forth': withJump('p5', 5_000),
   'berkeley/ignores-large-corrections': withJump('p1', 500),
   'berkeley/refuses-later-rounds': { ...berkeleyCluster, span: seconds(30) },
@@ -91,6 +96,8 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
     timeline: [{ at: seconds(6), verb: 'clock', node: 'p1', fault: { fault: 'step', by: seconds(60) } }],
   },
   'berkeley/slews-too-slowly': { ...clockScenario('berkeley', -60, 0, 70), span: seconds(30) },
+  // The others synchronise while p3 is down.
+  'cristian/serves-its-own-time': { ...cristianCluster, election: {}, timeline: restart('p3', none) },
   'cristian/guesses-least-delay': asymmetric,
   'cristian/claims-by-the-line': asymmetric,
   'cristian/claims-steadily-by-the-line': asymmetric,

@@ -21,6 +21,7 @@ import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
 import { objectsOf, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Group, Style } from '../../../shared/runtime/sentences/grammar.ts';
+import { listCounted } from '../../../shared/runtime/sentences/round.ts';
 import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
 import { nameOf } from '../../../shared/simulation/report/transcript.ts';
 import {
@@ -36,6 +37,7 @@ const topics = [
   'main',
   'entries',
   'corrections',
+  'offsets',
   'readings',
   'suspicions',
   'candidates',
@@ -81,6 +83,7 @@ export class Story {
   readonly #surveys = new Map<NodeId, Map<NodeId, Duration>>();
   readonly #written = new Map<NodeId, EventOf<'mutex.written'>>();
   #entries = 0;
+  #hasHadRound = false;
   readonly #style: Style = {
     tense: 'present',
     nameOf: (id) => nameOf(this.#names, id),
@@ -271,7 +274,7 @@ export class Story {
       case 'program.adjusted':
         return this.#selectCorrection(event);
       case 'berkeley.round-finished':
-        return this.#isNew(event, 'round', `${event.agreeing} ${event.heard}`) ? ['corrections'] : undefined;
+        return this.#selectRound(event);
       case 'berkeley.excluded':
       case 'berkeley.readmitted':
         return ['main'];
@@ -285,6 +288,24 @@ export class Story {
       default:
         return undefined;
     }
+  }
+
+  /** Tells a round if it counts another number of clocks than the one before, or finds no majority. */
+  #selectRound(event: EventOf<'berkeley.round-finished'>): Action | undefined {
+    const { agreeing, heard, rule, round, counted = [] } = event;
+    const { isBeforeVersion4, tuning } = this.#run.scenario;
+    const isFallback = rule !== (tuning?.berkeley?.average ?? 'gamma');
+    if (!this.#isNew(event, 'round', `${agreeing} ${heard}`) && !isFallback) return undefined;
+    const isOldRule = isBeforeVersion4 && isFallback && round === 1 && !this.#hasHadRound && counted.length > 0;
+    this.#hasHadRound = true;
+    if (isFallback && counted.length > 0)
+      this.#add(event, [
+        'offsets',
+        () => `${this.#list([event.node])} counts the offsets ${listCounted(event, this.#style)}`,
+      ]);
+    return isOldRule
+      ? ['corrections', (group) => `${this.#say(event, group)}, because this file's version is below 4`]
+      : ['corrections'];
   }
 
   /** Tells a node's first correction, and later ones if they are large. A slew in progress is corrected many times. */

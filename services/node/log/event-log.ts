@@ -73,8 +73,8 @@ export function eventLogger(
     if (event.kind === 'message.sent' && isElectionMessage(event.message)) addRecipient(event);
     // Three in four events are messages, and they have no other line above level debug.
     if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
-    // With AVERAGE=mean, every round would be explained.
-    if (!wasCorrected || average !== 'mean')
+    // With AVERAGE=mean or median, every round would be explained.
+    if (!wasCorrected || !('rule' in event && event.rule === average))
       for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
     const line = lineOf(event, { nameOf, average, format, wasCorrected, suspects, isAbsent });
     const { level, text } = format === 'text' ? retell(event, line) : line;

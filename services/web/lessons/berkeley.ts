@@ -1,7 +1,7 @@
 /** Lessons on Berkeley's algorithm: one round, a clock that jumps, and a frozen clock. */
 
+import { type FinishedRound, isLeftOut as wasLeftOut } from '../../../shared/runtime/sentences/round.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { agreeingClocks } from '../data/analysis/agreeing-clocks.ts';
 import { freezeCommand, stepCommand } from '../data/control/commands.ts';
 import { averageNameOf, formatterFor } from '../text/arithmetic.ts';
 import { berkeleyCluster } from './clusters.ts';
@@ -44,7 +44,7 @@ const berkeleyLesson = {
 
 /** A finished round. */
 interface Round {
-  readonly finished: ConsoleEvent;
+  readonly finished: ConsoleEvent & FinishedRound;
   readonly master: LessonNode;
   /** The offset of each clock from the master's, and whether the mean leaves it out. */
   readonly clocks: readonly (LessonNode & { readonly us: number; readonly isLeftOut: boolean })[];
@@ -52,8 +52,9 @@ interface Round {
 }
 
 function roundsOf({ events, members, node }: Context): readonly Round[] {
-  return events.flatMap((finished) => {
-    if (finished.kind !== 'berkeley.round-finished') return [];
+  return events.flatMap((event) => {
+    if (event.kind !== 'berkeley.round-finished') return [];
+    const finished = event as Round['finished'];
     const master = node(finished.node);
     // The master emits its readings directly before the result of their round.
     const own = events.filter((e) => e.node === master.id && e.seq < finished.seq);
@@ -63,13 +64,12 @@ function roundsOf({ events, members, node }: Context): readonly Round[] {
       return offset === undefined ? [] : [{ ...member, us: Number(offset) }];
     });
     const meanUs = Number(finished.average);
-    const agreeing = agreeingClocks(finished, offsets, meanUs);
     return [
       {
         finished,
         master,
         meanUs,
-        clocks: offsets.map((clock) => ({ ...clock, isLeftOut: !agreeing.includes(clock) })),
+        clocks: offsets.map((clock) => ({ ...clock, isLeftOut: wasLeftOut(finished, clock.id) })),
       },
     ];
   });
@@ -79,9 +79,9 @@ const { operand, average } = formatterFor(1);
 const sumOf = (clocks: Round['clocks']): number => clocks.reduce((sum, { us }) => sum + us, 0);
 
 /** A live cluster can be set to use another average than the mean. */
-function workingOf({ finished, clocks, meanUs }: Round): string {
+function workingOf({ finished, meanUs }: Round): string {
   const name = averageNameOf(finished.rule);
-  const terms = clocks.flatMap(({ us, isLeftOut }) => (isLeftOut && name === 'mean' ? [] : [us]));
+  const terms = finished.counted?.map(({ offset }) => offset) ?? [];
   return average(name, terms, meanUs, { showsSum: true });
 }
 

@@ -1,8 +1,6 @@
 /** Writes the calculations that the lessons and the Clocks view show. All values are given in microseconds. */
 
-/** The name of the average that a Berkeley round took. */
-export const averageNameOf = (rule: unknown): string =>
-  rule === 'median' ? 'median' : rule === 'trimmed' ? 'trimmed mean' : 'mean';
+export { averageNameOf } from '../../../shared/runtime/sentences/round.ts';
 
 /** Formats microseconds as milliseconds, rounded to `unitUs`. */
 export function formatterFor(unitUs: number) {
@@ -20,11 +18,11 @@ export function formatterFor(unitUs: number) {
   }
 
   function average(name: string, terms: readonly number[], us: number, { showsSum = false } = {}): string {
+    // A round of an earlier release does not record its terms.
+    if (terms.length === 0) return `${name} = ${signed(us)}`;
     if (name !== 'mean') return `${name} of ${terms.map(number).join(', ')} = ${signed(us)}`;
     const [sumUs, count] = [terms.reduce((sum, term) => sum + term, 0), terms.length];
     const errorUs = Math.abs(sumUs / count - us);
-    // The page may lack some readings of the round.
-    if (!(errorUs <= unitUs)) return `mean = ${signed(us)}`;
     const sum = showsSum ? ` = ${number(sumUs)} / ${count}` : '';
     return `mean = (${terms.map(operand).join(' + ')}) / ${count}${sum} ${errorUs === 0 ? '=' : '≈'} ${signed(us)}`;
   }

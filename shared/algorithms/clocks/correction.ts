@@ -29,7 +29,7 @@ export const defaultPolicy: CorrectionPolicy = {
 /** After the first few corrections, a correction that is larger than this is refused. */
 export const panicLimit = seconds(1000);
 /** The limit for the first few corrections. Clocks in Lockstep start at most two hours apart. */
-const earlyPanicLimit = seconds(24 * 3_600);
+export const earlyPanicLimit = seconds(24 * 3_600);
 
 export const beyondPanicLimit = 'a correction beyond the panic limit was refused';
 

@@ -23,6 +23,8 @@ export interface ClockHandlers<P extends ProtocolTypes> {
   onLeader(state: P['state'], leader: Leader, now: Reading): Step<P>;
   /** Called when this node has stepped down and knows no other leader yet. */
   onDeposed?(state: P['state']): Step<P>;
+  /** Called when the failure detector begins to trust or to suspect a peer. */
+  onPeer?(state: P['state'], peer: NodeId, isReachable: boolean): Step<P>;
   /** `departed` is the sender's raw clock when the message left. */
   receive(state: P['state'], from: NodeId, message: P['message'], departed: RawTime, now: Reading): Step<P>;
   readonly timers: Readonly<Record<P['timer'], (state: P['state'], now: Reading) => Step<P>>>;
@@ -32,6 +34,7 @@ export const createClockProtocol = <P extends ProtocolTypes>({
   initial,
   onLeader,
   onDeposed = unchanged,
+  onPeer = unchanged,
   receive,
   timers,
 }: ClockHandlers<P>): Protocol<P> => ({
@@ -40,6 +43,8 @@ export const createClockProtocol = <P extends ProtocolTypes>({
     if (input.kind === 'message') return receive(state, input.from, input.message, input.departed, now);
     if (input.kind === 'timer') return timers[input.timer](state, now);
     if (input.kind === 'leader') return onLeader(state, input, now);
+    if (input.kind === 'trusted' || input.kind === 'suspected')
+      return onPeer(state, input.peer, input.kind === 'trusted');
     return input.kind === 'deposed' ? onDeposed(state) : unchanged(state);
   },
 });

@@ -85,6 +85,8 @@ export interface SyncState {
   readonly updates: number;
   /** The last correction. Unlike the error bound, it survives a change of leader. */
   readonly corrected: LastCorrection | undefined;
+  /** Whether this node has refused a Berkeley adjustment beyond the panic limit, and has had no correction since. */
+  readonly isRefusing: boolean;
   /** The samples for estimating the drift of our raw clock against this leader. */
   readonly samples: readonly DriftSample[];
 }
@@ -99,6 +101,7 @@ export const initialSyncState: SyncState = {
   errorBound: undefined,
   updates: 0,
   corrected: undefined,
+  isRefusing: false,
   samples: [],
 };
 
@@ -191,6 +194,7 @@ export function acceptSample(s: SyncState, errorBound: ErrorBound, sample: Drift
 export const recordCorrection = (s: SyncState, { error, asOf }: Omit<LastCorrection, 'in'>, round = 0): SyncState => ({
   ...s,
   updates: s.updates + 1,
+  isRefusing: false,
   corrected: { error, asOf, in: s.term && { term: s.term, round } },
 });
 

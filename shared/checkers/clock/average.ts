@@ -28,12 +28,14 @@ import {
   type TrueTime,
 } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { targetErrorAt } from '../../runtime/oracle.ts';
+import { errorAt, pendingAt, targetErrorAt } from '../../runtime/oracle.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { handlingTime } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
+import type { AverageSettings, CountedClocks } from './counted-clocks.ts';
 import { summariseAverage, type Tally } from './tally.ts';
 
 /** The assumptions that a clock must satisfy to count as correct. */
@@ -44,11 +46,6 @@ const majorityRules: readonly Average[] = ['gamma', 'historical'];
 
 /** The offset of a clock whose reading is missing from the history. */
 const unread = Number.POSITIVE_INFINITY as Duration;
-
-interface Settings {
-  readonly configured: Average;
-  readonly gamma: Duration;
-}
 
 interface CurrentRound {
   readonly round: number;
@@ -66,7 +63,8 @@ export function averageChecker(
   segments: SegmentsByNode,
   hosts: Hosts,
   observer: Observer,
-  { configured, gamma }: Settings,
+  { configured, gamma }: AverageSettings,
+  countedClocks: CountedClocks,
 ): InvariantChecker & { readonly tally: () => Tally } {
   const { cluster } = observer;
   const findings = observer.createFindings('berkeley.average', clockAssumptions.average);
@@ -77,6 +75,8 @@ export function averageChecker(
   const corrected = new Set<NodeId>();
   /** By coordinator: the peers that it has excluded as faulty. */
   const excluded = new Map<NodeId, Set<NodeId>>();
+  /** By coordinator: the round that it has just finished, until its clock shows the result. */
+  const finished = new Map<NodeId, EventOf<'berkeley.round-finished'>>();
   let rounds = 0;
   /** Rounds that took the median although another rule is configured. */
   let fallbacks = 0;
@@ -101,7 +101,10 @@ export function averageChecker(
     for (const current of currentRounds.values()) current.corrected.delete(node);
   }
 
-  /** Says how the result contradicts the round's own readings, if it does. No fault can explain that. */
+  /**
+   * Says how the result contradicts the round's own readings, if it does. Unlike `counted-clocks.ts`, this also works for
+   * a round of an earlier release.
+   */
   function findWrongChoice({ node, heard, averaged, average }: EventOf<'berkeley.round-finished'>): string | undefined {
     const current = currentRounds.get(node);
     if (current?.offsets.size !== heard - 1) return undefined;
@@ -124,11 +127,17 @@ export function averageChecker(
 
   function checkRound(event: EventOf<'berkeley.round-finished'>): void {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
+    if (event.counted !== undefined) finished.set(coordinator, event);
     if (rule === 'median' && rule !== configured) fallbacks += 1;
-    const wrongChoice = findWrongChoice(event);
+    const mistake = countedClocks.findMistake(event, excluded.get(coordinator));
+    const wrongChoice = findWrongChoice(event) ?? mistake;
     if (wrongChoice !== undefined) {
       rounds += 1;
-      findings.recordEvent(event, `a round of ${cluster.name(coordinator)} ${wrongChoice}`);
+      findings.recordEvent(
+        event,
+        `a round of ${cluster.name(coordinator)} ${wrongChoice}`,
+        mistake === undefined ? {} : { assumptions: [] },
+      );
       return;
     }
     const tolerated = rule === 'mean' && rule !== configured ? 0 : toleratedBy(rule, averaged.length);
@@ -211,6 +220,18 @@ export function averageChecker(
     );
   }
 
+  /** The other checks take the coordinator's target for the group's time, so its slew must be the round's result. */
+  function checkOwnSlew(after: SegmentEvent, node: NodeId, at: TrueTime): void {
+    const [round, before] = [finished.get(node), segments.get(node)];
+    finished.delete(node);
+    if (round?.trueUs !== at || before === undefined || !corrected.has(node)) return;
+    const hasStepped = Math.abs(after.errorUs - errorAt(before, at)) > handlingTime / 2;
+    const slew = minus(after.pendingUs, pendingAt(before, at));
+    if (hasStepped || Math.abs(slew - round.average) <= handlingTime) return;
+    const description = `${cluster.name(node)} slewed its clock by ${formatOffset(slew)}, although its round gave ${formatOffset(round.average)}`;
+    findings.recordEvent(after, description, { after: round, assumptions: [] });
+  }
+
   const tally = (): Tally => ({ checked: rounds, violations: findings.count, fallbacks });
 
   return {
@@ -224,6 +245,7 @@ export function averageChecker(
       'berkeley.ignored': ({ node, reason }) => reason === 'panic' && forgetCorrections(node),
       'berkeley.excluded': ({ node, of }) => excluded.set(node, (excluded.get(node) ?? new Set<NodeId>()).add(of)),
       'berkeley.readmitted': ({ node, of }) => excluded.get(node)?.delete(of),
+      'election.elected': ({ node }) => excluded.delete(node),
       'node.stopped': disturb,
       'clock.fault': ({ node }) => {
         for (const { changed } of currentRounds.values()) changed.add(node);
@@ -245,6 +267,7 @@ export function averageChecker(
         currentRounds.get(node)?.offsets.set(of, offset);
       },
       'berkeley.round-finished': checkRound,
+      'clock.line': checkOwnSlew,
     },
     verdicts: (at) => (rounds === 0 ? [] : [findings.verdict(at, summariseAverage(tally(), configured))]),
   };

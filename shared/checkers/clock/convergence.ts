@@ -22,9 +22,11 @@ import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { handlingTime, lagLimits, promisedSlew } from '../limits.ts';
+import { frozen } from '../observer/clocks.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode, slewOf } from './bound.ts';
+import { checkReturningServers } from './returning-server.ts';
 import { recordUnexplained, type Waits } from './waits.ts';
 
 interface Position {
@@ -34,13 +36,13 @@ interface Position {
   readonly isFar: boolean;
 }
 
-export function convergenceChecker(
+export function convergenceCheckers(
   segments: SegmentsByNode,
   hosts: Hosts,
   observer: Observer,
   waits: Waits,
   gamma: Duration,
-): InvariantChecker {
+): readonly InvariantChecker[] {
   const { cluster } = observer;
   const { drift: rho = 0 } = observer.limits;
   const findings = observer.createFindings('clock.convergence', clockAssumptions.bound);
@@ -50,7 +52,7 @@ export function convergenceChecker(
   let slowest = { delay: 0, until: 0 };
   /** By Berkeley coordinator: its latest adjustment beyond the panic limit, unless it has applied it. */
   const unapplied = new Map<NodeId, number>();
-  /** The Berkeley nodes that refused their latest adjustment. */
+  /** The nodes that refused their latest adjustment. */
   const refusing = new Set<NodeId>();
   let lastFaultAt = Number.NEGATIVE_INFINITY;
   let corrections = 0;
@@ -100,8 +102,24 @@ export function convergenceChecker(
     return Math.min(Math.max(0, before.lag + Math.min(passed - gain / rate, maxSetback)), maxLagOf(now));
   }
 
-  const describe = ({ segment, leader, distance }: Position, verb: string): string =>
-    `${cluster.name(segment.node)} ${verb} ${formatSpan(distance)} from ${segment === leader || Math.abs(leader.pendingUs) > gamma ? "the group's time" : `the clock of ${cluster.name(leader.node)}`}`;
+  /** Whether it is the leader's clock that has left the others: it is frozen, or most of Cristian's clients refuse its time. */
+  function isLeaderOff({ segment, leader }: Position): boolean {
+    if (segment === leader) return false;
+    if (leader.driftPpm === frozen) return true;
+    const isRefused = refusing.has(segment.node) && 2 * refusing.size >= waits.clocks.size;
+    return (
+      isRefused && waits.algorithmOf(leader.node) === 'cristian' && Math.abs(leader.errorUs) > Math.abs(segment.errorUs)
+    );
+  }
+
+  function describe(position: Position, verb: string): string {
+    const { segment, leader, distance } = position;
+    const [own, leading] = [cluster.name(segment.node), cluster.name(leader.node)];
+    if (isLeaderOff(position))
+      return `${leading}, the leader, ${verb} ${formatSpan(distance)} from the clock of ${own}`;
+    const isGroup = segment === leader || Math.abs(leader.pendingUs) > gamma;
+    return `${own} ${verb} ${formatSpan(distance)} from ${isGroup ? "the group's time" : `the clock of ${leading}`}`;
+  }
 
   function findStuck(node: NodeId, at: TrueTime): Violation | undefined {
     const known = far.get(node);
@@ -142,6 +160,9 @@ export function convergenceChecker(
     const farOff = positions.filter(({ isFar }) => isFar);
     const stuck = farOff.find(({ segment }) => refusing.has(segment.node));
     const [last] = farOff.toSorted((a, b) => needed(b) - needed(a) || b.distance - a.distance);
+    if (stuck !== undefined && isLeaderOff(stuck))
+      return `${describe(stuck, 'is')}, which refuses to follow it so far; to repair it, restart ${cluster.name(stuck.leader.node)}`;
+    if (last?.leader.driftPpm === frozen) return `${describe(last, 'is')}, and its own clock is frozen`;
     if (stuck !== undefined)
       return `${describe(stuck, 'is')}, and refuses to move so far; to repair it, restart ${cluster.name(stuck.segment.node)}`;
     if (last === undefined || (far.get(last.segment.node)?.lag ?? 0) >= maxLagOf(last)) return undefined;
@@ -164,7 +185,7 @@ export function convergenceChecker(
     lastFaultAt = trueUs;
   }
 
-  return {
+  const catchingUp: InvariantChecker = {
     on: {
       each: recordUnexplained(findings, check),
       'node.stopped': ({ node }) => {
@@ -175,6 +196,7 @@ export function convergenceChecker(
       'node.switched': ({ node, clock }) => clock !== 'berkeley' && unapplied.delete(node),
       'berkeley.round-finished': ({ node, average }) => Math.abs(average) > panicLimit && unapplied.set(node, average),
       'berkeley.ignored': ({ node, reason }) => reason === 'panic' && refusing.add(node),
+      'cristian.failed': ({ node, reason }) => reason === 'panic' && refusing.add(node),
       'clock.fault': noteFault,
       'node.lies': noteFault,
       readsMessage: isClockKind,
@@ -189,4 +211,8 @@ export function convergenceChecker(
     },
     verdicts,
   };
+  return [
+    catchingUp,
+    { on: checkReturningServers(segments, hosts, observer, waits, findings, gamma), verdicts: () => [] },
+  ];
 }

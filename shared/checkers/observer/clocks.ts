@@ -16,7 +16,7 @@ interface PastRate {
 }
 
 /** The drift of a frozen clock, in ppm. */
-const frozen = -1_000_000;
+export const frozen = -1_000_000;
 
 export function observeClocks(tracker: AssumptionTracker): EventHandlers {
   const { cluster, brokenAssumptions } = tracker;
@@ -57,7 +57,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         'bounded-drift',
         [node],
         Math.abs(rate) > rho,
-        rate === frozen ? `${clock} is frozen` : `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
+        rate === frozen ? `${clock} froze` : `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
       );
       // Other nodes keep using their earlier measurements of this clock for `steadyWindow`.
       const until = later(at, steadyWindow);

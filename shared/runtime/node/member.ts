@@ -150,9 +150,12 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
       now,
     );
     const switched: MemberStep = { state: { ...state, clock: started }, effects };
-    return leader === undefined || term === undefined
-      ? switched
-      : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
+    const leaderSignals: readonly Signal[] =
+      leader === undefined || term === undefined ? [] : [{ kind: 'leader', leader, term }];
+    return [...state.detector.peers.flatMap(signalsOf), ...leaderSignals].reduce(
+      (step, signal) => andThen(step, (next) => stepClock(next, signal, now)),
+      switched,
+    );
   }
 
   /**

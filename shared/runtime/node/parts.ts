@@ -99,7 +99,15 @@ export function partsOf(config: NodeConfig, program: ProgramParts) {
   }
 
   function signalPeerChange(state: MemberState, signal: Signal, now: Reading): MemberStep {
-    return andThen(stepElection(state, signal, now), (next) => stepMutex(next, signal, now));
+    return andThen(
+      andThen(signalClock(state, signal, now), (next) => stepElection(next, signal, now)),
+      (next) => stepMutex(next, signal, now),
+    );
+  }
+
+  /** The protocol of a user's clock program has no input for a suspicion. */
+  function signalClock(state: MemberState, signal: Signal, now: Reading): MemberStep {
+    return state.clock.rule === 'program' ? unchanged(state) : stepClock(state, signal, now);
   }
 
   function signalLeaderChange(state: MemberState, signal: Signal, now: Reading): MemberStep {

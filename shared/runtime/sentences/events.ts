@@ -13,6 +13,7 @@ import type { Duration } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../history.ts';
 import { createGrammar, type Grammar, type Group, type Style } from './grammar.ts';
 import { describeReason, readingFailures } from './reasons.ts';
+import { averageNameOf, listCounted } from './round.ts';
 import { syncStatusWords } from './sync-status.ts';
 
 export type Tone = 'plain' | 'good' | 'warn' | 'bad';
@@ -243,8 +244,8 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
   'berkeley.round-finished': (e, g) =>
     sayWithDetail(
       'plain',
-      `${g.does('average')} ${e.agreeing} of ${pluralise(e.heard, 'clock')}`,
-      ` in round ${e.round}, and ${g.conjugate('adjust')} its own by ${g.formatSigned(e.average)}`,
+      `${averageNameOf(e.rule) === 'mean' ? g.does('average') : `${g.does('take')} the ${averageNameOf(e.rule)} of`} ${e.agreeing} of ${pluralise(e.heard, 'clock')}`,
+      ` in round ${e.round}, and ${g.conjugate('adjust')} its own by ${g.formatSigned(e.average)}${e.counted === undefined ? '' : ` (${listCounted(e, g)})`}`,
     ),
   'berkeley.round-refused': (e) => say('warn', `Berkeley round ${e.round} corrected no clock`, { reason: e.reason }),
   'berkeley.adjusted': describeCorrection,

@@ -59,6 +59,10 @@ export const clockEvents = {
     heard: count,
     averaged: ids,
     rule: z.enum(averages),
+    counted: z
+      .array(z.object({ of: id, offset: integer }))
+      .max(maxMembers)
+      .optional(),
   }),
   'berkeley.round-refused': eventSchema('berkeley.round-refused', { round: count, reason: text }),
   'berkeley.adjusted': eventSchema('berkeley.adjusted', { round: count, by: integer, how }),

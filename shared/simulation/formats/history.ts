@@ -10,7 +10,7 @@ import type { HistoryEvent } from '../../runtime/history.ts';
 import type { RunInfo, RunRecord } from './run-record.ts';
 import { historyFormat } from './version.ts';
 
-/** Versions 1 and 2 have no run record. Version 4 has the header of version 3, and is read as that. */
+/** Versions 1 and 2 have no run record. Later versions have the header of version 3, and are read as that. */
 export type HistoryHeader<Run extends RunInfo = RunRecord> =
   | { readonly version: 3; readonly run: Run }
   | { readonly version: 1 | 2; readonly run?: undefined };
@@ -32,11 +32,21 @@ export type EventPosition = Pick<HistoryEvent, 'trueUs' | 'seq'>;
 
 export const inTimeOrder = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted(compareEvents);
 
-/** Version 4 adds a silent node's `state`, and `checkedUntilUs`. Without them, version 3 is written, for older releases. */
+/**
+ * The oldest version with a run record that has all keys of an event. Version 4 adds a silent node's `state`. Version 5
+ * adds `counted` to a Berkeley round, and `status` to a report.
+ */
+export function versionOfEvent(event: object): number {
+  const { state, counted, message } = event as Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>;
+  if (counted !== undefined || (message?.kind === 'berkeley.report' && message.status !== undefined)) return 5;
+  return isSilent(state) ? 4 : 3;
+}
+
+/** Writes the oldest version that can hold the history, so that older releases read it if they can. */
 export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
-  const needsNewest =
-    run?.checkedUntilUs !== undefined || events.some((event) => 'state' in event && isSilent(event.state));
-  const header = { version: run !== undefined && needsNewest ? historyFormat.version : version, run };
+  const ofRecord = run?.checkedUntilUs === undefined ? 3 : 4;
+  const needed = events.reduce((max: number, event) => Math.max(max, versionOfEvent(event)), ofRecord);
+  const header = { version: run === undefined ? version : needed, run };
   return events.map((event, i) => (i === 0 ? writeFirstLine(header, events.length, event) : writeLine(event))).join('');
 }
 

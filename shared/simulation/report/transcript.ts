@@ -70,6 +70,11 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
       return ` ~ ${formatSegment(event)}`;
     case 'clock.status':
       return ` * ${formatFields(protocolFields({ ...event, why: describeClockReason(event.why) }), names)}`;
+    case 'berkeley.round-finished': {
+      // Scripts read this line, so it keeps its released fields.
+      const { counted, ...released } = event;
+      return ` * ${formatFields(protocolFields(released), names)}`;
+    }
     default:
       return ` * ${formatFields(protocolFields(event), names)}`;
   }

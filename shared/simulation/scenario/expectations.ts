@@ -136,16 +136,15 @@ function expectMessages(group: string, [min, max]: readonly [number, number]): E
 
 const clockKinds: readonly HistoryEvent['kind'][] = ['clock.line', 'node.stopped'];
 
-/**
- * How far a clock is ahead of true time at the end, or `undefined` if the node is down. A correction that is still
- * being applied gradually counts as complete.
- */
-function finalOffset({ history, from, scenario }: Run, { id }: ScenarioNode): Duration | undefined {
+/** How far a clock is ahead of true time at the end, and will be after its slew. `undefined` if the node is down. */
+function finalOffset({ history, from, scenario }: Run, { id }: ScenarioNode): FinalOffset | undefined {
   const last = history.findLast(({ kind, node }) => node === id && clockKinds.includes(kind));
   if (last?.kind !== 'clock.line') return undefined;
   const end = later(from, scenario.span);
-  return sum(errorAt(last, end), pendingAt(last, end));
+  return { shown: errorAt(last, end), target: sum(errorAt(last, end), pendingAt(last, end)) };
 }
+
+type FinalOffset = Readonly<Record<'shown' | 'target', Duration>>;
 
 /** `null` stands for every node that is running at the end. */
 function expectClock(node: ScenarioNode | null, offset: Duration, within: Duration): Expectation {
@@ -156,9 +155,11 @@ function expectClock(node: ScenarioNode | null, offset: Duration, within: Durati
     }));
     if (clocks.every(({ found }) => found === undefined)) return [`${node?.name ?? 'every node'} is down`];
     return clocks.flatMap(({ name, found }) =>
-      found === undefined || Math.abs(found - offset) <= within + run.jitter
+      found === undefined || Math.abs(found.target - offset) <= within + run.jitter
         ? []
-        : [`${name} ends at ${formatOffset(found)}`],
+        : [
+            `${name} ${Math.abs(found.target - found.shown) > within ? 'is moving to' : 'ends at'} ${formatOffset(found.target)}`,
+          ],
     );
   };
   const says = `${node === null ? 'every clock' : `the clock of ${node.name}`} ends at ${formatOffset(offset)} from true time, within ${formatExact(within)}`;

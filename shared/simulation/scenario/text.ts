@@ -62,9 +62,13 @@ const formatSettings = (settings: object): object =>
   );
 
 /** The latest version of the scenario files. A file of a later version is rejected. */
-export const fileVersion = 3;
-/** Only a logical clock needs version 3. Other scenarios are written in this version, which earlier releases read too. */
-export const usualFileVersion = 2;
+export const fileVersion = 4;
+
+/** The oldest version that gives the same run, so that earlier releases can read the file too. */
+function versionFor({ tuning, isLogical }: Scenario): number {
+  if (tuning?.berkeley?.firstRound === 'usual') return 4;
+  return isLogical ? 3 : 2;
+}
 
 /** The settings that a file can state, by section. */
 const settingsInFile = {
@@ -90,6 +94,7 @@ type Section = keyof typeof settingsInFile;
 
 const isInFile = (section: Section, key: string): boolean =>
   (settingsInFile[section] as readonly string[]).includes(key);
+const isInVersion = (key: string, value: unknown): boolean => key === 'firstRound' && value !== 'mean';
 const givenSettings = (settings: object = {}): readonly (readonly [string, unknown])[] =>
   Object.entries(settings).filter(([, value]) => value !== undefined);
 const formatSection = (section: Section, settings: object): object =>
@@ -99,7 +104,9 @@ const formatSection = (section: Section, settings: object): object =>
 export function omittedSettingsOf({ election, mutex, tuning }: Scenario): readonly string[] {
   const sections = { ...tuning, election, mutex };
   return (Object.keys(settingsInFile) as Section[]).flatMap((section) =>
-    givenSettings(sections[section]).flatMap(([key]) => (isInFile(section, key) ? [] : [`${section}.${key}`])),
+    givenSettings(sections[section]).flatMap(([key, value]) =>
+      isInFile(section, key) || isInVersion(key, value) ? [] : [`${section}.${key}`],
+    ),
   );
 }
 
@@ -111,7 +118,7 @@ export function omittedSettingsOf({ election, mutex, tuning }: Scenario): readon
 export function toScenarioFile(scenario: Scenario): object {
   const { name, title, seed, nodes, clock, delay, loss, links = [], span, timeline, fencing } = scenario;
   return {
-    lockstep: scenario.isLogical ? fileVersion : usualFileVersion,
+    lockstep: versionFor(scenario),
     name:
       name.replaceAll(/^[^A-Za-z0-9]+|[^\w-]+/g, (_, at: number) => (at === 0 ? '' : '-')).slice(0, 64) || 'unnamed',
     title: title.slice(0, 256),

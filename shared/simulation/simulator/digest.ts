@@ -34,6 +34,8 @@ export function digestOf(history: readonly HistoryEvent[]): string {
     }
     addText(';');
   };
-  for (const event of history) add(event, proseFields[event.kind]);
+  // The digests of earlier releases do not cover `counted`, and a shared run must keep its digest.
+  for (const event of history)
+    add(event, event.kind === 'berkeley.round-finished' ? 'counted' : proseFields[event.kind]);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }

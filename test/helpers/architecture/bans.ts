@@ -55,7 +55,7 @@ export const bans: readonly Ban[] = [
     pattern: /\bglobalThis\b|\bimport\s*\.\s*meta\b|\bimport\s*\((?!\s*')|(?<![.\w$#])(?:require|eval)\s*\(/,
   },
   {
-    appliesTo: (path) => path.startsWith('shared/algorithms/clocks/'),
+    appliesTo: (path) => path.startsWith('shared/algorithms/clocks/') && !path.endsWith('/safeguards/stopwatch.ts'),
     problem: 'reads the monotonic counter: samples are taken on the raw clock',
     pattern: /\bmono\b|\bMonoTime\b/,
   },

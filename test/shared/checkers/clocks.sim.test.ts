@@ -167,7 +167,7 @@ describe('clock.convergence', () => {
 
   it('names a frozen clock, and is over when that clock catches up', () => {
     const frozen = (span) => play({ nodes: 3, timeline: ['5s freeze kmc --for 25s'], span }).convergence;
-    expect(frozen('29s').ongoing.cause.description).toBe('the raw clock of kmc is frozen');
+    expect(frozen('29s').ongoing.cause.description).toBe('the raw clock of kmc froze');
     expect(frozen('36s')).toMatchObject({ isViolated: false, finding: expect.stringContaining('kmc is still') });
   });
 });

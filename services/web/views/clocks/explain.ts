@@ -2,10 +2,10 @@
 
 import { toOffset } from '../../../../shared/core/offset.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { type FinishedRound, isLeftOut } from '../../../../shared/runtime/sentences/round.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { ConsoleEvent, NodeView } from '../../../console/protocol/live-frames.ts';
-import { agreeingClocks } from '../../data/analysis/agreeing-clocks.ts';
 import { markAt, type OffsetRow, type Picture } from '../../lessons/pictures.ts';
 import { averageNameOf, formatterFor } from '../../text/arithmetic.ts';
 import { type Correction, isLarge, isRefusal } from './corrections.ts';
@@ -47,32 +47,22 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
     const offset = clock === master ? 0 : samples.find(({ of }) => of === clock.id)?.offset;
     return offset === undefined ? [] : [{ id: clock.id, clock, us: round(offset) }];
   });
-  const counted = agreeingClocks(event, read, Number(event.average));
+  const finished = event as ConsoleEvent & FinishedRound;
+  const { counted = [], agreeing } = finished;
   const rule = averageNameOf(event.rule);
-  const isLeftOut = (one: (typeof read)[number]): boolean =>
-    rule === 'mean' ? !counted.includes(one) : !includes(event.averaged, one.clock.id);
-  const voters = read.filter((one) => !isLeftOut(one));
-  // A new master votes with its estimate of the group's time. No event has that vote, but it follows from the mean.
-  const othersUs = voters.reduce((sum, { id }) => sum + Number(samples.find(({ of }) => of === id)?.offset ?? 0), 0);
-  const hasVoted = rule === 'mean' && voters.length === event.agreeing && voters.some(({ clock }) => clock === master);
-  const voteUs = hasVoted ? round(Number(event.average) * voters.length - othersUs) : 0;
-  const terms = voters.map(({ clock, us }) => (clock === master ? voteUs : us));
+  const terms = counted.map(({ offset }) => round(offset));
+  const voteUs = round(counted.find(({ of }) => of === master.id)?.offset ?? 0);
   const vote =
     voteUs === 0
       ? ''
       : ` ${master.name} missed rounds of an earlier leader, and does not trust its own clock yet. So the sum has its estimate of the group’s time, ${signed(voteUs)}, in place of 0.`;
   const averageUs = rule === 'mean' ? meanOf(terms, Number(event.average)) : round(event.average);
-  const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
+  const isOwn = counted.length === 1 && counted[0]?.of === master.id;
   const leftOut =
-    terms.length < read.length
+    agreeing < read.length
       ? ' A clock can be left out if it is far from most others, or has had no correction since its start.'
       : '';
-  const target =
-    voteUs !== 0
-      ? 'the group’s time'
-      : terms.length < read.length
-        ? `the ${rule} of ${terms.length} of them`
-        : `their ${rule}`;
+  const target = agreeing < read.length ? `the ${rule} of ${agreeing} of them` : `their ${rule}`;
   const errorUs = Math.max(0, ...samples.map(({ error }) => Number(error)));
   const accuracy = errorUs > 0 ? ` (±${Math.ceil(errorUs / 1_000)}\u00a0ms)` : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
@@ -87,7 +77,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
       rows: read.map((one) => ({
-        ...rowOf(one.clock, one.us, `${signed(one.us)}${isLeftOut(one) ? ', left out' : ''}`),
+        ...rowOf(one.clock, one.us, `${signed(one.us)}${isLeftOut(finished, one.id) ? ', left out' : ''}`),
         toUs: averageUs,
       })),
     },

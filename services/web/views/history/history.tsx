@@ -23,7 +23,6 @@ const refreshMs = 1_000;
 /** What a reader who recomputes the rows must know about a kind. */
 const remarks: Readonly<Record<string, string>> = {
   'ledger.write': '. A WRITE either reads the value, or stores the next.',
-  'berkeley.round-finished': '. A leader may count the group’s time in place of its own.',
 };
 
 const formatters = {

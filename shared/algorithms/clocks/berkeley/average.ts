@@ -6,31 +6,34 @@
  * 3. Otherwise the result is the middle clock.
  */
 import { peers } from '../../../core/protocol.ts';
-import { type Duration, magnitude, mean, none, sum } from '../../../core/time.ts';
-import { averageOffsets, largestSubset, median, minClocksFor } from './averaging-rules.ts';
+import { type Duration, magnitude, mean, sum } from '../../../core/time.ts';
+import {
+  averageOffsets,
+  describeDisagreement,
+  largestSubset,
+  median,
+  minClocksFor,
+  selectLikeTimed,
+} from './averaging-rules.ts';
 import type { Measurement } from './method.ts';
+import { selectEligible } from './safeguards/eligibility.ts';
 import { isExcluded } from './safeguards/outliers.ts';
-import { type Config, type Decision, type State, typicalError, type Voter } from './types.ts';
+import { type Config, type Decision, type Refusal, type State, typicalError, type Voter } from './types.ts';
 
-export function decideAverage(config: Config, state: State, measurement: Measurement): Decision {
-  const { average: rule, gamma } = config;
+export function decideAverage(config: Config, state: State, measurement: Measurement): Decision | Refusal {
+  const { gamma, firstRound } = config;
   const { readings } = measurement;
-  const corrected = selectCorrected(state, measurement);
-  const clocks = corrected.length > 0 ? corrected : [{ of: state.member.self, offset: none }, ...readings];
+  const { status, clocks } = selectEligible(state, measurement);
   const voters = withoutExcluded(state, clocks);
-  const plain: Decision = { voters, rule, agreement: averageOffsets(rule, offsetsOf(voters), gamma) };
-  const isAgreed = plain.agreement.kind === 'agreed';
-  // With too few voters for its rule, a group of three would refuse every round after one restart.
-  if (rule !== 'gamma') return isAgreed || readings.length + 1 < minClocksFor(rule) ? plain : takeAll('median', voters);
-  // A member that did not answer may have the group's time, so only a round that reads all is the cluster's first.
-  if (corrected.length === 0)
-    return isAgreed
-      ? plain
-      : takeAll(readings.length === peers(state.member).length ? config.firstRound : 'median', voters);
+  if (config.average !== 'gamma') return applyOtherRule(config, voters, readings.length + 1);
 
   const close = findMajority(voters, clocks, gamma);
   if (close !== undefined) return close;
-  const refusal: Decision = { voters, rule, agreement: averageOffsets(rule, offsetsOf(clocks), gamma) };
+  const isFirst = status === 'uncorrected';
+  // A member that did not answer may have the group's time, which the mean with one faulty clock would be far from.
+  if (isFirst && firstRound !== 'usual')
+    return takeAll(readings.length === peers(state.member).length ? firstRound : 'median', voters);
+  const refusal = { reason: describeDisagreement(offsetsOf(clocks), gamma) };
   // Peers are read one after another. If the coordinator's clock is frozen, they all keep jumping, and only seem to differ.
   if ((state.gathering?.jumpedPeers.size ?? 0) > Math.max(1, readings.length / 2)) return refusal;
   // Two readings can be wrong in opposite directions.
@@ -38,16 +41,18 @@ export function decideAverage(config: Config, state: State, measurement: Measure
   const majority = findMajority(voters, clocks, tolerance);
   if (majority !== undefined) return majority;
   // Clocks may have jumped while they were read, so the coordinator first reads them again.
-  if (!state.hasRefused) return refusal;
+  if (!isFirst && state.refusals === 0) return refusal;
   const isScattered = voters.length >= 3 && largestSubset(offsetsOf(voters), tolerance).length === 1;
   return isScattered ? takeAll('mean', voters) : takeAll('median', withOddCount(voters));
 }
 
-/** A node that has just started does not know the group's time. Its clock counts after its first correction. */
-function selectCorrected({ member, sync, gathering }: State, { readings, ownOffset }: Measurement): readonly Voter[] {
-  const corrected = readings.filter(({ of }) => gathering?.correctedPeers.has(of));
-  if (sync.updates === 0 && sync.corrected === undefined) return corrected;
-  return [{ of: member.self, offset: ownOffset(offsetsOf(corrected)) }, ...corrected];
+/** Applies a rule that the user has chosen in place of the three above. `heard` clocks were read. */
+function applyOtherRule({ average: rule, gamma }: Config, voters: readonly Voter[], heard: number): Decision | Refusal {
+  const agreement = averageOffsets(rule, offsetsOf(voters), gamma);
+  // With too few voters for its rule, a group of three would refuse every round after one restart.
+  if (agreement.kind === 'refused') return heard < minClocksFor(rule) ? agreement : takeAll('median', voters);
+  const counted = rule === 'historical' ? clocksAt(selectLikeTimed(offsetsOf(voters), gamma), voters) : voters;
+  return { voters, counted, rule, average: agreement.average };
 }
 
 /** Only a minority can be excluded as faulty. */
@@ -61,7 +66,7 @@ function findMajority(trusted: readonly Voter[], clocks: readonly Voter[], limit
   for (const voters of [trusted, clocks]) {
     const set = largestSubset(offsetsOf(voters), limit);
     if (2 * set.length > clocks.length)
-      return { voters, rule: 'gamma', agreement: { kind: 'agreed', average: mean(set), agreeing: set.length } };
+      return { voters, counted: clocksAt(set, voters), rule: 'gamma', average: mean(set) };
   }
   return undefined;
 }
@@ -75,8 +80,12 @@ const withOddCount = (voters: readonly Voter[]): readonly Voter[] =>
 
 const takeAll = (rule: 'mean' | 'median', voters: readonly Voter[]): Decision => ({
   voters,
+  counted: voters,
   rule,
-  agreement: { kind: 'agreed', average: { mean, median }[rule](offsetsOf(voters)), agreeing: voters.length },
+  average: { mean, median }[rule](offsetsOf(voters)),
 });
+
+const clocksAt = (offsets: readonly Duration[], clocks: readonly Voter[]): readonly Voter[] =>
+  clocks.filter(({ offset }) => offsets.includes(offset));
 
 const offsetsOf = (clocks: readonly Voter[]): readonly Duration[] => clocks.map(({ offset }) => offset);

@@ -19,8 +19,11 @@ function averageMajority(offsets: readonly Duration[], gamma: Duration): Agreeme
   const set = largestSubset(offsets, gamma);
   return set.length * 2 > offsets.length
     ? { kind: 'agreed', average: mean(set), agreeing: set.length }
-    : { kind: 'refused', reason: `no majority of clocks agree (${set.length} of ${offsets.length})` };
+    : { kind: 'refused', reason: describeDisagreement(offsets, gamma) };
 }
+
+export const describeDisagreement = (offsets: readonly Duration[], gamma: Duration): string =>
+  `no majority of clocks agree (${largestSubset(offsets, gamma).length} of ${offsets.length})`;
 
 /**
  * The largest set of offsets within `gamma` of each other. On a tie, the set with the highest offsets wins, as in BSD's
@@ -71,7 +74,7 @@ export const median = (offsets: readonly Duration[]): Duration => microseconds(e
  * outvote the others, and if no two agree, the two slowest are averaged. Reconstructed from its published results, to
  * show why a majority is needed.
  */
-function selectLikeTimed(offsets: readonly Duration[], gamma: Duration): readonly Duration[] {
+export function selectLikeTimed(offsets: readonly Duration[], gamma: Duration): readonly Duration[] {
   const set = largestSubset(offsets, gamma);
   return set.length > 1 ? set : sortAscending(offsets).slice(0, 2);
 }

@@ -25,6 +25,7 @@ import type { Adjust, Poll, Report } from './messages.ts';
 import { type ConfigWithMethod, type Measurement, paperMethod } from './method.ts';
 import {
   buildAdjust,
+  explainRefusal,
   findReadingFault,
   noteReport,
   planOwnCorrection,
@@ -33,8 +34,10 @@ import {
 } from './safeguards/coordinator.ts';
 import { ignoreIfInvalid, ignoreMessage } from './safeguards/guards.ts';
 import { handleDeposed, handleLeader } from './safeguards/leader-change.ts';
+import { awaitsMembers, membersAreMissing, notePeer } from './safeguards/missing-members.ts';
 import { buildReport, notePoll, recordAdjustment, refuseAdjustment } from './safeguards/peer.ts';
-import type { Agreed, Berkeley, Config, Gathering, PeerReading, State } from './types.ts';
+import { instantOf } from './safeguards/stopwatch.ts';
+import type { Berkeley, Config, Decision, Gathering, PeerReading, State } from './types.ts';
 import { defaults, emptyGathering, initialState, waitForReports } from './types.ts';
 
 export { type Berkeley, type Config, defaults } from './types.ts';
@@ -50,7 +53,7 @@ function startRound(config: Config, state: State, now: Reading): Step<Berkeley> 
     (_, probe): Poll => ({ kind: 'berkeley.poll', term, round, probe }),
   );
   return {
-    state: { ...state, round, gathering: emptyGathering({ target: targetOf(now), raw: now.raw }) },
+    state: { ...state, round, gathering: emptyGathering(now) },
     effects: [
       { kind: 'emit', event: { kind: 'berkeley.round-started', round, polled: polled.length } },
       ...polls.flatMap((message) => polled.map((to) => ({ kind: 'send', to, message }) as const)),
@@ -61,9 +64,16 @@ function startRound(config: Config, state: State, now: Reading): Step<Berkeley> 
 }
 
 /** Step 2. A peer answers each poll at once with a report of its clock, T2. */
-function handlePoll(state: State, from: NodeId, poll: Poll, departed: RawTime, now: Reading): Step<Berkeley> {
+function handlePoll(
+  config: Config,
+  state: State,
+  from: NodeId,
+  poll: Poll,
+  departed: RawTime,
+  now: Reading,
+): Step<Berkeley> {
   const next = notePoll(state, from, poll);
-  const message = buildReport(next, poll, targetOf(now), departed, now);
+  const message = buildReport(config, next, poll, targetOf(now), departed, now);
   return { state: next, effects: [{ kind: 'send', to: from, message }, ...statusChange(state.sync, next.sync)] };
 }
 
@@ -90,10 +100,11 @@ function handleReport(
     back: shortest(before.back, back),
     roundTrip: shortest(before.roundTrip, roundTrip),
     answers: before.answers + 1,
+    received: instantOf(now),
     since: Math.min(before.since, report.arrived) as RawTime,
   });
-  const gathering = { ...noteReport(config, state.gathering, from, report), probed: summaries };
-  const next = config.method.recordReport({ ...state, gathering }, from, report, departed, now);
+  const noted = noteReport(config, state, { ...state.gathering, probed: summaries }, from, report);
+  const next = config.method.recordReport(noted, from, report, departed, now);
   const hasAllReports = peers(state.member).every((peer) => summaries.get(peer)?.answers === config.probes);
   return hasAllReports && !config.method.spreadsProbes(state) ? endRound(config, next, now) : unchanged(next);
 }
@@ -132,11 +143,12 @@ const endRound = (config: ConfigWithMethod, state: State, now: Reading): Step<Be
 function averageClocks(config: ConfigWithMethod, state: State, now: Reading): Step<Berkeley> {
   if (state.gathering === undefined) return unchanged(state);
   const measurement = config.method.readPeers(state, state.gathering, now);
-  const fault = findReadingFault(config, state, state.gathering, measurement);
+  const fault = findReadingFault(config, state, state.gathering, measurement, now);
   if (fault !== undefined) return refuseRound(config, state, fault, now);
   const decision = decideAverage(config, state, measurement);
-  if (decision.agreement.kind === 'refused') return refuseRound(config, state, decision.agreement.reason, now);
-  return sendAdjustments(config, state, measurement, { ...decision, agreement: decision.agreement }, now);
+  if ('reason' in decision) return refuseRound(config, state, explainRefusal(state.gathering, decision, now), now);
+  if (awaitsMembers(config, state, measurement, decision)) return refuseRound(config, state, membersAreMissing, now);
+  return sendAdjustments(config, state, measurement, decision, now);
 }
 
 /**
@@ -151,10 +163,10 @@ function sendAdjustments(
   config: Config,
   state: State,
   measurement: Measurement,
-  decision: Agreed,
+  decision: Decision,
   now: Reading,
 ): Step<Berkeley> {
-  const { average } = decision.agreement;
+  const { average } = decision;
   const rates = measurement.planRates(decision.voters);
   const own = planOwnCorrection(config, state, measurement.readings, average, rates.common, now);
   const adjustment = withFrequency(own.adjustment, rates.common, now);
@@ -215,11 +227,12 @@ export function berkeley(settings: Config = defaults): Protocol<Berkeley> {
     receive(state, from, message, departed, now) {
       const ignored = ignoreIfInvalid(state, from, message);
       if (ignored !== undefined) return ignored;
-      if (message.kind === 'berkeley.poll') return handlePoll(state, from, message, departed, now);
+      if (message.kind === 'berkeley.poll') return handlePoll(config, state, from, message, departed, now);
       if (message.kind === 'berkeley.report') return handleReport(config, state, from, message, departed, now);
       return handleAdjust(config, state, from, message, now);
     },
     onLeader: (state, leader, now) => handleLeader(config, state, leader, now),
     onDeposed: handleDeposed,
+    onPeer: notePeer,
   });
 }

@@ -2,16 +2,14 @@
 import type { Effect } from '../../../core/protocol.ts';
 import type { Measurement } from './method.ts';
 import { exclusionEvents } from './safeguards/outliers.ts';
-import type { Agreed, Berkeley, Event, State } from './types.ts';
+import type { Berkeley, Decision, Event, State } from './types.ts';
 
 export function roundEvents(
   before: State,
   after: State,
   { readings, events: fitted }: Measurement,
-  decision: Agreed,
+  { voters, counted, rule, average }: Decision,
 ): readonly Effect<Berkeley>[] {
-  const { voters, rule, agreement } = decision;
-  const { average, agreeing } = agreement;
   const averaged = voters.map(({ of }) => of);
   const events: readonly Event[] = [
     ...readings.map(
@@ -22,10 +20,11 @@ export function roundEvents(
       kind: 'berkeley.round-finished',
       round: before.round,
       average,
-      agreeing,
+      agreeing: counted.length,
       heard: readings.length + 1,
       averaged,
       rule,
+      counted: counted.map(({ of, offset }) => ({ of, offset })).toSorted((a, b) => a.of - b.of),
     },
     ...exclusionEvents(before.trusts, after.trusts, readings),
   ];

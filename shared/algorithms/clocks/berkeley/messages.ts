@@ -3,6 +3,7 @@
  *
  * An oscillator (a raw clock) is steady if its rate changes only slowly.
  */
+import { z } from 'zod';
 import {
   clockTime,
   count,
@@ -41,6 +42,8 @@ export const messages = {
     corrected: offset,
     frequency: ratePpm,
     inStep: nullable(record({ term, round: count })),
+    /** Sent only if `inStep` and `corrected` would suggest another status: see `safeguards/eligibility.ts`. */
+    status: z.enum(['corrected', 'uncorrected', 'refusing']).optional(),
   },
   'berkeley.adjust': {
     term: senderTerm,

@@ -26,7 +26,7 @@ export interface Method {
   readonly spreadsProbes: (state: State) => boolean;
   /** Called at the end of each round. It does nothing unless the probes are spread. */
   readonly startSpreadRound: (state: State, now: Reading) => Step<Berkeley>;
-  readonly sendNextProbe: (state: State) => Step<Berkeley>;
+  readonly sendNextProbe: (state: State, now: Reading) => Step<Berkeley>;
 }
 
 export interface ConfigWithMethod extends Config {

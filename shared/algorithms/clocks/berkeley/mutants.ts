@@ -28,7 +28,7 @@ function refuseFromRound(first: number, effects: readonly Effect<Berkeley>[]): r
 
 /** The coordinator takes every peer for one that has just started. */
 const countOnlyOwnClock = mutateSteps<Berkeley>({
-  state: (state) => ({ ...state, gathering: state.gathering && { ...state.gathering, correctedPeers: new Set() } }),
+  state: (state) => ({ ...state, gathering: state.gathering && { ...state.gathering, statuses: new Map() } }),
 });
 
 export const mutants: readonly Mutant<Berkeley>[] = [
@@ -103,6 +103,17 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     says: "after a jump of the coordinator's clock, the group moves to that clock",
     rule: 'berkeley.average',
     plant: countOnlyOwnClock,
+  },
+  {
+    name: 'berkeley/counts-a-restarted-clock',
+    says: 'the clock of a node that has just restarted counts before its first correction',
+    rule: 'berkeley.average',
+    plant: mutateSteps({
+      input: (input, { completed }) =>
+        completed !== undefined && input.kind === 'message' && input.message.kind === 'berkeley.report'
+          ? { ...input, message: { ...input.message, status: 'corrected' } }
+          : input,
+    }),
   },
   {
     name: 'berkeley/slews-back-and-forth',

@@ -1,5 +1,5 @@
 /** The types of Berkeley's algorithm: configuration, events and state. */
-import type { Incarnation, Member, NodeId, Protocol } from '../../../core/protocol.ts';
+import type { Incarnation, Member, NodeId, Protocol, Reading } from '../../../core/protocol.ts';
 import {
   type ClockTime,
   type Duration,
@@ -14,11 +14,12 @@ import {
 } from '../../../core/time.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, FittedEvent } from '../disciplines/index.ts';
-import { initialSyncState, type StatusChanged, type SyncState } from '../sync-state.ts';
-import { type Agreement, type Average, median } from './averaging-rules.ts';
+import { initialSyncState, type StatusChanged, type SyncState, targetOf } from '../sync-state.ts';
+import { type Average, median } from './averaging-rules.ts';
 import type { CoordinatorHoldover, TrackedPeer } from './fitted/types.ts';
-import type { Message } from './messages.ts';
-import type { ExclusionEvent, Trusts } from './safeguards/outliers.ts';
+import type { Message, Report } from './messages.ts';
+import type { ExclusionEvent, LastReport, Trusts } from './safeguards/outliers.ts';
+import { type Instant, instantOf } from './safeguards/stopwatch.ts';
 
 export interface Config {
   /** From the start of one round to the start of the next. */
@@ -42,11 +43,10 @@ export interface Config {
   readonly gather: Duration;
   readonly average: Average;
   /**
-   * The rule that replaces `gamma` in a cluster's first round, if no majority of the clocks agrees. The mean is the lab
-   * sheet's rule, but one faulty clock can move it. A round is the first if it reads every member's clock, and none of
-   * them has been corrected.
+   * What `gamma` does in a cluster's first round, in which no clock has been corrected, if no majority agrees. `usual`
+   * does the same as in later rounds. `mean` is the lab sheet's rule, and applies only if every member was read.
    */
-  readonly firstRound: 'mean' | 'median';
+  readonly firstRound: 'usual' | 'mean' | 'median';
   /** Clocks agree if they are at most this far apart. */
   readonly gamma: Duration;
   /** The maximum drift that error bounds assume. */
@@ -99,9 +99,15 @@ export type Event =
       readonly agreeing: number;
       /** The number of clocks that were read, including the coordinator's. */
       readonly heard: number;
-      /** The nodes whose clocks were averaged, and the averaging rule. */
+      /** The nodes from whose clocks the rule chose. */
       readonly averaged: readonly NodeId[];
+      /** `gamma` is the mean of a majority that agrees. */
       readonly rule: Average;
+      /**
+       * The clocks from which `average` was computed, in the order of their ids. The coordinator's own offset is 0, unless
+       * it votes for the group's time. Releases up to 0.5.0 do not record this.
+       */
+      readonly counted?: readonly Voter[] | undefined;
     }
   | { readonly kind: 'berkeley.round-refused'; readonly round: number; readonly reason: string }
   | { readonly kind: 'berkeley.adjusted'; readonly round: number; readonly by: Duration; readonly how: 'step' | 'slew' }
@@ -130,6 +136,8 @@ interface ProbeSummary {
   readonly back: Duration;
   readonly roundTrip: Duration;
   readonly answers: number;
+  /** The coordinator's clocks when the latest report arrived. */
+  readonly received: Instant;
   /** The peer's raw clock when the first poll arrived. */
   readonly since: RawTime;
 }
@@ -169,22 +177,30 @@ export type Voter = Pick<PeerReading, 'of' | 'offset'>;
 
 /** The result of a round. */
 export interface Decision {
+  /** The clocks from which the rule chose, and those that it chose. */
   readonly voters: readonly Voter[];
+  readonly counted: readonly Voter[];
   readonly rule: Average;
-  readonly agreement: Agreement;
+  readonly average: Duration;
 }
 
-export interface Agreed extends Decision {
-  readonly agreement: Extract<Agreement, { kind: 'agreed' }>;
+/** Why a round has no result. */
+export interface Refusal {
+  readonly reason: string;
 }
+
+/** Whether a node has corrected its clock since its start, or has refused its latest adjustment. */
+export type CorrectionStatus = NonNullable<Report['status']>;
 
 export interface Gathering {
   readonly sent: ProbeDeparture;
+  /** The coordinator's clocks when it sent its latest poll. */
+  readonly lastSent: Instant;
   /** The latest incarnation of each peer that has reported. */
   readonly incarnations: ReadonlyMap<NodeId, Incarnation>;
   readonly probed: ReadonlyMap<NodeId, ProbeSummary>;
-  /** The peers whose reports have shown that their clocks were corrected before this round. */
-  readonly correctedPeers: ReadonlySet<NodeId>;
+  /** The status in each peer's latest report. */
+  readonly statuses: ReadonlyMap<NodeId, CorrectionStatus>;
   /** The peers whose clocks were seen to jump against the coordinator's in this round. */
   readonly jumpedPeers: ReadonlySet<NodeId>;
   /** The peers that have reported since a clock was first seen to jump in this round, if one was. */
@@ -205,11 +221,15 @@ export interface State {
   /** The coordinator's record of each peer's clock. */
   readonly followed: ReadonlyMap<NodeId, TrackedPeer>;
   readonly holdover: CoordinatorHoldover | undefined;
-  /** The outlier record of each peer, and the raw time of the coordinator's last completed round. */
+  /** The outlier record of each peer, and the time of the coordinator's last completed round. */
   readonly trusts: Trusts;
-  readonly completed: RawTime | undefined;
-  /** Whether the coordinator refused its last round. */
-  readonly hasRefused: boolean;
+  readonly completed: Instant | undefined;
+  readonly lastReports: ReadonlyMap<NodeId, LastReport>;
+  /** How many rounds in a row the coordinator has refused. A round without any answer counts as the first. */
+  readonly refusals: number;
+  /** The peers that answered in the previous round, and those that the failure detector trusts. */
+  readonly answered: readonly NodeId[];
+  readonly reachable: readonly NodeId[];
   /** The coordinator's own adjustment in its last completed round, if that was beyond the panic limit. Otherwise 0. */
   readonly unapplied: Duration;
   /** The last round in which this peer reported, and whether it has applied that round's adjustment. */
@@ -225,17 +245,21 @@ export const initialState = (member: Member): State => ({
   holdover: undefined,
   trusts: new Map(),
   completed: undefined,
-  hasRefused: false,
+  lastReports: new Map(),
+  refusals: 0,
+  answered: [],
+  reachable: [],
   unapplied: none,
   reported: undefined,
 });
 
 /** The state of a round that has no reports yet. */
-export const emptyGathering = (sent: ProbeDeparture): Gathering => ({
-  sent,
+export const emptyGathering = (now: Reading): Gathering => ({
+  sent: { target: targetOf(now), raw: now.raw },
+  lastSent: instantOf(now),
   incarnations: new Map(),
   probed: new Map(),
-  correctedPeers: new Set(),
+  statuses: new Map(),
   jumpedPeers: new Set(),
   heardSinceJump: undefined,
   spread: 0,

@@ -12,6 +12,14 @@ export const mutants: readonly Mutant<Cristian>[] = [
     plant: mutateSteps({ effects: withoutCorrections }),
   },
   {
+    name: 'cristian/serves-its-own-time',
+    says: "a restarted leader serves its own time, instead of adopting the group's",
+    rule: 'clock.convergence',
+    plant: mutateSteps({
+      after: (state) => ({ ...state, adoption: state.adoption && { ...state.adoption, sources: new Map() } }),
+    }),
+  },
+  {
     name: 'cristian/guesses-least-delay',
     says: 'the client uses half of the shortest round trip as the minimum delay, as if paths were symmetric',
     rule: 'clock.bound',

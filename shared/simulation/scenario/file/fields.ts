@@ -188,7 +188,7 @@ const expectations = mapping({
   clocks: record(signedDuration, 'kmc: 5min')
     .optional()
     .describe(
-      'For a node, or for all: how far its clock is ahead of true time at the end, such as { all: 5min }. Needs version 2.',
+      'For a node, or for all: how far its clock is ahead of true time at the end, such as { all: 5min }. An unfinished slew counts as done. Needs version 2.',
     ),
   within: duration
     .prefault('10ms')

@@ -12,7 +12,7 @@ import { choices, isVariant, messageKinds, whichIsSafe } from '../../../runtime/
 import type { CommandContext } from '../command-parser.ts';
 import { type Expected, expectationsOf } from '../expectations.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
-import { fileVersion, usualFileVersion } from '../text.ts';
+import { fileVersion } from '../text.ts';
 import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
 import { resolveExpected, resolveVerdicts } from './expectations.ts';
 import { type ScenarioFile, scenarioFileSchema, validFields } from './fields.ts';
@@ -33,7 +33,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     return reject([
       {
         path: [],
-        message: `this is not a scenario: found ${found}, expected "lockstep: ${usualFileVersion}" as the first line`,
+        message: `this is not a scenario: found ${found}, expected "lockstep: ${fileVersion}" as the first line`,
       },
     ]);
   }
@@ -66,7 +66,9 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const expected = fields.expect && resolveExpected(fields.expect, nodes, report);
   const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
   if (data === undefined || expected === undefined || mistakes.length > 0) return reject(mistakes);
-  const { name, title, seed, clock, tuning, fencing, delay, loss, span } = data;
+  const { name, title, seed, clock, fencing, delay, loss, span } = data;
+  const tuning =
+    version < 4 ? data.tuning : { ...data.tuning, berkeley: { ...data.tuning?.berkeley, firstRound: 'usual' } };
   const scenario: Scenario = {
     name,
     title: title || 'A custom scenario.',
@@ -84,6 +86,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     timeline,
     expectations: expectationsOf(expected),
     lessons,
+    ...(version < 4 && { isBeforeVersion4: true }),
     ...(version < 3 && { isBeforeVersion3: true }),
     ...(version < 2 && { isVersion1: true }),
   };

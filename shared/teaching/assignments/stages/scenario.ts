@@ -18,7 +18,7 @@ import {
   type ScenarioNode,
   type TimelineEntry,
 } from '../../../simulation/scenario/scenario.ts';
-import { fileVersion, formatExact } from '../../../simulation/scenario/text.ts';
+import { formatExact } from '../../../simulation/scenario/text.ts';
 import { parseTimelineLine } from '../../../simulation/scenario/timeline.ts';
 import { convergenceTime } from '../checks/clock.ts';
 import { electionTime } from '../checks/election.ts';
@@ -35,7 +35,8 @@ export type SetupResult = { readonly setup: Setup } | Rejection;
 const reject = (path: Path, message: string): Rejection => ({ mistakes: [withField({ path, message })] });
 
 function read(fields: Fields): { readonly scenario: Scenario } | Rejection {
-  const result = readScenario({ lockstep: fileVersion, name: 'stage', ...fields });
+  // Version 4 has another first Berkeley round, which would change the runs of existing assignments.
+  const result = readScenario({ lockstep: 3, name: 'stage', ...fields });
   return result.ok
     ? result
     : { mistakes: result.errors.map((message, i) => ({ path: result.paths[i] ?? [], message })) };

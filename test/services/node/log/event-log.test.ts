@@ -200,7 +200,15 @@ it('logs that a Berkeley round used the median only if another average is config
 it('logs the sum of a round that takes the mean, but only of the first if every round does', async () => {
   const round = (number) => [
     { kind: 'berkeley.sampled', of: 2, offset: -10_040 },
-    { kind: 'berkeley.round-finished', round: number, rule: 'mean', averaged: [1, 2] },
+    {
+      kind: 'berkeley.round-finished',
+      round: number,
+      rule: 'mean',
+      counted: [
+        { of: 1, offset: 0 },
+        { of: 2, offset: -10_040 },
+      ],
+    },
     { kind: 'berkeley.adjusted', by: -5_020, how: 'slew' },
   ];
   expect(await sentences([...round(1), ...round(2)])).toContainEqual(expect.stringContaining('round 2: the mean is'));

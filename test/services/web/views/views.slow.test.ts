@@ -66,6 +66,23 @@ describe('the Clocks view', () => {
     expect(Math.abs(explainAt(run, 'berkeley', 16, { isLast: true }).picture.rows[0].us)).toBeLessThan(5_000);
   });
 
+  it('shows the terms that a round recorded, and none for a round of an earlier release', () => {
+    const { store, state } = runUntil(12, ['9s step kmc 500ms']);
+    const correction = findCorrection(store, state, 'berkeley', 12e6);
+    const explain = (counted) =>
+      explainCorrection({ ...correction, event: { ...correction.event, average: 5_000, counted } }, state.nodes);
+    const leftOutOf = ({ picture }) =>
+      picture.rows.filter(({ text }) => text.includes('left out')).map(({ label }) => label);
+    const recorded = explain([
+      { of: 2, offset: 7_000 },
+      { of: 5, offset: 3_000 },
+    ]);
+    expect(recorded.working[0]).toContain('(7 + 3) / 2');
+    expect(leftOutOf(recorded)).toEqual(['kmc', 'tapmi', 'sols']);
+    const older = explain(undefined);
+    expect([plain(older.working[0]), leftOutOf(older)]).toEqual(['mean = +5 ms', []]);
+  });
+
   it.each(['berkeley', 'cristian'])('has only true equations for %s, also around a crash and a scramble', (clock) => {
     const run = runUntil(24, ['6s kill master', '12s scramble'], { clock });
     for (const atS of [5, 11, 19, 24])

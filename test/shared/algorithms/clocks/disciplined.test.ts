@@ -176,3 +176,9 @@ describe('any sequence of corrections', () => {
     );
   });
 });
+
+it.each([Number.NaN, Number.POSITIVE_INFINITY])('an adjustment with %d changes nothing', (value) => {
+  const by = milliseconds(1);
+  for (const adjustment of [step(value as Duration), slew(by, value), { ...step(by), frequency: ppm(value) }])
+    expect(applyAdjustment(noCorrection, at(1), adjustment)).toEqual(noCorrection);
+});

@@ -28,8 +28,15 @@ const [first, ...rest] = written
 
 describe('version 3', () => {
   it('has one event a line, with the marker and the run record in the first', () => {
-    expect(first).toMatchObject({ format: 'lockstep-history', version: 3, run: { release: '0.2.0' } });
+    expect(first).toMatchObject({ format: 'lockstep-history', version: 5, run: { release: '0.2.0' } });
     expect([first, ...rest]).toMatchObject(run.history);
+  });
+
+  it('is written in place of version 5 if no round records its clocks', () => {
+    const events = run.history.map(({ counted: _, ...event }) => event);
+    expect(writeHistory({ version: 3, run: recordOf(run) }, events)).toMatch(
+      /^{"format":"lockstep-history","version":3,/,
+    );
   });
 
   it('is read back unchanged', () =>
@@ -71,15 +78,15 @@ describe('version 3', () => {
 
 describe('an error names its cause', () => {
   it('for a later version, whatever follows the marker', () =>
-    expect(errorOf('{"format":"lockstep-history","version":5}\nnot JSON')).toBe(
-      'h.jsonl, line 1: this history has format version 5, but this Lockstep reads versions 1 to 4. Update Lockstep to open it.',
+    expect(errorOf('{"format":"lockstep-history","version":6}\nnot JSON')).toBe(
+      'h.jsonl, line 1: this history has format version 6, but this Lockstep reads versions 1 to 5. Update Lockstep to open it.',
     ));
 
   it.each([
     [
       'a version that is not a number',
       [{ ...first, version: '3' }],
-      'the format version of this history is "3"; expected a number from 1 to 4',
+      'the format version of this history is "3"; expected a number from 1 to 5',
     ],
     [
       'another format',

@@ -26,5 +26,5 @@ export const fittedMethod = (config: Config, discipline: FittedDiscipline): Meth
   readPeers: (state, _, now) => readPeers(config, disciplines[discipline], state, now),
   spreadsProbes,
   startSpreadRound: (state, now) => (spreadsProbes(state) ? startSpreadRound(config, state, now) : unchanged(state)),
-  sendNextProbe: (state) => sendNextProbe(config, state),
+  sendNextProbe: (state, now) => sendNextProbe(config, state, now),
 });

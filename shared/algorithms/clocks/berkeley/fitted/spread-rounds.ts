@@ -3,7 +3,7 @@
 import { type NodeId, peers, type Reading, type Step } from '../../../../core/protocol.ts';
 import { including } from '../../../../core/sets.ts';
 import type { Duration } from '../../../../core/time.ts';
-import { targetOf } from '../../sync-state.ts';
+import { instantOf } from '../safeguards/stopwatch.ts';
 import { type Berkeley, type Config, emptyGathering, type Gathering, type State } from '../types.ts';
 import type { TrackedPeer } from './types.ts';
 
@@ -13,7 +13,7 @@ import type { TrackedPeer } from './types.ts';
 export function startSpreadRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const round = state.round + 1;
   return {
-    state: { ...state, round, gathering: emptyGathering({ target: targetOf(now), raw: now.raw }) },
+    state: { ...state, round, gathering: emptyGathering(now) },
     effects: [
       { kind: 'emit', event: { kind: 'berkeley.round-started', round, polled: peers(state.member).length } },
       { kind: 'set-timer', timer: 'berkeley.probe', after: probeSpacing(config, state) },
@@ -23,7 +23,7 @@ export function startSpreadRound(config: Config, state: State, now: Reading): St
 }
 
 /** Sends the round's next probe. The peers are polled in round-robin order. */
-export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
+export function sendNextProbe(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { gathering, round } = state;
   const { term } = state.sync;
   const polled = peers(state.member);
@@ -34,7 +34,7 @@ export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
   const poll = { kind: 'send', to, message } as const;
   const isLast = spread >= config.probes * polled.length;
   return {
-    state: { ...state, gathering: { ...gathering, spread } },
+    state: { ...state, gathering: { ...gathering, spread, lastSent: instantOf(now) } },
     effects: isLast
       ? [poll]
       : [poll, { kind: 'set-timer', timer: 'berkeley.probe', after: probeSpacing(config, state) }],

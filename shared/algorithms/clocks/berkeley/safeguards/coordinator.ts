@@ -4,40 +4,44 @@
  */
 
 import { type Adjustment, type NodeId, peers, type Reading, type Step } from '../../../../core/protocol.ts';
-import { including, withEntry } from '../../../../core/sets.ts';
-import { type Duration, elapsed, magnitude, minus, none, type Ppm, ppm, sum } from '../../../../core/time.ts';
+import { withEntry } from '../../../../core/sets.ts';
+import { type Duration, minus, none, type Ppm, ppm, sum } from '../../../../core/time.ts';
 import { planCorrection } from '../../correction.ts';
 import { hastenSlew, limitLeaderSlew, raiseLimit } from '../../leader-slew.ts';
 import { asReference, recordCorrection, statusChange, targetOf } from '../../sync-state.ts';
 import type { Adjust, CoordinatorClock, Report } from '../messages.ts';
 import type { Measurement, Rates } from '../method.ts';
 import {
-  type Agreed,
   type Berkeley,
   type Config,
+  type Decision,
   type Gathering,
   noPeerAnswered,
   type PeerReading,
+  type Refusal,
   type State,
   typicalError,
 } from '../types.ts';
-import { updateTrusts } from './outliers.ts';
+import { hasCorrectedPeer, reportedStatusOf } from './eligibility.ts';
+import { compareReports, updateTrusts } from './outliers.ts';
+import { hasJumpedSince, instantOf, isFrozenSince, timeSince } from './stopwatch.ts';
 
 /** Records what a report says about its sender, apart from the time. */
-export const noteReport = (config: Config, gathering: Gathering, from: NodeId, report: Report): Gathering => ({
-  ...gathering,
-  incarnations: withEntry(gathering.incarnations, from, report.incarnation),
-  correctedPeers: showsCorrection(config, report)
-    ? including(gathering.correctedPeers, from)
-    : gathering.correctedPeers,
+export const noteReport = (
+  config: Config,
+  state: State,
+  gathering: Gathering,
+  from: NodeId,
+  report: Report,
+): State => ({
+  ...state,
+  lastReports: withEntry(state.lastReports, from, compareReports(state.lastReports.get(from), report)),
+  gathering: {
+    ...gathering,
+    incarnations: withEntry(gathering.incarnations, from, report.incarnation),
+    statuses: withEntry(gathering.statuses, from, reportedStatusOf(config, report)),
+  },
 });
-
-/**
- * Whether a peer's clock has been corrected since its start. A peer of an earlier release does not always say so, so the
- * sum of its corrections counts too. A small sum proves nothing: a node restores its frequency correction when it starts.
- */
-const showsCorrection = ({ gamma }: Config, { inStep, corrected }: Report): boolean =>
-  inStep !== null || magnitude(corrected) > gamma;
 
 /** A new coordinator allows for its own misreading of the group's time during this many rounds. */
 const settlingRounds = 32;
@@ -51,17 +55,24 @@ export function findReadingFault(
   { member, sync, round }: State,
   gathering: Gathering,
   { readings, isAdopting }: Measurement,
+  now: Reading,
 ): string | undefined {
   if (readings.length === 0 && peers(member).length > 0) return noPeerAnswered;
   // Peers that were read only before a jump of the coordinator's clock still seem to agree with it.
-  const { heardSinceJump, probed } = gathering;
-  if (heardSinceJump !== undefined && heardSinceJump.size < probed.size)
+  const { heardSinceJump, probed, lastSent } = gathering;
+  const isOutdated = [...probed.values()].some(({ received }) =>
+    [received, lastSent].some((at) => hasJumpedSince(at, now, gamma)),
+  );
+  if (isOutdated || (heardSinceJump !== undefined && heardSinceJump.size < probed.size))
     return 'a clock jumped at the end of the round';
   // The group keeps its time meanwhile. Devices would follow a coordinator that had misread it.
-  const isJoining =
-    (sync.updates === 0 || isAdopting) && gathering.correctedPeers.size > 0 && round <= maxImpreciseRounds;
+  const isJoining = (sync.updates === 0 || isAdopting) && hasCorrectedPeer(gathering) && round <= maxImpreciseRounds;
   return isJoining && typicalError(readings) > gamma ? "the replies were too slow to read the group's time" : undefined;
 }
+
+/** Clocks that agree seem to differ if they are read against a frozen one. */
+export const explainRefusal = ({ lastSent }: Gathering, { reason }: Refusal, now: Reading): string =>
+  isFrozenSince(lastSent, now) ? "the leader's clock has stopped, so it cannot compare the others" : reason;
 
 interface OwnCorrection {
   readonly adjustment: Adjustment;
@@ -84,7 +95,7 @@ export function planOwnCorrection(
   const { sync, round, completed, gathering } = state;
   const planned = planCorrection(sync, by, config.policy) ?? { how: 'slew', by: none, rate: config.policy.leader };
   // Clocks that were never corrected have no common time that could be misread.
-  const isColdStart = completed === undefined && gathering?.correctedPeers.size === 0;
+  const isColdStart = completed === undefined && gathering !== undefined && !hasCorrectedPeer(gathering);
   const uncertainty = isColdStart || round > settlingRounds ? none : typicalError(readings);
   const { adjustment, limit } = limitLeaderSlew(config, sync, planned, { frequency, uncertainty }, now);
   const toSlew = planned.how === 'slew' ? sum(now.pending, planned.by) : now.pending;
@@ -124,22 +135,23 @@ export function recordRound(
   { gamma }: Config,
   state: State,
   { readings, followed }: Measurement,
-  { rule, agreement }: Agreed,
+  { rule, average }: Decision,
   { clock, unapplied }: OwnCorrection,
   now: Reading,
 ): State {
   const { gathering, trusts, completed, round } = state;
   const sync = asReference(recordCorrection(state.sync, { error: typicalError(readings), asOf: now.raw }, round));
   // The mean of all clocks has no outliers.
-  const assessed = rule === 'mean' ? [] : readings.filter(({ of }) => gathering?.correctedPeers.has(of));
-  const since = completed === undefined ? undefined : elapsed(completed, now.raw);
+  const assessed = rule === 'mean' ? [] : readings.filter(({ of }) => gathering?.statuses.get(of) === 'corrected');
+  const since = completed === undefined ? undefined : timeSince(completed, now);
   return {
     ...state,
-    sync: { ...sync, slewLimit: clock.limit },
+    sync: { ...sync, slewLimit: clock.limit, isRefusing: unapplied !== 0 },
     gathering: undefined,
-    trusts: updateTrusts(trusts, assessed, agreement.average, gamma, since),
-    completed: now.raw,
-    hasRefused: false,
+    trusts: updateTrusts(trusts, assessed, average, gamma, since, state.lastReports),
+    completed: instantOf(now),
+    refusals: 0,
+    answered: readings.map(({ of }) => of),
     unapplied,
     followed,
   };
@@ -154,8 +166,9 @@ export function refuseRound(config: Config, state: State, reason: string, now: R
   // A coordinator that stays alone has nothing to correct, and must not keep the bounds of its devices wide.
   const lowersLimit = reason === noPeerAnswered && state.round > settlingRounds && serving.slewLimit > 0;
   const sync = lowersLimit ? { ...serving, slewLimit: ppm(0) } : serving;
+  const answered = [...(state.gathering?.probed.keys() ?? [])];
   return {
-    state: { ...state, sync, gathering: undefined, hasRefused: true },
+    state: { ...state, sync, gathering: undefined, answered, refusals: answered.length === 0 ? 1 : state.refusals + 1 },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'emit', event: { kind: 'berkeley.round-refused', round: state.round, reason } },

@@ -5,7 +5,7 @@
 
 import type { Reading, Step } from '../../../../core/protocol.ts';
 import { encodeReason } from '../../../../core/reasons.ts';
-import { elapsed } from '../../../../core/time.ts';
+import { elapsed, magnitude } from '../../../../core/time.ts';
 import type { Leader } from '../../handlers.ts';
 import {
   asReference,
@@ -36,7 +36,7 @@ export function handleLeader(
   const round = isNewTerm ? 0 : state.round;
   const { holdover, effects } = config.method.beginTerm(underLeader, now);
   return {
-    state: { ...initialState(state.member), sync, round, holdover, reported },
+    state: { ...initialState(state.member), sync, round, holdover, reported, reachable: state.reachable },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'clear-timer', timer: 'berkeley.probe' },
@@ -63,7 +63,8 @@ function becomeCoordinator({ period, policy }: Config, before: State, underLeade
   if (term === undefined || !isNewer(before.sync, term)) return asReference(underLeader);
   // This clock may have jumped since its last correction. Only the first round can show that.
   const unchecked = { ...underLeader, slewLimit: policy.follower };
-  if (corrected !== undefined && elapsed(corrected.asOf, now.raw) <= periodsUntilStale * period)
+  // A jump of the raw clock in either direction makes the last correction as useless as its age does.
+  if (corrected !== undefined && magnitude(elapsed(corrected.asOf, now.raw)) <= periodsUntilStale * period)
     return asReference(unchecked);
   return {
     ...unchecked,

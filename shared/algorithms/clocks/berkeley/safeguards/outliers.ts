@@ -5,13 +5,29 @@
  * readmitted after five good rounds. A frozen clock is excluded at once. Excluded peers still receive adjustments.
  */
 import type { NodeId } from '../../../../core/protocol.ts';
-import { type Duration, magnitude, minus } from '../../../../core/time.ts';
+import { type Duration, magnitude, minus, type RawTime } from '../../../../core/time.ts';
 
 interface PeerOffset {
   readonly of: NodeId;
   readonly offset: Duration;
   readonly error: Duration;
 }
+
+/** When a poll left and arrived, on the two raw clocks, and whether an earlier poll arrived at the same reading. */
+export interface LastReport {
+  readonly origin: RawTime;
+  readonly arrived: RawTime;
+  readonly hasStopped: boolean;
+}
+
+export const compareReports = (
+  before: LastReport | undefined,
+  { origin, arrived }: Omit<LastReport, 'hasStopped'>,
+): LastReport => ({
+  origin,
+  arrived,
+  hasStopped: before?.arrived === arrived && (before.hasStopped || before.origin !== origin),
+});
 
 export type ExclusionReason = 'beyond-gamma' | 'frozen';
 
@@ -50,12 +66,14 @@ export function updateTrusts(
   average: Duration,
   gamma: Duration,
   since: Duration | undefined,
+  lastReports: ReadonlyMap<NodeId, LastReport>,
 ): Trusts {
   const next = new Map(trusts);
   for (const { of, offset, error } of readings) {
     const before = trusts.get(of);
-    // A clock counts as frozen if it was in sync and has since fallen behind by more than half of the elapsed time.
-    const frozen = before !== undefined && since !== undefined && offset - average + error < -since / 2;
+    const isBehind = before !== undefined && since !== undefined && offset - average + error < -since / 2;
+    // A clock that has jumped back is behind too. A paused node also reads several polls at the same time.
+    const frozen = isBehind && lastReports.get(of)?.hasStopped === true;
     const good = magnitude(minus(offset, average)) <= gamma + error;
     next.set(
       of,

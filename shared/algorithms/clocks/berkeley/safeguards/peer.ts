@@ -25,6 +25,7 @@ import {
 } from '../../sync-state.ts';
 import type { Adjust, Poll, Report } from '../messages.ts';
 import type { Berkeley, Config, State } from '../types.ts';
+import { reportedStatusOf, statusOf } from './eligibility.ts';
 import { ignoreMessage } from './guards.ts';
 
 /** Records the round and the term of a poll, so that the peer accepts only the adjustment of that round. */
@@ -36,25 +37,30 @@ export function notePoll(state: State, from: NodeId, { term, round }: Poll): Sta
 }
 
 /** The report of `clock`, in answer to a poll that left at `origin`. */
-export const buildReport = (
+export function buildReport(
+  config: Config,
   { member, sync }: State,
   { term, round, probe }: Poll,
   clock: ClockTime,
   origin: RawTime,
   now: Reading,
-): Report => ({
-  kind: 'berkeley.report',
-  term,
-  round,
-  probe,
-  incarnation: member.incarnation,
-  origin,
-  arrived: now.raw,
-  clock,
-  corrected: (clock - now.raw) as Duration,
-  frequency: now.frequency,
-  inStep: sync.corrected?.in ?? null,
-});
+): Report {
+  const report: Report = {
+    kind: 'berkeley.report',
+    term,
+    round,
+    probe,
+    incarnation: member.incarnation,
+    origin,
+    arrived: now.raw,
+    clock,
+    corrected: (clock - now.raw) as Duration,
+    frequency: now.frequency,
+    inStep: sync.corrected?.in ?? null,
+  };
+  const status = statusOf(sync);
+  return reportedStatusOf(config, report) === status ? report : { ...report, status };
+}
 
 /** The peer's state after it has applied an adjustment. */
 export const recordAdjustment = (config: Config, state: State, adjust: Adjust, now: Reading): State => ({
@@ -68,7 +74,7 @@ export const recordAdjustment = (config: Config, state: State, adjust: Adjust, n
  * wrong, so this node stops reporting an error bound.
  */
 export function refuseAdjustment(state: State, from: NodeId): Step<Berkeley> {
-  const sync = { ...markDisrupted(state.sync, beyondPanicLimit), corrected: undefined };
+  const sync = { ...markDisrupted(state.sync, beyondPanicLimit), corrected: undefined, isRefusing: true };
   return {
     state: { ...state, sync },
     effects: [...ignoreMessage(state, 'panic', from).effects, ...statusChange(state.sync, sync)],

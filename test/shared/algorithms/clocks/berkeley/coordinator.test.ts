@@ -418,9 +418,15 @@ describe('a Berkeley coordinator', () => {
     expect(coordinator.event('berkeley.ignored')).toBeDefined();
   });
 
-  it('excludes a clock as frozen at once if it falls more than a second behind', () => {
+  it('does not take a clock that has jumped back for frozen', () => {
     settle();
-    runRound([0, 0, 0, -1_900]);
+    runRound([0, 0, 0, -1_900], { origin: 2e6 as RawTime, arrived: 1e5 as RawTime });
+    expect(coordinator.event('berkeley.excluded')).toBeUndefined();
+  });
+
+  it('excludes a clock as frozen at once if it shows the same time again, and is more than a second behind', () => {
+    settle();
+    runRound([0, 0, 0, -1_900], { origin: 2e6 as RawTime });
     expect(coordinator.event('berkeley.excluded')).toEqual({
       kind: 'berkeley.excluded',
       of: four,

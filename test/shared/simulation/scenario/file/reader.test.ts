@@ -101,7 +101,7 @@ describe('a scenario file', () => {
   });
 
   it.each([
-    [{ lockstep: 4 }, /version 4, but this Lockstep reads versions 1 to 3/],
+    [{ lockstep: 5 }, /version 5, but this Lockstep reads versions 1 to 4/],
     [{ lockstep: 2, name: 'x', logical: 'program' }, /needs format version 3/],
     [{ lockstep: 3, name: 'x', logical: 'program', clock: 'cristian' }, /remove clock/],
     [{ lockstep: 3, name: 'x', logical: 'program', timeline: ['1s send 1'] }, /two different nodes/],
