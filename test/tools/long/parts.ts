@@ -142,7 +142,7 @@ export const parts: readonly Part[] = [
     name: 'endurance',
     description: 'long tests on real processes',
     load: 'waits',
-    needs: ['chrony'],
+    needs: ['git-history', 'chrony'],
     commands: [
       ['test:endurance', ...testsIn('endurance', [histories, programs, installed, ...assignments, ...simulations])],
     ],
