@@ -1,5 +1,4 @@
 /** The schemas of heartbeats and their acknowledgements. */
-import type { NodeId } from '../../core/protocol.ts';
 import { count, id, type MessageOf, memberList, mono, nullable, senderIncarnation, term } from '../../core/schema.ts';
 
 export const heartbeatShapes = {
@@ -24,8 +23,5 @@ export const heartbeatShapes = {
   'heartbeat.ack': { term, sent: mono },
 };
 type Message = MessageOf<typeof heartbeatShapes>;
-export type Heartbeat = Omit<Extract<Message, { kind: 'heartbeat.beat' }>, 'highest' | 'suspects'> & {
-  readonly highest?: number;
-  readonly suspects?: readonly NodeId[];
-};
+export type Heartbeat = Extract<Message, { kind: 'heartbeat.beat' }>;
 export type HeartbeatAck = Extract<Message, { kind: 'heartbeat.ack' }>;

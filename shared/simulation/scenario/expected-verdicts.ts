@@ -12,6 +12,10 @@ export interface Lessons {
   readonly isVersion1?: true;
   /** Set for a file of format version 1 or 2. The releases of those files did not check a round in which a clock jumped. */
   readonly isBeforeVersion3?: true;
+  /** Set for a file of format version 1 to 3, whose first Berkeley round takes the median if no majority agrees. */
+  readonly isBeforeVersion4?: true;
+  /** Set for a history that a release up to 0.5 recorded. */
+  readonly hasJointElectionCount?: true;
   /** Set for a history that a release up to 0.4 recorded. */
   readonly hasOlderChecks?: true;
 }
@@ -65,6 +69,9 @@ export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Rea
     // Earlier releases counted the refusal of the last node to enter as a violation of fencing, and files expect that.
     if (rule === 'mutex.fencing' && expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
       return evidence?.some(({ kind }) => kind === 'ledger.refused') === true;
+    // Earlier releases counted several elections as one, which never fitted the formula, and files expect that.
+    if (expected === 'expected-violation' && 'elections' in found && !isViolated && verdict !== 'inconclusive')
+      return scenario.isBeforeVersion4 ?? scenario.hasJointElectionCount ?? false;
     // No file of an earlier release could name these invariants, and every long fault keeps some node from the others.
     if (rule === 'clock.convergence' || rule === 'switch.agreement')
       return expected === undefined && isViolated && verdict !== 'bug';

@@ -123,8 +123,6 @@ export interface Scenario extends Lessons {
   /** Link faults that apply from the start, such as a different delay in one direction. */
   readonly links?: readonly LastingLinkFault<string>[];
   readonly tuning?: Tuning;
-  /** Set for a file of format version 1 to 3, whose first Berkeley round takes the median if no majority agrees. */
-  readonly isBeforeVersion4?: true;
   /** Set only if the scenario describes the recorded history of a real cluster: see `ClusterConfig`. */
   readonly prometheusWait?: Duration;
   readonly span: Duration;

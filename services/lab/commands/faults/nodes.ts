@@ -3,6 +3,7 @@
  * its CPU time.
  */
 import type { Command } from 'commander';
+import { withReadableAmounts } from '../../../../shared/core/text/amounts.ts';
 import { describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import type { NodeFault } from '../../../../shared/runtime/faults/types.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
@@ -138,7 +139,7 @@ async function injectNodeFault(
   if (!parsed.ok) throw usageFailure(parsed.error);
   await executeCommand(console, commandName, [name, ...args]);
   const fault = parsed.command as NodeFault<string>;
-  const summary = `${name}: ${commandName === 'crash' ? 'crashes' : describeNodeFault(fault)}`;
+  const summary = `${name}: ${commandName === 'crash' ? 'crashes' : withReadableAmounts(describeNodeFault(fault))}`;
   const repair = fault.verb === 'clock' && fault.fault.fault === 'step' && describeRepair(state, name, fault.fault.by);
   return { fields: { verb: commandName, node: name, args }, text: repair ? `${summary}\n${repair}` : summary };
 }

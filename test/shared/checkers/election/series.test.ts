@@ -9,10 +9,10 @@ import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 import { ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
 
-async function run(timeline) {
+async function run(timeline, head = 'lockstep: 2') {
   const path = join(temporaryFolder(), 'scenario.yaml');
   const cluster = 'nodes: [p1, p2, p3, p4]\nelection: { algorithm: bully, begins: manual }\ndelay: 10ms\nspan: 15s';
-  writeFileSync(path, `lockstep: 2\nname: series\n${cluster}\ntimeline: [${timeline}]`);
+  writeFileSync(path, `${head}\nname: series\n${cluster}\ntimeline: [${timeline}]`);
   const { code, out } = await lockstep('run', path, '--json');
   const wins = (await lockstep('run', path)).out.matchAll(/(p\d) becomes the leader \(term (\d+)/g);
   return {
@@ -30,6 +30,17 @@ it.each([
   const counts = { verdict: 'holds', elections: 2, finding: expect.stringContaining(delivered) };
   expect(await run(timeline)).toMatchObject({ code: 0, counts, wins });
 });
+
+it.each([
+  [3, 0],
+  [4, 1],
+])(
+  'gives a file of version %i that expects two elections to miss the formula the exit code %i',
+  async (version, code) => {
+    const head = `lockstep: ${version}\nexpect: { verdicts: { election.counts: expected-violation } }`;
+    expect(await run('2s elect p3, 10s elect p3', head)).toMatchObject({ code });
+  },
+);
 
 it('lets the highest member lead again without an election if there was none', async () => {
   expect(await run('1s kill p4, 5s restart p4')).toEqual({ code: 0, counts: undefined, wins: ['p4 1', 'p4 1'] });
