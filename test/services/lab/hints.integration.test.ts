@@ -102,3 +102,8 @@ test.runIf(hasPython).each([
   for (const text of [hint, secret.hint]) expect(text).toMatch(mistake);
   expect(secret.hint).not.toMatch(/"|\d ms/);
 });
+
+it('says that on_elect is missing, which the trace cannot tell from a handler that returns early', () => {
+  const launch = launchSubmission('hints/bully_without_on_elect.py');
+  expect(failuresOf('bully', launch, { stage: 'one-notices', seeds: 1 })[0].hint).toContain('has no method on_elect');
+});
