@@ -103,7 +103,10 @@ test.runIf(hasPython).each([
   expect(secret.hint).not.toMatch(/"|\d ms/);
 });
 
-it('says that on_elect is missing, which the trace cannot tell from a handler that returns early', () => {
-  const launch = launchSubmission('hints/bully_without_on_elect.py');
-  expect(failuresOf('bully', launch, { stage: 'one-notices', seeds: 1 })[0].hint).toContain('has no method on_elect');
-});
+test.runIf(hasPython)(
+  'says that on_elect is missing, which the trace cannot tell from a handler that returns early',
+  () => {
+    const launch = launchSubmission('hints/bully_without_on_elect.py');
+    expect(failuresOf('bully', launch, { stage: 'one-notices', seeds: 1 })[0].hint).toContain('has no method on_elect');
+  },
+);
