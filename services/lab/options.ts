@@ -59,15 +59,20 @@ export function parseDelayOption(text: string): Delay {
   return value;
 }
 
-/** Parses `5` or `6,7,8`. */
-export function parseIdsOption(text: string): readonly number[] {
+/** Parses `5` or `6,7,8`. Like every parser of a list, it adds to the `earlier` values of a repeated option. */
+export function parseIdsOption(text: string, earlier: readonly number[] = []): readonly number[] {
   if (!/^\s*\d+\s*(?:,\s*\d+\s*)*$/.test(text)) throw new InvalidArgumentError('Give ids, such as 5 or 6,7,8.');
-  return [...new Set(text.split(',').map(Number))];
+  return [...new Set([...earlier, ...text.split(',').map(Number)])];
 }
 
 /** Parses the quorum of each member, starting with member 1: `1,2,3/2,3/3`. */
-export const parseQuorumsOption = (text: string): readonly (readonly NodeId[])[] =>
-  text.split('/').map((quorum) => parseIdsOption(quorum).map(nodeId));
+export const parseQuorumsOption = (
+  text: string,
+  earlier: readonly (readonly NodeId[])[] = [],
+): readonly (readonly NodeId[])[] => [
+  ...earlier,
+  ...text.split('/').map((quorum) => parseIdsOption(quorum).map(nodeId)),
+];
 
 /** A parser that also tells the shell completion which names it accepts. */
 export interface NamesParser<T> {
@@ -78,7 +83,7 @@ export interface NamesParser<T> {
 
 /** Returns a parser for a comma-separated list of these names. */
 export function listOf<T extends string>(names: readonly T[]): NamesParser<readonly T[]> {
-  const parse = (text: string): readonly T[] => {
+  const parse = (text: string, earlier: readonly T[] = []): readonly T[] => {
     const matches = text.split(',').map((word) => {
       const name = matchName(word, names);
       if (name === undefined)
@@ -87,7 +92,7 @@ export function listOf<T extends string>(names: readonly T[]): NamesParser<reado
         );
       return name;
     });
-    return [...new Set(matches)];
+    return [...new Set([...earlier, ...matches])];
   };
   return Object.assign(parse, { names, isList: true });
 }

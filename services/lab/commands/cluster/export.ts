@@ -132,10 +132,11 @@ export function registerExport(program: Command): void {
     });
 }
 
-function parseMessageFilter(text: string): MessageFilter {
+function parseMessageFilter(text: string, earlier: MessageFilter | undefined): MessageFilter {
   const words = text.split(',').map((word) => word.trim());
   if (words.includes('')) throw new InvalidArgumentError('Give kinds of message, such as election or bully.ok.');
-  return new MessageFilter(words);
+  // No message has been filtered yet, so all earlier words are unused.
+  return new MessageFilter([...(earlier?.unusedWords ?? []), ...words]);
 }
 
 /** A misspelt kind would silently give a diagram without its arrows. */

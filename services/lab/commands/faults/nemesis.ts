@@ -42,7 +42,11 @@ export function registerNemesis(program: Command): void {
       .addHelpText('before', examples)
       .addOption(new Option('--seed <n>', 'random seed; the same seed gives the same faults').default(1))
       .addOption(forOption())
-      .option('--kinds <names>', `comma-separated kinds of fault: ${nemesisKinds.join(', ')}`)
+      .option(
+        '--kinds <names>',
+        `comma-separated kinds of fault: ${nemesisKinds.join(', ')}`,
+        (text, earlier?: string) => (earlier === undefined ? text : `${earlier},${text}`),
+      )
       .option('--plan', 'print the faults without injecting them'),
   ).action((_: Flags, command: Command) => injectPlan(command));
   addLiveOptions(
