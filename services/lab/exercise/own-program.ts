@@ -1,5 +1,6 @@
 /** Runs an exercise with a student's own program. For a report, it also checks the program against its assignment. */
 
+import { formatAll } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
 import { readBuiltIn } from '../../../shared/teaching/assignments/catalogue.ts';
@@ -10,7 +11,8 @@ import {
   formatCommand as formatExercise,
 } from '../../../shared/teaching/exercises/index.ts';
 import { InputError } from '../../../shared/teaching/exercises/input.ts';
-import { type Account, describeRun } from '../../../shared/teaching/exercises/program/account.ts';
+import type { Account } from '../../../shared/teaching/exercises/program/account.ts';
+import { playTask } from '../../../shared/teaching/exercises/program/play.ts';
 import { writeProgramReport } from '../../../shared/teaching/exercises/program/report.ts';
 import { type ProgramTask, toProgramTask } from '../../../shared/teaching/exercises/program/task.ts';
 import type { Task } from '../../../shared/teaching/exercises/types.ts';
@@ -91,7 +93,9 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
         '',
         ...checked.lines,
         checked.summary,
-        ...(writeError || report === undefined ? [] : [describeReport(report)]),
+        ...(writeError || report === undefined
+          ? []
+          : [describeReport(report), `Hand in ${formatAll(sources.map((file) => printable(file.name)))} too.`]),
       ].join('\n'),
     );
   if (writeError !== undefined) console.error(writeError);
@@ -127,10 +131,12 @@ async function build({ build: line, cwd }: Program): Promise<void> {
 function play(task: ProgramTask, { command, cwd, answerMs }: Program): Account {
   const launcher = createProgramLauncher(command, { cwd });
   try {
-    const played = runProgram(task.scenario, launcher.launch, { answerMs, vectors: false });
-    if (played.error !== undefined && isStartFailure(played.error.reason))
-      throw usageFailure(printable(played.error.reason));
-    return describeRun(task, played);
+    return playTask(task, (scenario) => {
+      const played = runProgram(scenario, launcher.launch, { answerMs, vectors: false });
+      if (played.error !== undefined && isStartFailure(played.error.reason))
+        throw usageFailure(printable(played.error.reason));
+      return played;
+    });
   } finally {
     launcher.close();
   }

@@ -1,46 +1,46 @@
 /** Berkeley's algorithm: the master reads every clock once, takes the mean, and sends each client its adjustment. */
 import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { formatTable } from '../../core/text/table.ts';
-import { type Duration, microseconds, minus, none, ppm, seconds } from '../../core/time.ts';
+import { type Duration, half, microseconds, minus, none, ppm, seconds } from '../../core/time.ts';
 import { formatBerkeleySheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
 import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulation/scenario/scenario.ts';
-import { type Clock, type Clocks, parseClocks } from './clock-input.ts';
+import { addRoundTrips, type Clock, type Clocks, parseClocks } from './clock-input.ts';
 import { agreeingClocks, explainLimit, type Limit, parseLimit } from './clock-limit.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
-import {
-  dayUs,
-  fitsPage,
-  formatClock,
-  formatLength,
-  formatMean,
-  formatOperand,
-  formatSigned,
-  formatTwelveHourClock,
-} from './format.ts';
+import { dayUs, fitsPage, formatClock, formatTwelveHourClock } from './format.ts';
 import { maxRealOffset, withoutSpaces } from './input.ts';
 import type { Answer, Exercise } from './types.ts';
+import { formatMean, type Units } from './units.ts';
 
 const title = "Berkeley's algorithm";
 
 /** The node with the highest id leads, so the master gets the highest id. The clients keep their order. */
 const idOf = (index: number, { clocks }: Clocks): NodeId => nodeId(index === 0 ? clocks.length : index);
 
-const describeLimit = ({ between, fromMaster }: Limit): string =>
+const describeLimit = ({ between, fromMaster }: Limit, units: Units): string =>
   fromMaster === undefined
-    ? `${formatLength(between)} between two clocks`
-    : `${formatLength(fromMaster)} from the master's clock`;
+    ? `${units.length(between)} between two clocks`
+    : `${units.length(fromMaster)} from the master's clock`;
+
+/**
+ * Whether the question has round trips or a unit of its own. The run then starts from the estimates of the clocks, and
+ * the times that its messages take are not shown.
+ */
+const hasOwnTimes = ({ clocks, units }: Clocks): boolean => units.isPlain || clocks[1]?.roundTrip !== undefined;
 
 export const berkeley: Exercise = {
   title,
-  flags: ['clocks', 'limit'],
   example: { clocks: '3:00,3:25,2:50,9:10', limit: '1h' },
   difference:
     'The master counts its own clock like any other. It sends each client an adjustment instead of a time, because a time would be out of date when it arrives.',
   assignment: 'berkeley',
-  prepare({ clocks: text = 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55', limit: limitText }, isRealTime) {
-    const parsed = parseClocks(text, limitText !== undefined);
-    const { clocks } = parsed;
-    const limit = limitText === undefined ? undefined : parseLimit(limitText, clocks, isRealTime);
+  prepare(input, isRealTime) {
+    const { clocks: text = 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55' } = input;
+    const { limit: limitText, 'round-trip': roundTrips } = input;
+    const read = parseClocks(text, limitText !== undefined);
+    const parsed = roundTrips === undefined ? read : addRoundTrips(read, roundTrips);
+    const { clocks, units } = parsed;
+    const limit = limitText === undefined ? undefined : parseLimit(limitText, parsed, isRealTime);
     const offsets = clocks.map(({ offset }) => offset);
     // True time is set midway between the clocks, so that a real node needs the smallest offset from it.
     const middle = Math.round((Math.min(...offsets) + Math.max(...offsets)) / 2);
@@ -66,14 +66,19 @@ export const berkeley: Exercise = {
       input: {
         clocks: clocks.map((clock) => `${clock.name}=${withoutSpaces(clock.text)}`).join(),
         ...(limitText !== undefined && { limit: withoutSpaces(limitText) }),
+        ...(roundTrips !== undefined && { 'round-trip': withoutSpaces(roundTrips) }),
       },
       given: [
         ...clocks.map((clock, i) => [i === 0 ? `${clock.name} (master)` : clock.name, clock.text] as const),
-        ...(limit === undefined ? [] : [['Limit', describeLimit(limit)] as const]),
-        ['Network', 'a message takes 10 ms'],
+        ...(limit === undefined ? [] : [['Limit', describeLimit(limit, units)] as const]),
+        ...(roundTrips === undefined ? [] : [['Round trips', roundTrips] as const]),
+        ...(hasOwnTimes(parsed) ? [] : [['Network', 'a message takes 10 ms'] as const]),
       ],
       scenario: isRealTime ? withStepsToOffsets(scenario) : scenario,
       ...(limit !== undefined && { programError: 'your program cannot be given a limit: leave out --limit' }),
+      ...(roundTrips !== undefined && {
+        programError: 'your program measures its own round trips: leave out --round-trip',
+      }),
       answer: (run) => answerOf(parsed, limit, run),
     };
   },
@@ -114,8 +119,17 @@ interface Row extends Clock {
   readonly adjustedUs: number;
 }
 
+const reportedOffsetOf = ({ measured, roundTrip = none }: Row): number => measured - half(roundTrip);
+
+/** Times to which round trips are added all get the same number of decimals. */
+function decimalsOf(rows: readonly Row[], masterUs: number): number | undefined {
+  if (rows[1]?.roundTrip === undefined) return undefined;
+  const times = [masterUs, ...rows.flatMap((row) => [row.measured, row.by, reportedOffsetOf(row)])];
+  return [0, 3, 6].find((decimals) => times.every((us) => us % 10 ** (6 - decimals) === 0));
+}
+
 function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | undefined {
-  const { clocks, masterUs, midnightUs, isTimeOfDay, isTwelveHour, remarks } = input;
+  const { clocks, masterUs, midnightUs, isTimeOfDay, isTwelveHour, remarks, units } = input;
   const history = run.history.slice(run.history.findLastIndex(({ kind }) => kind === 'berkeley.round-started'));
   const [[started], [finished]] = [
     eventsOf(history, 'berkeley.round-started'),
@@ -140,43 +154,52 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
   const origin = midnightUs ?? (isTimeOfDay ? startedAt - (startedAt % dayUs) : startedAt);
   const epoch = origin + masterUs - started.clockUs;
   const formatTime = isTwelveHour ? formatTwelveHourClock : formatClock;
-  const reading = (offset: number): string => (isTimeOfDay ? formatTime : formatSigned)(masterUs + offset);
-  const { before = [], after = [] } = limit === undefined ? {} : explainLimit(readings, limit, reading);
+  const formatNumber = (us: number): string => (units.isPlain && us > 0 ? units.length(us) : units.signed(us));
+  const decimals = decimalsOf(rows, masterUs);
+  const reading = (offset: number): string =>
+    isTimeOfDay ? formatTime(masterUs + offset, decimals) : formatNumber(masterUs + offset);
+  const ending = `Every clock ends at ${reading(finished.average)}.`;
+  const summary = [ending, `Adjustments: ${rows.map(({ name, by }) => `${name} ${units.signed(by)}`).join(', ')}`];
+  const { before = [], after = [] } = limit === undefined ? {} : explainLimit(readings, limit, reading, units);
   return {
-    lines: formatBerkeleySheet({ ...run, history, epoch }),
+    summary,
+    lines: hasOwnTimes(input) ? summary : formatBerkeleySheet({ ...run, history, epoch }),
     working: [
       ...remarks,
       ...(rows.some(({ offset, measured }) => offset !== measured) ? [measurementNote] : []),
       signNote,
-      sheetNote,
+      ...(hasOwnTimes(input) ? [] : [sheetNote]),
       '',
-      ...tablesOf(rows, finished.average, reading),
+      ...tablesOf(rows, finished.average, reading, units),
       '',
       ...before,
       `Average offset: ${formatMean(
         averaged.map(({ offset }) => offset),
         finished.average,
+        units,
       )}`,
-      `Every clock ends at ${reading(finished.average)}.`,
+      ending,
       ...after,
     ],
     result: {
       averageUs: finished.average,
-      endsAt: (isTimeOfDay ? formatClock : formatSigned)(masterUs + finished.average),
+      endsAt: isTimeOfDay ? formatClock(masterUs + finished.average, decimals) : reading(finished.average),
       clocks: rows.map(({ name, measured, by }) => ({ name, offsetUs: measured, adjustmentUs: by })),
       ...(limit !== undefined && { leftOut }),
     },
     diagram: {
       lanes: rows.map(({ id, name }, i) => ({ id, name, note: i === 0 ? `master, ${reading(0)}` : undefined })),
       events: messageEventsOf(history, ['berkeley.poll', 'berkeley.report', 'berkeley.adjust']),
+      hidesTimeAxis: hasOwnTimes(input),
       labelOf: (message, from) => {
-        if (message.kind === 'berkeley.report') return reading(rows.find(({ id }) => id === from)?.measured ?? 0);
+        const sender = rows.find(({ id }) => id === from);
+        if (message.kind === 'berkeley.report') return sender && reading(reportedOffsetOf(sender));
         // A minus sign at the start of a label would look like a dash of its arrow.
-        return message.kind === 'berkeley.adjust' ? `by ${formatSigned(message.by)}` : undefined;
+        return message.kind === 'berkeley.adjust' ? `by ${units.signed(message.by)}` : undefined;
       },
       marks: rows.map(({ id, measured, by, adjustedUs }, i) => ({
         node: id,
-        text: i === 0 ? `${formatSigned(by)} gives ${reading(by)}` : reading(measured + by),
+        text: i === 0 ? `${units.signed(by)} gives ${reading(by)}` : reading(measured + by),
         fromUs: adjustedUs,
       })),
     },
@@ -189,21 +212,27 @@ const sheetNote =
 const measurementNote = 'The master reads each clock over the network, so its readings differ a little from the input.';
 
 /** One table, or two if one would be too wide for a page. */
-function tablesOf(rows: readonly Row[], average: number, reading: (offset: number) => string): readonly string[] {
-  const table = rows.map(({ name, measured, by }, i) => [
+function tablesOf(
+  rows: readonly Row[],
+  average: number,
+  reading: (offset: number) => string,
+  units: Units,
+): readonly string[] {
+  const hasRoundTrips = rows[1]?.roundTrip !== undefined;
+  const table = rows.map(({ name, measured, by, roundTrip = none }, i) => [
     i === 0 ? `${name} (master)` : name,
+    ...(hasRoundTrips ? [reading(measured - half(roundTrip)), units.length(roundTrip)] : []),
     reading(measured),
-    formatSigned(measured),
-    `${formatOperand(average)} - ${formatOperand(measured)} = ${formatSigned(by)}`,
+    units.signed(measured),
+    `${units.operand(average)} - ${units.operand(measured)} = ${units.signed(by)}`,
     reading(measured + by),
   ]);
-  const cells = [['Clock', 'Reads', 'Offset from master', 'Adjustment = average - offset', 'Ends at'], ...table];
-  const whole = formatTable(cells, { leftColumns: 5 });
-  if (fitsPage(whole)) return whole;
-  const part = (from: number): readonly string[] =>
+  const estimate = hasRoundTrips ? ['Round trip', 'Estimate = reads + RTT / 2'] : [];
+  const header = ['Clock', 'Reads', ...estimate, 'Offset from master', 'Adjustment = average - offset', 'Ends at'];
+  const part = (from: number, until?: number): readonly string[] =>
     formatTable(
-      cells.map((row) => [...row.slice(0, 1), ...row.slice(from, from + 2)]),
-      { leftColumns: 3 },
+      [header, ...table].map((row) => [...row.slice(0, 1), ...row.slice(from, until)]),
+      { leftColumns: header.length },
     );
-  return [...part(1), '', ...part(3)];
+  return fitsPage(part(1)) ? part(1) : [...part(1, -2), '', ...part(-2)];
 }

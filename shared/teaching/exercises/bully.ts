@@ -14,6 +14,7 @@ import {
   outcomeOf,
   parseElection,
   resultOf,
+  summaryOf,
 } from './election.ts';
 import { fitsPage, formatSum } from './format.ts';
 import { describeIds, formatNodes, mentionsZero, parseNodes, refuseConsoleId } from './process-input.ts';
@@ -23,7 +24,6 @@ const title = 'The Bully election';
 
 export const bully: Exercise = {
   title,
-  flags: ['nodes', 'down', 'initiator'],
   example: { nodes: '10', down: '8,10', initiator: '3' },
   difference: 'Every process that answers OK then asks all higher processes itself. NIL means that no answer came.',
   assignment: 'bully',
@@ -39,6 +39,7 @@ export const bully: Exercise = {
         const outcome = outcomeOf(run, ['bully.election', 'bully.ok', 'bully.coordinator']);
         if (outcome === undefined) return undefined;
         return {
+          summary: summaryOf(outcome),
           lines: formatBullySheet(run),
           working: workingOf(election, outcome),
           result: resultOf(outcome),

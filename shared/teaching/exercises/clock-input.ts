@@ -1,10 +1,11 @@
 /**
- * Parses the clocks of the Berkeley exercise: `3:00,3:25`, `KMC=3:00,MIT=3:25`, `KMC=0,MIT=+25min` or
+ * Parses the clocks of the Berkeley exercise: `3:00,3:25`, `203,195`, `KMC=3:00,MIT=3:25`, `KMC=0,MIT=+25min` or
  * `KMC=3:00,MIT=+25min`. The master's clock is the one named MASTER, or else the first.
  */
-import { type Duration, microseconds } from '../../core/time.ts';
+import { type Duration, half, microseconds, sum } from '../../core/time.ts';
 import { dayUs, formatSigned } from './format.ts';
 import {
+  halfDay,
   InputError,
   maxNodes,
   mismatch,
@@ -23,6 +24,7 @@ import {
   remarkOnReading,
   usesTwelveHours,
 } from './time-of-day.ts';
+import { parsePlainNumber, type Units, unitsOf } from './units.ts';
 
 export interface Clock {
   readonly name: string;
@@ -30,6 +32,8 @@ export interface Clock {
   readonly text: string;
   /** The clock minus the master's. */
   readonly offset: Duration;
+  /** If the question gives one. `offset` then includes half of it. */
+  readonly roundTrip?: Duration;
 }
 
 export interface Clocks {
@@ -40,6 +44,7 @@ export interface Clocks {
   /** The midnight before the master's time, counted from 1970, if a clock has a date. */
   readonly midnightUs: number | undefined;
   readonly isTimeOfDay: boolean;
+  readonly units: Units;
   /** Whether the student writes AM and PM. */
   readonly isTwelveHour: boolean;
   /** Sentences on the times that the student may have meant differently. */
@@ -83,8 +88,11 @@ function remarkOnMaster(names: readonly string[]): readonly string[] {
 
 /** With `keepsSetsTogether`, times without a date that are close to each other get offsets that are close too. */
 export function parseClocks(input: string, keepsSetsTogether = false): Clocks {
-  const typed = nameClocks(splitTimes('clocks', input, 'clocks', 2, maxNodes)).map(({ name, value: text }) => {
+  const items = nameClocks(splitTimes('clocks', input, 'clocks', 2, maxNodes));
+  const units = unitsOf(items.map(({ value = '' }) => value));
+  const typed = items.map(({ name, value: text }) => {
     if (text === undefined) throw mismatch('clocks', name, `${name}= and ${expected}`);
+    if (units.isPlain) return { name, text, time: undefined, us: parsePlainNumber('clocks', text) };
     const time = isTimeOfDayText(text) ? parseTimeOfDay('clocks', text) : undefined;
     return { name, text, time, us: time?.us ?? parseOffset('clocks', text, expected) };
   });
@@ -101,6 +109,8 @@ export function parseClocks(input: string, keepsSetsTogether = false): Clocks {
     microseconds(offset + dayUs * (Number(offset <= cut) - Number(cut >= 0)));
   const remarks = [...remarkOnMaster(readings.map(({ name }) => name)), ...remarkOnReading(times)];
   const clocks = readings.map(({ name, text, time, us }): Clock => {
+    if (units.isPlain && Math.abs(us - masterUs) > halfDay)
+      throw mismatch('clocks', text, `a number within ${units.length(halfDay)} of the master's`);
     if (time === undefined)
       return { name, text, offset: master === undefined ? microseconds(us - masterUs) : unwrap(us) };
     if (master === undefined)
@@ -123,6 +133,26 @@ export function parseClocks(input: string, keepsSetsTogether = false): Clocks {
     midnightUs,
     isTimeOfDay: master !== undefined,
     isTwelveHour,
+    units,
     remarks: [...new Set(remarks)],
+  };
+}
+
+/** A reading is half a round trip old when it reaches the master. The master's own round trip may be given as 0. */
+export function addRoundTrips(parsed: Clocks, text: string): Clocks {
+  const { clocks, units } = parsed;
+  const typed = splitTimes('round-trip', text, 'round trips', 1, maxNodes).map((item) =>
+    units.parseLength('round-trip', item, 'a duration such as 20ms'),
+  );
+  const roundTrips = typed.length === clocks.length && typed[0] === 0 ? typed.slice(1) : typed;
+  const names = clocks.slice(1).map(({ name }) => name);
+  if (roundTrips.length !== names.length)
+    throw mismatch('round-trip', text, `one round trip for each clock but the master's: ${names.join(', ')}`);
+  return {
+    ...parsed,
+    clocks: clocks.map((clock, i) => {
+      const roundTrip = roundTrips[i - 1];
+      return roundTrip === undefined ? clock : { ...clock, roundTrip, offset: sum(clock.offset, half(roundTrip)) };
+    }),
   };
 }

@@ -7,9 +7,9 @@
 import { largestSubset } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { type Duration, magnitude, mean, microseconds, seconds } from '../../core/time.ts';
-import type { Clock } from './clock-input.ts';
-import { formatLength, formatMean } from './format.ts';
-import { InputError, parseLength } from './input.ts';
+import type { Clock, Clocks } from './clock-input.ts';
+import { InputError } from './input.ts';
+import { formatMean, type Units } from './units.ts';
 
 type Reading = Pick<Clock, 'name' | 'offset'>;
 
@@ -52,13 +52,17 @@ export interface Limit {
  * If no set of clocks is the largest, the limit is measured from the master's clock. If that gives no answer either,
  * the limit is refused.
  */
-export function parseLimit(text: string, clocks: readonly Reading[], isRealTime: boolean): Limit {
+export function parseLimit(text: string, { clocks, units }: Clocks, isRealTime: boolean): Limit {
   if (/^\s*(?:±|\+\/?-)/.test(text))
     throw new InputError(
       'limit',
       'the limit is the difference between two clocks, so it has no sign: write it as in 3s',
     );
-  const limit = parseLength('limit', text, 'the largest difference between two correct clocks, such as 1h or 500ms');
+  const limit = units.parseLength(
+    'limit',
+    text,
+    'the largest difference between two correct clocks, such as 1h or 500ms',
+  );
   if (isRealTime && limit > maxRealLimit)
     throw new InputError('limit', 'real nodes accept a limit of at most 1 h: use a smaller one, or --on simulator');
   const [chosen, rival] = [agreeingClocks(clocks, limit), rivalOf(clocks, limit)];
@@ -68,12 +72,12 @@ export function parseLimit(text: string, clocks: readonly Reading[], isRealTime:
   const keepsNear =
     rivalOf(clocks, between) === undefined && namesOf(agreeingClocks(clocks, between)) === namesOf(near);
   if (near.length > 1 && keepsNear && !(isRealTime && between > maxRealLimit)) return { between, fromMaster: limit };
-  const within = `within ${formatLength(limit)} of each other`;
+  const within = `within ${units.length(limit)} of each other`;
   const cause =
     chosen.length === 1
       ? `no two clocks are ${within}`
       : `${namesOf(rival)} are ${within}, but so are ${namesOf(chosen)}, so no set is the largest`;
-  throw new InputError('limit', `${cause}. ${suggestLimit(clocks, limit)}`);
+  throw new InputError('limit', `${cause}. ${suggestLimit(clocks, limit, units)}`);
 }
 
 /** As a value of the flag, in the largest unit that needs no decimals. */
@@ -83,11 +87,11 @@ function formatLimit(us: number): string {
   return `${us / length}${unit}`;
 }
 
-function suggestLimit(clocks: readonly Reading[], limit: Duration): string {
+function suggestLimit(clocks: readonly Reading[], limit: Duration, units: Units): string {
   const isDecisive = (candidate: Duration): boolean => rivalOf(clocks, candidate) === undefined;
   const differences = clocks.flatMap((a) => clocks.map((b) => spreadOf([a, b]))).filter((each) => each > limit);
   const next = differences.toSorted((a, b) => a - b).find(isDecisive) ?? spreadOf(clocks);
-  return `The next limit that gives one answer is --limit ${formatLimit(next)}`;
+  return `The next limit that gives one answer is --limit ${units.isPlain ? units.length(next) : formatLimit(next)}`;
 }
 
 /** The sentences that go before and after the average. `reading` formats an offset from the master as a time. */
@@ -95,21 +99,22 @@ export function explainLimit(
   clocks: readonly Reading[],
   { between: limit, fromMaster }: Limit,
   reading: (offset: number) => string,
+  units: Units,
 ): { readonly before: readonly string[]; readonly after: readonly string[] } {
   const [kept, near] = [agreeingClocks(clocks, limit), clocksNearMaster(clocks, limit)];
   const leftOut = clocks.filter((clock) => !kept.includes(clock));
-  const apart = `at most ${formatLength(spreadOf(kept))} apart, and the limit is ${formatLength(limit)}`;
+  const apart = `at most ${units.length(spreadOf(kept))} apart, and the limit is ${units.length(limit)}`;
   const before =
     leftOut.length === 0
       ? [
           fromMaster === undefined
             ? `The clocks are ${apart}, so none is left out.`
-            : `All clocks are within ${formatLength(fromMaster)} of the master's clock, so none is left out.`,
+            : `All clocks are within ${units.length(fromMaster)} of the master's clock, so none is left out.`,
         ]
       : [
           fromMaster === undefined
             ? `The largest set of clocks that agree is ${namesOf(kept)}: they are ${apart}.`
-            : `${namesOf(kept)} are within ${formatLength(fromMaster)} of the master's clock.`,
+            : `${namesOf(kept)} are within ${units.length(fromMaster)} of the master's clock.`,
           `${namesOf(leftOut)} ${leftOut.length === 1 ? 'is' : 'are'} left out of the average, but still adjusted.`,
         ];
   if (fromMaster !== undefined || near.length === 1 || namesOf(near) === namesOf(kept)) return { before, after: [] };
@@ -117,7 +122,7 @@ export function explainLimit(
   const after = [
     '',
     `If your course measures the limit from the master's clock, it averages ${namesOf(near)} instead:`,
-    `${formatMean(offsetsOf(near), other)}, so every clock would end at ${reading(other)}.`,
+    `${formatMean(offsetsOf(near), other, units)}, so every clock would end at ${reading(other)}.`,
   ];
   return { before, after };
 }

@@ -10,22 +10,14 @@
 import { nodeId } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
-import { type ClockTime, type Duration, half, minus, none, ppm, seconds, sum } from '../../core/time.ts';
+import { type ClockTime, type Duration, half, microseconds, minus, none, ppm, seconds, sum } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
 import type { Run, Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
 import { parseQuestion, type Question } from './exchange-input.ts';
-import {
-  dayUs,
-  describeOffset,
-  formatClock,
-  formatLength,
-  formatOperand,
-  formatSigned,
-  formatTwelveHourClock,
-} from './format.ts';
+import { dayUs, describeOffset, formatClock, formatTwelveHourClock } from './format.ts';
 import { halfDay, maxRealOffset } from './input.ts';
 import type { Answer, Flag, Input, Task } from './types.ts';
 
@@ -54,7 +46,19 @@ export function prepareQuestion(input: Input, title: string, isRealTime: boolean
   };
 }
 
-function scenarioOf({ exchanges, minDelay = none }: Question, title: string, isRealTime: boolean): Scenario {
+/**
+ * The algorithm knows one minimum delay. Two different ones give the accuracy of their mean, and move the estimate by
+ * half their difference.
+ */
+function splitMinDelays({ minDelays: [request, reply] = [none, none] }: Question) {
+  const mean = microseconds(Math.floor((request + reply) / 2));
+  return { mean, shift: minus(mean, request) };
+}
+
+function scenarioOf(question: Question, title: string, isRealTime: boolean): Scenario {
+  const { exchanges } = question;
+  const { mean: minDelay, shift } = splitMinDelays(question);
+  const requestDelayOf = (roundTrip: Duration): Duration => microseconds(Math.min(roundTrip, half(roundTrip) - shift));
   const roundTrips = exchanges.map(({ roundTrip }) => roundTrip);
   const span = sum(...roundTrips, seconds(isRealTime ? 4 : 1));
   const best = exchanges.reduce((a, b) => (b.roundTrip < a.roundTrip ? b : a));
@@ -86,12 +90,12 @@ function scenarioOf({ exchanges, minDelay = none }: Question, title: string, isR
     },
     delay: constantDelay(minDelay),
     links: [
-      link(client, server, 'cristian.request', roundTrips.map(half)),
+      link(client, server, 'cristian.request', roundTrips.map(requestDelayOf)),
       link(
         server,
         client,
         'cristian.reply',
-        roundTrips.map((roundTrip) => minus(roundTrip, half(roundTrip))),
+        roundTrips.map((roundTrip) => minus(roundTrip, requestDelayOf(roundTrip))),
       ),
     ],
     span,
@@ -118,7 +122,8 @@ interface Outcome {
 /** The algorithm adds this to every error bound, to allow for rounding. */
 const roundingUs = 1;
 
-function outcomeOf({ exchanges }: Question, { history }: Run): Outcome | undefined {
+function outcomeOf(question: Question, { history }: Run): Outcome | undefined {
+  const { exchanges } = question;
   const samples = eventsOf(history, 'cristian.sampled');
   const [[read], [compared]] = [eventsOf(history, 'cristian.read'), eventsOf(history, 'cristian.compared')];
   const rows = exchanges.flatMap(({ sentUs, serverUs, midnightUs }, i): readonly Row[] => {
@@ -132,13 +137,13 @@ function outcomeOf({ exchanges }: Question, { history }: Run): Outcome | undefin
   if (read === undefined || compared === undefined || chosen === undefined || rows.length < exchanges.length)
     return undefined;
   const { sample, serverUs } = chosen;
-  const newUs = sample.clockUs + read.by + (serverUs - sample.server);
+  const newUs = sample.clockUs + read.by + (serverUs - sample.server) + splitMinDelays(question).shift;
   return { rows, chosen, newUs, accuracy: compared.minRttError - roundingUs };
 }
 
 /** Formats the times of an outcome, all with the same number of decimals: 0, 3 or 6. */
-function timeFormatOf(notation: Question['notation'], { rows, newUs, accuracy }: Outcome): (us: number) => string {
-  if (notation === 'duration') return formatOperand;
+function timeFormatOf({ notation, units }: Question, { rows, newUs, accuracy }: Outcome): (us: number) => string {
+  if (notation === 'duration') return units.operand;
   const times = [newUs, accuracy, ...rows.flatMap((row) => [row.serverUs, ...Object.values(row.client ?? {})])];
   const areMultiples = (unitUs: number): boolean => times.every((us) => us % unitUs === 0);
   const decimals = areMultiples(1e6) ? 0 : areMultiples(1e3) ? 3 : 6;
@@ -149,37 +154,48 @@ function answerOf(question: Question, run: Run): Answer | undefined {
   const outcome = outcomeOf(question, run);
   if (outcome === undefined) return undefined;
   const { rows, chosen, newUs, accuracy } = outcome;
-  const time = timeFormatOf(question.notation, outcome);
+  const time = timeFormatOf(question, outcome);
   const isMeasured = rows.some(({ roundTrip }, i) => roundTrip !== question.exchanges[i]?.roundTrip);
+  const { units, hasServerTime } = question;
+  const adjustment = hasServerTime && chosen.client !== undefined ? newUs - chosen.client.receivedUs : null;
+  const bound = `The accuracy is ±${units.operand(accuracy)}.`;
+  const summary = hasServerTime
+    ? [
+        `The client sets its clock to ${time(newUs)}.`,
+        adjustment === null ? bound : `The adjustment is ${units.signed(adjustment)}. ${bound}`,
+      ]
+    : [bound, "The new time is not known without the server's time."];
+  // The lab sheet's lines have dates and seconds, and always add half the round trip.
+  const fitsSheet = hasServerTime && !units.isPlain && splitMinDelays(question).shift === 0;
+  const jsonTime = question.notation === '12-hour' ? timeFormatOf({ ...question, notation: '24-hour' }, outcome) : time;
   return {
-    lines: linesOf(chosen, run),
+    summary,
+    lines: fitsSheet ? linesOf(chosen, run) : summary,
     working: [
       ...question.remarks,
       ...(isMeasured ? ['The client measures each round trip, so it is a little longer than in the input.'] : []),
-      ...(rows.length > 1 ? formatChoice(outcome, time) : []),
-      ...formatArithmetic(outcome, question.minDelay, time),
+      ...(rows.length > 1 ? formatChoice(outcome, question, time) : []),
+      ...formatArithmetic(outcome, question, time),
     ],
     result: {
       exchange: rows.indexOf(chosen) + 1,
       roundTripUs: chosen.roundTrip,
-      newTime: timeFormatOf(
-        question.notation === 'duration' ? 'duration' : '24-hour',
-        outcome,
-      )(newUs).replaceAll(/[()]/g, ''),
-      adjustmentUs: chosen.client === undefined ? null : newUs - chosen.client.receivedUs,
+      newTime: hasServerTime ? jsonTime(newUs).replaceAll(/[()]/g, '') : null,
+      adjustmentUs: adjustment,
       accuracyUs: accuracy,
     },
     diagram: {
       lanes: [server, client].map(({ id, name }) => ({ id, name: name.toUpperCase() })),
       events: messageEventsOf(run.history, ['cristian.request', 'cristian.reply']),
+      hidesTimeAxis: units.isPlain,
       labelOf(message) {
         if (message.kind === 'cristian.request' && rows.length > 1) return `${message.attempt}`;
-        const row = message.kind === 'cristian.reply' ? rows[message.attempt - 1] : undefined;
+        const row = message.kind === 'cristian.reply' && hasServerTime ? rows[message.attempt - 1] : undefined;
         return row && `Ts = ${time(row.serverUs)}`;
       },
       marks: [
         { node: client.id, text: 'T0', fromUs: chosen.sample.trueUs - chosen.roundTrip },
-        { node: client.id, text: `T1: new time ${time(newUs)}`, fromUs: chosen.sample.trueUs },
+        { node: client.id, text: hasServerTime ? `T1: new time ${time(newUs)}` : 'T1', fromUs: chosen.sample.trueUs },
       ],
     },
   };
@@ -197,13 +213,22 @@ function linesOf({ sample, serverUs, midnightUs, client }: Row, run: Run): reado
   return client === undefined ? [returned, latency, synchronised] : [returned, latency, actual, synchronised, error];
 }
 
-function formatChoice({ rows, chosen }: Outcome, time: (us: number) => string): readonly string[] {
-  const header = ['Request', ...(chosen.client === undefined ? [] : ['T0', 'T1']), 'Round trip', 'Server time'];
+function formatChoice(
+  { rows, chosen }: Outcome,
+  { units, hasServerTime }: Question,
+  time: (us: number) => string,
+): readonly string[] {
+  const header = [
+    'Request',
+    ...(chosen.client === undefined ? [] : ['T0', 'T1']),
+    'Round trip',
+    ...(hasServerTime ? ['Server time'] : []),
+  ];
   const cells = rows.map(({ client, roundTrip, serverUs }, i) => [
     `${i + 1}`,
     ...(client === undefined ? [] : [time(client.sentUs), time(client.receivedUs)]),
-    formatLength(roundTrip),
-    time(serverUs),
+    units.length(roundTrip),
+    ...(hasServerTime ? [time(serverUs)] : []),
   ]);
   const shortest = rows.flatMap(({ roundTrip }, i) => (roundTrip === chosen.roundTrip ? [i + 1] : []));
   return [
@@ -217,30 +242,43 @@ function formatChoice({ rows, chosen }: Outcome, time: (us: number) => string): 
 
 function formatArithmetic(
   { chosen: { client, roundTrip, serverUs }, newUs, accuracy }: Outcome,
-  minDelay: Duration | undefined,
+  { minDelays, units, hasServerTime }: Question,
   time: (us: number) => string,
 ): readonly string[] {
-  const halfTrip = `${formatOperand(roundTrip)} / 2`;
-  const bound = `±${formatOperand(accuracy)}`;
+  const halfTrip = `${units.operand(roundTrip)} / 2`;
+  const bound = `±${units.operand(accuracy)}`;
   const difference = client && `T1 - T0 = ${time(client.receivedUs)} - ${time(client.sentUs)} = `;
+  const [request, reply] = minDelays ?? [none, none];
+  const [trip, there, back] = [roundTrip, request, reply].map(units.operand);
+  const [estimate, error] =
+    request === reply
+      ? [`Ts + RTT / 2 = ${time(serverUs)} + ${halfTrip}`, `±(RTT / 2 - Tmin) = ±(${halfTrip} - ${there})`]
+      : [
+          `Ts + (RTT - Treq + Trep) / 2 = ${time(serverUs)} + (${trip} - ${there} + ${back}) / 2`,
+          `±(RTT - Treq - Trep) / 2 = ±(${trip} - ${there} - ${back}) / 2`,
+        ];
   const rows = [
-    ['round trip', `RTT = ${difference ?? ''}${formatLength(roundTrip)}`],
-    ['new time', `Ts + RTT / 2 = ${time(serverUs)} + ${halfTrip} = ${time(newUs)}`],
-    client && [
-      'adjustment',
-      `new time - T1 = ${time(newUs)} - ${time(client.receivedUs)} = ${formatSigned(newUs - client.receivedUs)}`,
-    ],
-    minDelay === undefined
-      ? ['accuracy', `±RTT / 2 = ±${halfTrip} = ${bound}`]
-      : ['accuracy', `±(RTT / 2 - Tmin) = ±(${halfTrip} - ${formatOperand(minDelay)}) = ${bound}`],
-    minDelay === undefined ? undefined : ['without Tmin', `±RTT / 2 = ±${formatOperand(accuracy + minDelay)}`],
-  ].filter((row) => row !== undefined);
+    ['round trip', `RTT = ${difference ?? ''}${units.length(roundTrip)}`],
+    request !== reply && ['minimum', `Treq = ${there} for the request, Trep = ${back} for the reply`],
+    hasServerTime && ['new time', `${estimate} = ${time(newUs)}`],
+    hasServerTime &&
+      client && [
+        'adjustment',
+        `new time - T1 = ${time(newUs)} - ${time(client.receivedUs)} = ${units.signed(newUs - client.receivedUs)}`,
+      ],
+    ['accuracy', `${minDelays === undefined ? `±RTT / 2 = ±${halfTrip}` : error} = ${bound}`],
+    minDelays && request === reply && ['without Tmin', `±RTT / 2 = ±${units.operand(accuracy + request)}`],
+  ].filter((row) => Array.isArray(row));
+  const table = formatTable(rows, { leftColumns: 2 });
+  if (!hasServerTime) return table;
   return [
-    ...formatTable(rows, { leftColumns: 2 }),
+    ...table,
     '',
     ...(client === undefined
       ? []
-      : [`By this estimate, the client's clock is ${describeOffset(client.receivedUs - newUs, "the server's")}.`]),
+      : [
+          `By this estimate, the client's clock is ${describeOffset(client.receivedUs - newUs, "the server's", units.length)}.`,
+        ]),
     `The client sets its clock to ${time(newUs)}, with an accuracy of ${bound}.`,
     `The server's clock is then between ${time(newUs - accuracy)} and ${time(newUs + accuracy)}.`,
   ];

@@ -4,6 +4,7 @@
  */
 
 import { type NodeId, nodeId } from '../../core/protocol.ts';
+import { formatAll } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { type Duration, half, magnitude, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
@@ -56,9 +57,8 @@ const describeStart = (offset: Duration): string =>
 
 export const cristian: Exercise = {
   title,
-  flags: ['clients', ...questionFlags],
   example: { t0: '5:08:15.100', t1: '5:08:15.900', 'server-time': '5:09:25.300' },
-  difference: 'The client adds half the round trip, because it assumes that request and reply take equally long.',
+  difference: 'The client adds half the round trip, unless it knows that request and reply have different delays.',
   assignment: 'cristian',
   prepare(input, isRealTime) {
     if (questionFlags.some((flag) => input[flag] !== undefined)) return prepareQuestion(input, title, isRealTime);
@@ -114,6 +114,13 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
   });
   if (exchanges.length < clients.length) return undefined;
   return {
+    summary: [
+      `${formatAll(exchanges.map(({ name, read }, i) => `${name} ${i === 0 ? 'adjusts its clock ' : ''}by ${formatSigned(read.by)}`))}.`,
+      ...exchanges.map(
+        ({ name, sample }) =>
+          `The new time of ${name} is ${formatClock(epoch + sample.server + half(sample.roundTrip), 6)}.`,
+      ),
+    ],
     lines: formatCristianSheet(run).slice(0, -1),
     working: exchanges.flatMap((exchange, i) => [...(i === 0 ? [] : ['']), ...workingOf(exchange, epoch)]),
     result: {
@@ -153,7 +160,7 @@ function workingOf(
       'remaining error',
       `${formatSigned(offset + read.by)}; it is at most half the round trip, ${formatLength(half(roundTrip))}`,
     ],
-    ['error before', `T1 - new time = ${formatSigned(-read.by)}; this is the "Synchronization error" above`],
+    ['error before', `T1 - new time = ${formatSigned(-read.by)}; this is the output's "Synchronization error"`],
   ];
   return [`${name} ${describeStart(offset)}.`, ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`)];
 }

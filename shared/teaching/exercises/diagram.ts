@@ -6,6 +6,7 @@ import { namesWidthOf } from '../../simulation/diagram/draw.ts';
 import { drawFigure, type LegendEntry, type Tick } from '../../simulation/diagram/figure.ts';
 import { layOutInOrder } from '../../simulation/diagram/in-order.ts';
 import { textWidth } from '../../simulation/diagram/labels.ts';
+import type { Palette } from '../../simulation/diagram/shapes.ts';
 import { type Span, timeAxisOf } from '../../simulation/diagram/time-axis.ts';
 import type { Layout, StepDiagram } from '../../simulation/diagram/types.ts';
 import { messageName } from './format.ts';
@@ -17,9 +18,9 @@ const heightOf = ({ length }: readonly unknown[]): number =>
   46 + (length - 1) * Math.max(17, Math.min(56, 310 / length));
 
 /** Draws the steps in their order, without a time axis. The figure is wider than the page if its labels need that. */
-export function drawSteps(diagram: StepDiagram): string {
+function drawSteps(diagram: StepDiagram, colour: Palette | undefined): string {
   const layout = layOutInOrder(diagram, pageWidth - namesWidthOf(diagram.lanes, fontSize), fontSize);
-  return drawFigure(layout, { height: heightOf(diagram.lanes), fontSize, legend: [] });
+  return drawFigure(layout, { height: heightOf(diagram.lanes), fontSize, legend: [], colour });
 }
 
 /** The arrow of a message to a crashed node ends when the sender learns that the message cannot be delivered. */
@@ -36,11 +37,13 @@ const arrowsOf = ({ events }: Diagram) =>
     return [{ message, from: node, to, fromUs: sent?.trueUs ?? untilUs, untilUs, isLost: true }];
   });
 
-export function drawDiagram(diagram: Diagram): string {
-  const { marks, labelOf } = diagram;
-  const lanes = diagram.lanes.map(({ id, name, note, isDown }) => ({
+/** The colours are those of the light theme, unless `colour` gives others. */
+export function drawDiagram(diagram: Diagram | StepDiagram, colour?: Palette): string {
+  if (!('events' in diagram)) return drawSteps(diagram, colour);
+  const { marks, labelOf, hidesTimeAxis } = diagram;
+  const lanes = diagram.lanes.map(({ id, name, note, isDown, recoversUs }) => ({
     id,
-    label: isDown ? `${name} (crashed)` : note === undefined ? name : `${name} (${note})`,
+    label: isDown && recoversUs === undefined ? `${name} (crashed)` : note === undefined ? name : `${name} (${note})`,
     hue: (diagram.lanes.filter((lane) => lane.id < id).length % 12) + 1,
   }));
   const width = pageWidth - namesWidthOf(lanes, fontSize);
@@ -68,8 +71,10 @@ export function drawDiagram(diagram: Diagram): string {
       untilUs === undefined ? [{ node, text, kind: 'step' as const, x: xOf(fromUs) }] : [],
     ),
     bars: [
-      ...diagram.lanes.flatMap(({ id, isDown }) =>
-        isDown ? [{ node: id, kind: 'down' as const, fromX: 0, toX: width }] : [],
+      ...diagram.lanes.flatMap(({ id, isDown, recoversUs }) =>
+        isDown
+          ? [{ node: id, kind: 'down' as const, fromX: 0, toX: recoversUs === undefined ? width : xOf(recoversUs) }]
+          : [],
       ),
       ...marks.flatMap(({ node, text, fromUs, untilUs }) => {
         const fromX = xOf(fromUs);
@@ -89,7 +94,8 @@ export function drawDiagram(diagram: Diagram): string {
     height: heightOf(lanes),
     fontSize,
     legend,
-    ticks: ticksOf(spans, xOf),
+    colour,
+    ticks: hidesTimeAxis ? [] : ticksOf(spans, xOf),
     shortened: axis.gaps.map(extentOf),
   });
 }

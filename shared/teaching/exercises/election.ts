@@ -49,8 +49,9 @@ export function parseElection(
   isRealTime: boolean,
 ): Election {
   const { down: downText = algorithm === 'chang-roberts' ? 'none' : `${Math.max(...ids)}` } = input;
+  const source = algorithm === 'bully' || (input.nodes !== undefined && input.order === undefined) ? 'nodes' : 'order';
   const parseKnown = (flag: 'down' | 'initiator', text: string): readonly NodeId[] =>
-    requireKnown(flag, parseIds(flag, text), ids, algorithm === 'bully' ? 'nodes' : 'order').toSorted((a, b) => a - b);
+    requireKnown(flag, parseIds(flag, text), ids, source).toSorted((a, b) => a - b);
   const down = matchName(downText, ['none']) === undefined ? parseKnown('down', downText) : [];
   const running = ids.filter((id) => !down.includes(id));
   if (running.length === 0)
@@ -140,6 +141,11 @@ export function formatTotals({ history, counts, total }: Outcome): readonly stri
       : [`${more}, so ${total} + ${undelivered.length} = ${pluralise(total + undelivered.length, 'is', 'are')} sent.`]),
   ];
 }
+
+export const summaryOf = ({ winner, total }: Outcome): Answer['summary'] => [
+  `Process ${winner} wins.`,
+  `${pluralise(total, 'message is', 'messages are')} delivered.`,
+];
 
 export const resultOf = ({ winner, counts, total }: Outcome): Answer['result'] => ({ winner, messages: counts, total });
 

@@ -57,7 +57,7 @@ export function readEventLists(
 
 /** Writes out `e1..e4`. Any other word stays as it is. */
 function expandWord(word: string): readonly string[] {
-  const [, first, last = ''] = /^([^.]+)\.{2,3}([^.]+)$/.exec(word) ?? [];
+  const [, first, last = ''] = /^([^.]+(?:\.[^.]+)?)\.{2,3}([^.]+(?:\.[^.]+)?)$/.exec(word) ?? [];
   if (first === undefined) return [word];
   const names = listNamesBetween(first, last);
   if (names === undefined) throw mismatch('events', word, `a range of up to ${maxEvents} events, such as e1..e4`);

@@ -3,7 +3,6 @@
  * value for each exchange, like a column of the question's table.
  */
 import { type Duration, microseconds, none } from '../../core/time.ts';
-import { formatLength } from './format.ts';
 import { InputError, parseLength, splitLabel, splitTimes, withoutSpaces } from './input.ts';
 import {
   differenceOf,
@@ -16,8 +15,9 @@ import {
   usesTwelveHours,
 } from './time-of-day.ts';
 import type { Flag, Input } from './types.ts';
+import { parsePlainNumber, type Units, unitsOf } from './units.ts';
 
-export const columnFlags = ['t0', 't1', 'round-trip', 'server-time'] as const satisfies readonly Flag[];
+const columnFlags = ['t0', 't1', 'round-trip', 'server-time'] as const satisfies readonly Flag[];
 export const questionFlags = [...columnFlags, 'min-delay'] as const satisfies readonly Flag[];
 
 /** Times count from the midnight before the server's time, so a client's time may be negative or above a day. */
@@ -30,9 +30,14 @@ export interface Exchange {
   readonly midnightUs: number | undefined;
 }
 
+export type MinDelays = readonly [request: Duration, reply: Duration];
+
 export interface Question {
   readonly exchanges: readonly Exchange[];
-  readonly minDelay: Duration | undefined;
+  /** Without it, only the accuracy is known, and each `serverUs` is 0. */
+  readonly hasServerTime: boolean;
+  readonly minDelays: MinDelays | undefined;
+  readonly units: Units;
   /** How the student writes a clock's reading: `15:25`, `3:25 PM` or `1500ms`. */
   readonly notation: '24-hour' | '12-hour' | 'duration';
   /** Sentences on the times that the student may have meant differently. */
@@ -71,8 +76,6 @@ function requireCompleteFlags(input: Input): void {
     const missing = input.t0 === undefined ? (input.t1 === undefined ? 'round-trip' : 't0') : 't1';
     throw new InputError(missing, `this flag is missing, so the round trip is not known: ${forms}`);
   }
-  if (input['server-time'] === undefined)
-    throw new InputError('server-time', `this flag is missing, so the time in the reply is not known: ${forms}`);
 }
 
 /** `maxTotal` limits the sum of the round trips. */
@@ -93,21 +96,29 @@ export function parseQuestion(input: Input, maxTotal: Duration): Question {
       : [[flag, splitTimes(flag, text, 'values', 1, maxExchanges).map((item) => dropLabel(flag, item))] as const];
   });
   const column = (wanted: Flag): readonly string[] => columns.find(([flag]) => flag === wanted)?.[1] ?? [];
-  const readingsOf = (flag: Flag): readonly Reading[] => column(flag).map((text) => parseReading(flag, text));
+  const units = unitsOf(columns.flatMap(([, values]) => values));
+  const readingsOf = (flag: Flag): readonly Reading[] =>
+    column(flag).map((text) =>
+      units.isPlain ? { flag, text, us: parsePlainNumber(flag, text), time: undefined } : parseReading(flag, text),
+    );
   const [sent, received, server] = [readingsOf('t0'), readingsOf('t1'), readingsOf('server-time')];
-  const roundTrips = column('round-trip').map((text) => parseLength('round-trip', text, 'a duration such as 20ms'));
+  const roundTrips = column('round-trip').map((text) =>
+    units.parseLength('round-trip', text, 'a duration such as 20ms'),
+  );
+  const [lastFlag, rows = []] = columns.at(-1) ?? [];
   for (const [flag, { length }] of columns)
-    if (length !== server.length)
+    if (length !== rows.length)
       throw new InputError(
         flag,
-        `the number of values is ${length}, but --server-time has ${server.length}: give each flag one value for each request, separated by commas`,
+        `the number of values is ${length}, but --${lastFlag} has ${rows.length}: give each flag one value for each request, separated by commas`,
       );
   const notation = notationOf([...sent, ...received, ...server]);
   for (const remark of remarkOnReading([...sent, ...received, ...server].flatMap(({ time }) => time ?? [])))
     remarks.add(remark);
-  const exchanges = server.map((reply, i): Exchange => {
-    const [t0, t1] = [sent[i], received[i]];
-    const roundTrip = t0 && t1 ? roundTripOf(t0, t1, roundTrips[i]) : (roundTrips[i] ?? none);
+  const exchanges = rows.map((_, i): Exchange => {
+    const [t0, t1, reply] = [sent[i], received[i], server[i]];
+    const roundTrip = t0 && t1 ? roundTripOf(t0, t1, roundTrips[i], units) : (roundTrips[i] ?? none);
+    if (reply === undefined) return { sentUs: t0?.us, roundTrip, serverUs: 0, midnightUs: undefined };
     const client = t1 ?? t0;
     const remark = client?.time && reply.time && remarkOnNoon(client.time, reply.time);
     if (remark !== undefined) remarks.add(remark);
@@ -128,17 +139,22 @@ export function parseQuestion(input: Input, maxTotal: Duration): Question {
   if (total > maxTotal)
     throw new InputError(
       roundTrips.length > 0 ? 'round-trip' : 't1',
-      `the round trips take ${formatLength(total)}, but this run allows ${formatLength(maxTotal)}: check the units, and write times as hours:minutes:seconds`,
+      `the round trips take ${units.length(total)}, but this run allows ${units.length(maxTotal)}: ${units.isPlain ? 'give every time a unit, such as ms' : 'check the units, and write times as hours:minutes:seconds'}`,
     );
-  const minText = input['min-delay'] && dropLabel('min-delay', input['min-delay']);
+  const minTexts =
+    input['min-delay'] === undefined
+      ? undefined
+      : splitTimes('min-delay', input['min-delay'], 'delays', 1, 2).map((text) => dropLabel('min-delay', text));
   return {
     exchanges,
-    minDelay: minText === undefined ? undefined : parseMinDelay(minText, exchanges),
+    hasServerTime: server.length > 0,
+    minDelays: minTexts && parseMinDelays(minTexts, exchanges, units),
+    units,
     notation,
     remarks: [...remarks],
     input: {
       ...Object.fromEntries(columns.map(([flag, values]) => [flag, withoutSpaces(values.join())])),
-      ...(minText !== undefined && { 'min-delay': withoutSpaces(minText) }),
+      ...(minTexts !== undefined && { 'min-delay': withoutSpaces(minTexts.join()) }),
     },
   };
 }
@@ -155,7 +171,7 @@ export function notationOf(readings: readonly Reading[]): Question['notation'] {
 }
 
 /** `stated` is the value of `--round-trip`, if the student gave it as well. */
-function roundTripOf(t0: Reading, t1: Reading, stated: Duration | undefined): Duration {
+function roundTripOf(t0: Reading, t1: Reading, stated: Duration | undefined, units: Units): Duration {
   const roundTrip = subtractReadings(t1, t0);
   if (roundTrip < 0) {
     const remark = t0.time && t1.time && remarkOnNoon(t0.time, t1.time);
@@ -165,18 +181,22 @@ function roundTripOf(t0: Reading, t1: Reading, stated: Duration | undefined): Du
   if (stated !== undefined && stated !== roundTrip)
     throw new InputError(
       'round-trip',
-      `found ${formatLength(stated)}, but ${t1.text} - ${t0.text} = ${formatLength(roundTrip)}: leave out one of the three flags`,
+      `found ${units.length(stated)}, but ${t1.text} - ${t0.text} = ${units.length(roundTrip)}: leave out one of the three flags`,
     );
   return roundTrip;
 }
 
-function parseMinDelay(text: string, exchanges: readonly Exchange[]): Duration {
-  const minDelay = parseLength('min-delay', text, 'the shortest time that one message takes, such as 8ms');
+function parseMinDelays(texts: readonly string[], exchanges: readonly Exchange[], units: Units): MinDelays {
+  const [request = none, reply = request] = texts.map((text) =>
+    units.parseLength('min-delay', text, 'the shortest time that one message takes, such as 8ms'),
+  );
   const shortest = Math.min(...exchanges.map(({ roundTrip }) => roundTrip));
-  if (2 * minDelay > shortest)
-    throw new InputError(
-      'min-delay',
-      `two messages of at least ${formatLength(minDelay)} do not fit into a round trip of ${formatLength(shortest)}: give the time for one direction, at most ${formatLength(Math.floor(shortest / 2))}`,
-    );
-  return minDelay;
+  if (request + reply <= shortest) return [request, reply];
+  const problem = `do not fit into a round trip of ${units.length(shortest)}`;
+  throw new InputError(
+    'min-delay',
+    texts.length === 1
+      ? `two messages of at least ${units.length(request)} ${problem}: give the time for one direction, at most ${units.length(Math.floor(shortest / 2))}`
+      : `a request of at least ${units.length(request)} and a reply of at least ${units.length(reply)} ${problem}`,
+  );
 }

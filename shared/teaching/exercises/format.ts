@@ -10,6 +10,17 @@ export const dayUs = 86_400e6;
 export const pageColumns = 96;
 export const fitsPage = (lines: readonly string[]): boolean => lines.every(({ length }) => length <= pageColumns);
 
+/** Only the rows of a table have two spaces in a row. */
+export const isTableRow = (line: string): boolean => line.includes('  ');
+
+/** Each block is a table, or the lines between two tables. */
+export function splitAtTables(lines: readonly string[]): readonly (readonly string[])[] {
+  const starts = lines.flatMap((line, i) =>
+    i === 0 || isTableRow(line) !== isTableRow(lines[i - 1] ?? '') ? [i] : [],
+  );
+  return starts.map((start, i) => lines.slice(start, starts[i + 1]));
+}
+
 /** `25 min`, `1 h 5 min 3.25 s`, `350 ms` or `0`, without a sign. */
 export function formatLength(us: number): string {
   const total = Math.abs(us);
@@ -26,19 +37,13 @@ export function formatLength(us: number): string {
 export const formatSigned = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${formatLength(us)}`;
 
 /** Says in words where a clock with this offset is: `2 s ahead of the server's clock`. */
-export const describeOffset = (us: number, reference: string): string =>
-  us === 0 ? `equal to ${reference}` : `${formatLength(us)} ${us > 0 ? 'ahead of' : 'behind'} ${reference}`;
+export const describeOffset = (us: number, reference: string, length = formatLength): string =>
+  us === 0 ? `equal to ${reference}` : `${length(us)} ${us > 0 ? 'ahead of' : 'behind'} ${reference}`;
 
 /** An operand: in brackets if it is negative or has several units. */
 export function formatOperand(us: number): string {
   const text = `${us < 0 ? '-' : ''}${formatLength(us)}`;
   return us < 0 || text.split(' ').length > 2 ? `(${text})` : text;
-}
-
-/** `(0 + 25 min + (-10 min)) / 3 = 15 min / 3 = +5 min`. */
-export function formatMean(terms: readonly number[], mean: number): string {
-  const total = terms.reduce((a, b) => a + b, 0);
-  return `(${terms.map(formatOperand).join(' + ')}) / ${terms.length} = ${formatOperand(total)} / ${terms.length} = ${formatSigned(mean)}`;
 }
 
 const pad = (n: number, width = 2): string => String(n).padStart(width, '0');

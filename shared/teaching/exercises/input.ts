@@ -3,8 +3,14 @@ import { type Duration, explainDuration, magnitude, none, parseDuration, seconds
 import type { Flag, Input } from './types.ts';
 
 export class InputError extends Error {
-  constructor(flag: Flag, message: string) {
-    super(`--${flag}: ${message}`);
+  readonly flag: Flag;
+  /** The message without the name of the flag. */
+  readonly reason: string;
+
+  constructor(flag: Flag, reason: string) {
+    super(`--${flag}: ${reason}`);
+    this.flag = flag;
+    this.reason = reason;
   }
 }
 

@@ -17,11 +17,11 @@ export interface LogicalEvent {
 export type Senders = ReadonlyMap<LogicalEvent, LogicalEvent>;
 
 /** With more, the vectors and the diagram do not fit on a page. */
-const maxProcesses = 10;
-const maxValue = 1_000_000;
+export const maxProcesses = 10;
+export const maxValue = 1_000_000;
 
 function parseName(text: string): string {
-  if (/^[\p{L}\d_'′]{1,12}$/u.test(text)) return text;
+  if (/^(?=.{1,12}$)[\p{L}\d_'′]+(?:\.\d+)?$/u.test(text)) return text;
   throw mismatch('events', text, 'a name of up to 12 letters and digits, and a semicolon between two processes');
 }
 
@@ -133,20 +133,20 @@ export function parseClockValues(
   return processes.map((name) => new Map(named).get(name) ?? min);
 }
 
-/** Parses `a,f;c`: pairs of events to compare, and single events to compare with all others. */
-export function parseComparisons(
-  text: string | undefined,
+export const splitComparisons = (text: string | undefined): readonly string[] =>
+  text?.normalize('NFKC').replace(/;\s*$/, '').split(';') ?? [];
+
+/** Parses `a,f`, two events to compare, or `c`, one event to compare with all others. */
+export function parseComparison(
+  text: string,
   events: readonly LogicalEvent[],
-): readonly (readonly [LogicalEvent, LogicalEvent | undefined])[] {
-  const items = text?.normalize('NFKC').replace(/;\s*$/, '').split(';') ?? [];
-  return items.map((item) => {
-    const [a, b, ...others] = splitWords(item).map((name) => findEvent('compare', name, events));
-    if (a === undefined || a === b || others.length > 0)
-      throw mismatch(
-        'compare',
-        item.trim(),
-        'one event or two different events, and a semicolon before the next question',
-      );
-    return [a, b];
-  });
+): readonly [LogicalEvent, LogicalEvent | undefined] {
+  const [a, b, ...others] = splitWords(text).map((name) => findEvent('compare', name, events));
+  if (a === undefined || a === b || others.length > 0)
+    throw mismatch(
+      'compare',
+      text.trim(),
+      'one event or two different events, and a semicolon before the next question',
+    );
+  return [a, b];
 }

@@ -13,12 +13,14 @@ import { InputError } from './input.ts';
 import {
   type LogicalEvent,
   parseClockValues,
-  parseComparisons,
+  parseComparison,
   parseEvents,
   parseMessages,
   type Senders,
+  splitComparisons,
 } from './logical-input.ts';
-import type { Calculation, Input } from './types.ts';
+import type { Calculation, Input, Solution } from './types.ts';
+import { type Comparison, compareVectors, formatVector, hasVectors } from './vector-comparison.ts';
 
 /** `starts` and `rates` have one value for each process, and apply only to its Lamport clock. */
 interface Question {
@@ -90,19 +92,19 @@ function createStamper({ processes, senders, starts, rates }: Question): (event:
 
 const namesOf = (events: readonly { readonly name: string }[]): readonly string[] => events.map(({ name }) => name);
 const formatChain = (events: readonly { readonly name: string }[]): string => namesOf(events).join(' -> ');
-const formatVector = (entries: readonly number[]): string => `(${entries.join()})`;
 const isBefore = (a: Stamped, b: Stamped): boolean => happenedBefore(a.vector, b.vector);
 
 const defaults = { events: 'P1: a b c; P2: d e f; P3: g h', messages: 'b>e,f>h' };
 
 export const logical: Calculation = {
   title: 'Lamport clocks and vector clocks',
-  flags: ['events', 'messages', 'start', 'rates', 'compare'],
   example: { events: 'P1: a b c; P2: d e f', messages: 'b>e,f>c', compare: 'a,d' },
   difference:
     'Here every event advances both clocks, also the receipt of a message. In some textbooks a receipt only takes the maximum.',
   assignment: 'lamport-clock',
   solve(typed) {
+    const asked = splitComparisons(typed.compare);
+    if (Object.keys(typed).join() === 'compare' && asked.every(hasVectors)) return solveVectors(asked);
     const input = typed.events === undefined ? { ...defaults, ...typed } : { ...typed, events: typed.events };
     const { processes, events, remarks: onRanges } = parseEvents(input.events, input.rates !== undefined);
     const senders = parseMessages(input.messages ?? 'none', events);
@@ -112,26 +114,30 @@ export const logical: Calculation = {
     const stamp = createStamper(question);
     const all = events.map(stamp);
     const order = all.toSorted((a, b) => a.lamport - b.lamport || a.processIndex - b.processIndex);
-    const comparisons = parseComparisons(input.compare, events).map(([a, b]) =>
-      b === undefined ? compareWithAll(stamp(a), all) : comparePair(stamp(a), stamp(b), processes),
-    );
+    const comparisons = asked.map((text) => {
+      if (hasVectors(text)) return compareVectors(text);
+      const [a, b] = parseComparison(text, events);
+      return b === undefined ? compareWithAll(stamp(a), all) : comparePair(stamp(a), stamp(b), processes);
+    });
     const remarks = [
       ...onRanges,
       ...(events.some(({ ticks }) => ticks > 1) ? [dotNote] : []),
       ...remarkOnMessages(question, input.messages),
     ];
     const hasFastReceiver = [...senders.keys()].some(({ processIndex }) => rates[processIndex] !== 1);
+    const timestamps = processes.map((name, i) => {
+      const own = all.filter(({ processIndex }) => processIndex === i);
+      const stamps = own.map((event) => `${event.name} = ${event.lamport} ${formatVector(event.entries)}`);
+      return `${name}: ${stamps.join(', ') || 'no events'}`;
+    });
+    const [totalOrder, answers] = [
+      `Total order: ${namesOf(order).join(', ')}`,
+      comparisons.map(({ answer }) => answer),
+    ];
     return {
       ...describeInput(question, input),
-      lines: [
-        ...processes.map((name, i) => {
-          const own = all.filter(({ processIndex }) => processIndex === i);
-          const stamps = own.map((event) => `${event.name} = ${event.lamport} ${formatVector(event.entries)}`);
-          return `${name}: ${stamps.join(', ') || 'no events'}`;
-        }),
-        `Total order: ${namesOf(order).join(', ')}`,
-        ...comparisons.map(({ answer }) => answer),
-      ],
+      summary: [...answers, totalOrder, ...timestamps],
+      lines: [...timestamps, totalOrder, ...answers],
       working: [
         ...(remarks.length > 0 ? [...remarks, ''] : []),
         ...formatRules(all, processes),
@@ -155,6 +161,20 @@ export const logical: Calculation = {
     };
   },
 };
+
+function solveVectors(asked: readonly string[]): Solution {
+  const comparisons = asked.map(compareVectors);
+  const answers = comparisons.map(({ answer }) => answer);
+  return {
+    input: { compare: asked.join(';').trim() },
+    given: asked.map((text) => ['Vectors', text.trim()]),
+    summary: answers,
+    lines: answers,
+    working: comparisons.flatMap(({ reasons }) => ['', ...reasons]).slice(1),
+    result: { processes: [], events: [], order: [], comparisons: comparisons.map(({ result }) => result) },
+    diagram: undefined,
+  };
+}
 
 const dotNote =
   'Each dot is read as a tick without an event. If you mean events, name them, or write a range such as e1 to e4.';
@@ -225,12 +245,6 @@ function formatRules(all: readonly Stamped[], processes: readonly string[]): rea
     ];
   });
   return formatTable([['Event', 'Kind', 'Lamport timestamp L', 'Vector timestamp V'], ...rows], { leftColumns: 4 });
-}
-
-interface Comparison {
-  readonly answer: string;
-  readonly reasons: readonly string[];
-  readonly result: Readonly<Record<string, unknown>>;
 }
 
 /** The events that lead from `first` to `last`, which happened after it. */

@@ -32,7 +32,7 @@ const realRequestGapMs = 200;
 
 export const mutex: Exercise = {
   title,
-  flags: ['algorithm', 'nodes', 'requests'],
+  algorithms: lockNames,
   example: { algorithm: 'lamport', requests: '4,2,5' },
   difference: 'Only the messages of the lock are counted. A process sends no message to itself.',
   assignment: 'ricart-agrawala',
@@ -173,7 +173,12 @@ function answerOf(algorithm: BuiltInLock, { ids, requesters, timestamps }: Reque
   // The description of a lock assumes the ids 1 to n.
   const cost = locks[algorithm].costInWords(ids.length).replace(`process ${ids.length}`, `process ${ids.at(-1)}`);
   const stamps = turns.map(({ requested }) => `(${requested.timestamp}, ${requested.node})`).join(' < ');
+  const total = counts.reduce((all, [, count]) => all + count, 0);
   return {
+    summary: [
+      `${order.map((id, i) => (i === 0 ? `Process ${id} enters` : id)).join(', then ')}.`,
+      `${pluralise(total, 'message is', 'messages are')} delivered.`,
+    ],
     lines: formatMutexSheet(run),
     working: [
       `Order of entry: ${order.join(', ')}${hasTimestamps && turns.length > 1 ? `, by (Lamport time, id) of the requests: ${stamps}` : ''}`,
@@ -192,7 +197,7 @@ function answerOf(algorithm: BuiltInLock, { ids, requesters, timestamps }: Reque
     result: {
       order,
       messages: Object.fromEntries(counts),
-      total: counts.reduce((total, [, count]) => total + count, 0),
+      total,
     },
     diagram: {
       lanes: ids.map((id) => ({

@@ -3,6 +3,7 @@ import { maxExchanges, notationOf, parseReading, type Question, subtractReadings
 import { InputError, mismatch, quote, splitLabel, splitTimes, withoutSpaces } from './input.ts';
 import { remarkOnNoon, remarkOnReading } from './time-of-day.ts';
 import { ntpEpochSeconds } from './timestamp.ts';
+import { isNumber } from './units.ts';
 
 /**
  * T1 to T4. Times of day count from the midnight before T1, and plain numbers count as seconds. A timestamp of NTP has
@@ -20,8 +21,6 @@ export interface NtpQuestion {
   /** T1 to T4 of each exchange as they were typed, without labels and spaces. */
   readonly texts: readonly (readonly string[])[];
 }
-
-const isNumber = (text: string): boolean => /^[+−-]?\d+(?:\.\d+)?$/.test(text);
 
 const toTimes = ([t1 = 0n, t2 = 0n, t3 = 0n, t4 = 0n]: readonly bigint[]): Times => [t1, t2, t3, t4];
 

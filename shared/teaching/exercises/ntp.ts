@@ -72,7 +72,6 @@ const defaultTimes = '9:00:00.100,9:00:02.130,9:00:02.150,9:00:00.200';
 
 export const ntp: Calculation = {
   title: 'NTP',
-  flags: ['times'],
   example: { times: '1100,800,850,1200' },
   difference:
     "NTP's offset is the server's clock minus the client's, so the client adds it. Some courses use the opposite sign, or give the delay of one message, which is half.",
@@ -93,24 +92,28 @@ export const ntp: Calculation = {
     const newTime = withoutBrackets(format.time(corrected));
     const combined = combine(estimates, best);
     const isTable = exchanges.length > 1;
+    const warnings = exchanges.some(([t1, t2, t3, t4]) => t3 < t2 || t4 < t1)
+      ? [
+          'A reply is earlier than its request.',
+          `That is possible only in symmetric mode, so check the order: ${order}.`,
+        ]
+      : [];
+    const onClient = `The client's clock is ${describeClient(adjustment, format)}.`;
     return {
       input: { times: texts.join(';') },
       given: isTable
         ? texts.map((row, i) => [`Exchange ${i + 1}`, row.join(', ')])
         : labels.map((label, i) => [label, texts[0]?.[i] ?? '']),
+      summary: [...warnings, `The offset is ${signed(adjustment)}, and the delay is ${length(delay)}.`, onClient],
       lines: [
+        ...warnings,
         `Offset: ${signed(adjustment)}`,
         `Delay: ${length(delay)}`,
         `Accuracy: ±${length(accuracy)}`,
-        `The client's clock is ${describeClient(adjustment, format)}.`,
+        onClient,
       ],
       working: [
         ...new Set(remarks),
-        ...(exchanges.some(([t1, t2, t3, t4]) => t3 < t2 || t4 < t1)
-          ? [
-              `A reply is earlier than its request. That is possible only in symmetric mode, so check the order: ${order}.`,
-            ]
-          : []),
         ...(isTable ? formatChoice(estimates, best, format) : []),
         ...formatArithmetic(best, format),
         '',

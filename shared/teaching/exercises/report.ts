@@ -1,7 +1,8 @@
 /** Writes an exercise as one HTML page to print and hand in. The page has no script and loads nothing. */
 import { element, escapeXml } from '../../simulation/diagram/markup.ts';
-import { drawDiagram, drawSteps } from './diagram.ts';
-import { pageColumns } from './format.ts';
+import { drawDiagram } from './diagram.ts';
+import { isTableRow, pageColumns, splitAtTables } from './format.ts';
+import { emptyBlanks } from './signature.ts';
 import type { ExerciseDescription, Solution, Task } from './types.ts';
 
 /** How the run was made. */
@@ -31,7 +32,8 @@ figcaption, footer, .note { color: #4a5362; font-size: 0.9em; }
 footer { margin-top: 0.8rem; }
 footer code { display: block; }
 .blanks { display: flex; gap: 1.5rem; }
-.blanks span { flex: 1; border-bottom: 1px solid #6b7480; }
+.blanks b { flex: 1; font-weight: 400; overflow-wrap: anywhere; }
+.blanks span { display: flex; gap: 0.4em; flex: 1; border-bottom: 1px solid #6b7480; }
 .blanks span:first-child { flex: 2; }
 @media screen and (max-width: 600px) {
   pre.scrolls { white-space: pre; overflow-x: auto; }
@@ -50,16 +52,9 @@ export const tag = (name: string, text: string, className?: string): string =>
 const outputClass = (lines: readonly string[]): string | undefined =>
   lines.length > 8 && lines.every(({ length }) => length <= 44) ? 'short-lines' : undefined;
 
-/** Only the rows of a table have two spaces in a row. */
-const isTableRow = (line: string): boolean => line.includes('  ');
-
 /** A sentence may wrap, but a table may not. A table that is wider than the page gets a smaller font. */
 function writeWorking(lines: readonly string[]): string {
-  const starts = lines.flatMap((line, i) =>
-    i === 0 || isTableRow(line) !== isTableRow(lines[i - 1] ?? '') ? [i] : [],
-  );
-  const blocks = starts.map((start, i) => {
-    const block = lines.slice(start, starts[i + 1]);
+  const blocks = splitAtTables(lines).map((block) => {
     const text = escapeXml(block.map((line) => `${line}\n`).join(''));
     if (!block.some(isTableRow)) return text;
     const percent = Math.floor(100 * Math.min(1, pageColumns / Math.max(...block.map(({ length }) => length))));
@@ -70,8 +65,8 @@ function writeWorking(lines: readonly string[]): string {
 
 const caption = 'Time runs from left to right. Each horizontal line is a process, and each arrow is a message.';
 
-export const writeFigure = (diagram: Solution['diagram']): string => `<figure>
-${'events' in diagram ? drawDiagram(diagram) : drawSteps(diagram)}
+export const writeFigure = (diagram: NonNullable<Solution['diagram']>): string => `<figure>
+${drawDiagram(diagram)}
 ${tag('figcaption', caption)}
 </figure>`;
 
@@ -85,8 +80,7 @@ export function writeReport(
   const sections = `<h2>Output</h2>
 ${tag('pre', lines.join('\n'), outputClass(lines))}
 ${tag('p', difference, 'note')}
-<h2>Space-time diagram</h2>
-${writeFigure(diagram)}
+${diagram === undefined ? '' : `<h2>Space-time diagram</h2>\n${writeFigure(diagram)}`}
 <h2>Arithmetic</h2>
 ${writeWorking(working)}`;
   return writePage(title, given, sections, source);
@@ -105,7 +99,7 @@ ${tag('title', title)}
 <body>
 <main>
 ${tag('h1', title)}
-<p class="blanks"><span>Name:</span><span>Number:</span><span>Date:</span></p>
+${emptyBlanks}
 <h2>Input</h2>
 <dl>${given.map(([label, value]) => `<div>${tag('dt', `${label}:`)}${tag('dd', value)}</div>`).join('')}</dl>
 ${sections}

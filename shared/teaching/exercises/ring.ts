@@ -21,11 +21,12 @@ import {
   outcomeOf,
   parseElection,
   resultOf,
+  summaryOf,
 } from './election.ts';
 import { formatSum, pageColumns } from './format.ts';
-import { mismatch } from './input.ts';
-import { parseIds, refuseConsoleId } from './process-input.ts';
-import type { Exercise, Message } from './types.ts';
+import { InputError, mismatch } from './input.ts';
+import { describeIds, mentionsZero, parseIds, parseNodes, refuseConsoleId } from './process-input.ts';
+import type { Exercise, Input, Message } from './types.ts';
 
 const title = 'The ring election';
 
@@ -47,7 +48,7 @@ const variants = {
 
 export const ring: Exercise = {
   title,
-  flags: ['order', 'down', 'initiator', 'algorithm'],
+  algorithms: ringAlgorithms,
   example: { order: '3,5,0,1,4', down: '5', initiator: '0' },
   difference: 'Each process sends to the next running process of the ring, and the highest running process wins.',
   assignment: 'ring',
@@ -56,8 +57,8 @@ export const ring: Exercise = {
     const algorithm = matchName(typed, ringAlgorithms);
     if (algorithm === undefined)
       throw mismatch('algorithm', typed, `${listChoices(ringAlgorithms)}${didYouMean(typed, ringAlgorithms)}`);
-    const ids = parseIds('order', input.order ?? '1-8', 2);
-    if (isRealTime) refuseConsoleId('order', ids);
+    const ids = parseRing(input);
+    if (isRealTime) refuseConsoleId(input.order === undefined ? 'nodes' : 'order', ids);
     const election = parseElection(algorithm, ids, input, isRealTime);
     const { description, kinds, linesOf, workingOf } = variants[algorithm];
     return {
@@ -72,6 +73,7 @@ export const ring: Exercise = {
         const outcome = outcomeOf(run, kinds);
         if (outcome === undefined) return undefined;
         return {
+          summary: summaryOf(outcome),
           lines: linesOf(run, outcome),
           working: [...workingOf(election, outcome), ...formatTotals(outcome)],
           result: resultOf(outcome),
@@ -81,6 +83,18 @@ export const ring: Exercise = {
     };
   },
 };
+
+function parseRing({ nodes, order, down, initiator }: Input): readonly NodeId[] {
+  if (nodes === undefined) return parseIds('order', order ?? '1-8', 2);
+  const ids = parseNodes(nodes, mentionsZero(down, initiator));
+  if (order === undefined) return ids;
+  const ordered = parseIds('order', order, 2);
+  if (Number(nodes) === ordered.length || ids.join() === ordered.toSorted((a, b) => a - b).join()) return ordered;
+  throw new InputError(
+    'order',
+    `these are not the processes ${describeIds(ids)}: list each of them, or leave out --nodes`,
+  );
+}
 
 const formatList = (ids: readonly number[]): string => `[${ids.join(', ')}]`;
 

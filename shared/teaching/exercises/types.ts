@@ -14,14 +14,14 @@ export type Flag =
   | ('clocks' | 'limit')
   | 'times'
   | ('events' | 'messages' | 'start' | 'rates' | 'compare')
-  | ('nodes' | 'down' | 'initiator' | 'order' | 'algorithm' | 'requests');
+  | ('nodes' | 'down' | 'initiator' | 'recover' | 'order' | 'algorithm' | 'requests');
 /** The values of the flags as the student typed them. An absent flag has the lab sheet's value. */
 export type Input = Readonly<Partial<Record<Flag, string>>>;
 
 export interface ExerciseDescription {
   readonly title: string;
-  /** The flags that the exercise accepts. */
-  readonly flags: readonly Flag[];
+  /** The values of the flag `algorithm`, if the exercise has it. */
+  readonly algorithms?: readonly string[];
   /** An input with other numbers than the lab sheet's. */
   readonly example: Input;
   /** A remark on the point in which descriptions of the algorithm differ most. It must be true for every input. */
@@ -37,7 +37,8 @@ export interface Calculation extends ExerciseDescription {
 
 /** The input of an exercise and its answer. */
 export interface Solution extends Pick<Task, 'input' | 'given'>, Omit<Answer, 'diagram'> {
-  readonly diagram: Diagram | StepDiagram;
+  /** A question without events has none. */
+  readonly diagram: Diagram | StepDiagram | undefined;
 }
 
 export interface Exercise extends ExerciseDescription {
@@ -64,6 +65,8 @@ export interface Task {
 
 /** Every value comes from the history of the run. */
 export interface Answer {
+  /** The result in a few sentences, the most important first. */
+  readonly summary: readonly string[];
   /** The output in the lab sheet's wording. */
   readonly lines: readonly string[];
   /** The worked arithmetic, for a fixed-width font. */
@@ -81,6 +84,8 @@ export interface Diagram {
   /** The text on a message's arrow. Default: the name of its kind. */
   readonly labelOf?: (message: Message, from: NodeId) => string | undefined;
   readonly marks: readonly Mark[];
+  /** Set if the times of the run are not those of the question. */
+  readonly hidesTimeAxis?: boolean;
 }
 
 export type Message = Extract<HistoryEvent, { kind: 'message.sent' }>['message'];
@@ -91,6 +96,8 @@ export interface Lane {
   /** A word for the node's role in the exercise, such as `initiator`. */
   readonly note?: string | undefined;
   readonly isDown?: boolean;
+  /** When a node that is down at first recovers, in true time. */
+  readonly recoversUs?: number | undefined;
 }
 
 /** A labelled instant or interval on a lane (a node's horizontal line), in true time. */

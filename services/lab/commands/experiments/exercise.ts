@@ -11,7 +11,7 @@ import { formatTable } from '../../../../shared/core/text/table.ts';
 import { isTimeUnit } from '../../../../shared/core/time.ts';
 import { type Run, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { columnFlags } from '../../../../shared/teaching/exercises/exchange-input.ts';
+import { addValue, allFlags, fields, flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
 import {
   type CalculationName,
   calculations,
@@ -56,6 +56,7 @@ Examples:
   npx lockstep exercise logical --events "P1: a b c; P2: d e f" --messages "b>e,f>c" --compare "a,d"
   npx lockstep exercise logical --events "P1: a . . b; P2: . c d" --messages "a>c,d>b" --rates "6,8"
   npx lockstep exercise bully --nodes 0-7 --down 7 --initiator 4
+  npx lockstep exercise bully --nodes 4 --down 4 --initiator 2 --recover 4
   npx lockstep exercise ring --order 0-7 --down 7 --initiator "2,5"
   npx lockstep exercise ring --algorithm chang-roberts --order "3,17,24,1,28" --initiator 17
   npx lockstep exercise mutex --algorithm ricart-agrawala --nodes 0-2 --requests "0=8,2=12"
@@ -69,62 +70,14 @@ Times:
   The smaller difference counts, so 0:10 is 20 minutes ahead of 23:50.
   A time may have a date, as in "2021-06-01 13:48:42.102021", or be a Unix or NTP timestamp.
   A duration needs a unit: us, ms, s, min or h. In cristian and ntp, all times may be durations.
-  In ntp, they may also be numbers without a unit, and have labels such as T1=10.
+  If no time of a question has a unit, the answer has none. In ntp, times may have labels: T1=10.
   Write decimals with a point, because a comma separates values. A table has up to 20 rows.
   In berkeley, an offset such as +25min (up to 12 hours) counts from the master's clock.
   Some courses measure --limit from the master's clock. If that differs, both results are shown.`;
 
-const inputOptions: Readonly<Record<Flag, readonly [value: string, description: string]>> = {
-  clients: ['names', 'the clients, each with an optional offset such as MOBILE=+2s (default: MOBILE,LAPTOP)'],
-  t0: ['times', "the client's clock when it sends the request; for a table, one value for each request"],
-  t1: ['times', "the client's clock when the reply arrives"],
-  'round-trip': ['durations', 'the round trip of each request, instead of --t0 and --t1'],
-  'server-time': ['times', "the server's time in each reply"],
-  'min-delay': ['duration', 'the shortest time that one message takes; it improves the accuracy'],
-  clocks: [
-    'clocks',
-    'a time or an offset for each clock, with or without NAME=; the master is the one named MASTER, or else the first (default: five clocks from 2:50 to 3:25)',
-  ],
-  limit: [
-    'duration',
-    'average only the largest set of clocks that are within this of each other (default: all clocks)',
-  ],
-  times: [
-    'times',
-    'T1,T2,T3,T4: the client sends, the server receives, the server replies, the client receives; a semicolon separates exchanges',
-  ],
-  events: [
-    'events',
-    'the events of each process in their order, as in "P1: a b; P2: c d"; a dot is a tick without an event',
-  ],
-  messages: ['pairs', 'the event that sends and the event that receives each message, as in "a>d,c>b"'],
-  start: ['numbers', 'the Lamport clocks before the first event, as in "5,0" or P1=5 (default: 0)'],
-  rates: ['numbers', 'what a tick adds to each Lamport clock, as in "6,8" or P2=8 (default: 1)'],
-  compare: ['events', 'two events to compare, or one to compare with all others; a semicolon separates questions'],
-  nodes: ['n', 'the number of processes, or their ids such as 0-7 (default: 10 in bully, at least 5 in mutex)'],
-  order: ['ids', 'the processes in the order of the ring (default: 1 to 8)'],
-  down: ['ids', 'the crashed processes, or none (default: the highest; none in chang-roberts)'],
-  initiator: ['ids', 'the processes that start the election, or all (default: 5, or else the lowest that is running)'],
-  algorithm: ['name', 'ring or chang-roberts (default: ring); a lock (default: ricart-agrawala)'],
-  requests: [
-    'ids',
-    'the processes that want the critical section, with or without timestamps such as 0=8,2=12 (default: 1,3)',
-  ],
-};
-const inputFlags = Object.keys(inputOptions) as readonly Flag[];
-
-/** A table may be typed row by row, so these flags add to their list when they are repeated. */
-const separators: Readonly<Partial<Record<Flag, string>>> = {
-  ...Object.fromEntries(columnFlags.map((flag) => [flag, ','])),
-  times: ';',
-  events: ';',
-  messages: ',',
-  compare: ';',
-};
-
 const timeFlagsAdvice = 'ntp takes --times "T1=10,T2=46,T3=48,T4=24". cristian takes --t0, --t1 and --server-time.';
 
-const exercisesWith = (flag: Flag): readonly Name[] => names.filter((name) => all[name].flags.includes(flag));
+const exercisesWith = (flag: Flag): readonly Name[] => names.filter((name) => flagsOf[name].includes(flag));
 
 export function registerExercise(program: Command): void {
   const command = program
@@ -137,12 +90,10 @@ export function registerExercise(program: Command): void {
         oneOf(names, `Use ${listChoices(names)}.`),
       ),
     );
-  for (const flag of inputFlags) {
-    const [value, description] = inputOptions[flag];
+  for (const flag of allFlags) {
+    const { value, description } = fields[flag];
     const option = new Option(`--${flag} <${value}>`, `${exercisesWith(flag).join(', ')}: ${description}`);
-    const append = (text: string, before: string | undefined): string =>
-      before === undefined ? text : `${before}${separators[flag]}${text}`;
-    command.addOption(flag in separators ? option.argParser(append) : option);
+    command.addOption(option.argParser((text, before: string | undefined) => addValue(flag, text, before)));
   }
   // For --t2, Commander would suggest --t0 and --t1, which belong to another exercise.
   command.configureOutput({
@@ -186,7 +137,7 @@ function refuseOtherFormat(report: string): void {
 
 const inputOf = (command: Command): Input =>
   Object.fromEntries(
-    inputFlags
+    allFlags
       .map((flag) => [flag, command.getOptionValue(new Option(`--${flag}`).attributeName())])
       .filter(([, value]) => value !== undefined),
   );
@@ -214,8 +165,8 @@ function listExercises(input: Input, flags: Flags): void {
 }
 
 function refuseForeignFlags(name: Name, input: Input): void {
-  const { flags } = all[name];
-  const foreign = inputFlags.find((flag) => input[flag] !== undefined && !flags.includes(flag));
+  const flags = flagsOf[name];
+  const foreign = allFlags.find((flag) => input[flag] !== undefined && !flags.includes(flag));
   if (foreign !== undefined)
     throw usageFailure(
       `--${foreign} is for ${exercisesWith(foreign).join(' and ')}: ${name} takes --${flags.join(', --')}`,

@@ -13,6 +13,8 @@ export interface Outcome {
   readonly result: Readonly<Record<string, unknown>>;
   /** When the program had its result, or `undefined` if it has none. */
   readonly reachedAt: number | undefined;
+  /** The time on which all clocks end, if they agree on one that lies between their starts. */
+  readonly agreedTime?: string;
 }
 
 /** `steps` are all steps of a run that the program completed. */
@@ -107,7 +109,13 @@ function judgeClocks({ lanes, scenario }: ProgramTask, goal: ClockGoal, steps: r
   const wrong = clocks.filter(({ errorUs }) => Math.abs(errorUs) > toleranceUs).map(({ name }) => name);
   const aim = `within ${formatLength(toleranceUs)} of ${goal.target}, ${reading(goal.targetUs)}`;
   const firstTimes = clocks.flatMap(({ adjustments }) => adjustments[0]?.at ?? []);
+  const starts = clocks.map(({ startUs }) => startUs);
+  const ends = clocks.map(({ startUs, adjustmentUs }) => startUs + adjustmentUs);
+  const [earliest, latest] = [Math.min(...ends), Math.max(...ends)];
+  const agree =
+    Math.max(latest - earliest, Math.min(...starts) - earliest, latest - Math.max(...starts)) <= toleranceUs;
   return {
+    ...(agree && { agreedTime: reading(earliest) }),
     isCorrect: wrong.length === 0,
     lines: [
       ...formatTable([['Clock', 'Starts at', 'Change', 'Start + change'], ...rows], { leftColumns: 4 }),

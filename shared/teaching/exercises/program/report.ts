@@ -20,6 +20,17 @@ const note = (text: string): readonly string[] => (text === '' ? [] : [tag('p', 
 const block = (lines: readonly string[], otherwise: string): string =>
   lines.length === 0 ? tag('p', otherwise) : tag('pre', lines.join('\n'), 'scrolls');
 
+export const writeSources = (sources: readonly SourceFile[]): readonly string[] =>
+  sources.flatMap(({ name, text }) => [
+    tag('h2', `Program: ${printable(name)}`),
+    tag('pre', printableLines(text.trimEnd()).join('\n'), 'scrolls'),
+  ]);
+
+export const writeCheck = ({ command, lines, summary }: OwnWork['check']): readonly string[] => [
+  '<h2>Check</h2>',
+  tag('pre', [`$ ${command}`, ...lines, summary].join('\n')),
+];
+
 export function writeProgramReport(
   title: string,
   { given, clocks }: ProgramTask,
@@ -31,10 +42,7 @@ export function writeProgramReport(
     '<h2>Result</h2>',
     tag('pre', summary.join('\n'), clocks && 'scrolls'),
     tag('p', `Check of ${check.summary}`),
-    ...sources.flatMap(({ name, text }) => [
-      tag('h2', `Program: ${printable(name)}`),
-      tag('pre', printableLines(text.trimEnd()).join('\n'), 'scrolls'),
-    ]),
+    ...writeSources(sources),
     '<h2>Output of the program</h2>',
     block(printed, `The program printed nothing${'error' in result ? ' before the step that failed' : ''}.`),
     '<h2>Steps of the program</h2>',
@@ -42,8 +50,7 @@ export function writeProgramReport(
     block(steps, 'The program sent no message and made no decision.'),
     '<h2>Space-time diagram</h2>',
     diagram === undefined ? tag('p', 'There is nothing to draw.') : writeFigure(diagram),
-    '<h2>Check</h2>',
-    tag('pre', [`$ ${check.command}`, ...check.lines, check.summary].join('\n')),
+    ...writeCheck(check),
   ];
   return writePage(title, given, sections.join('\n'), source);
 }

@@ -133,7 +133,9 @@ describe('ntp', () => {
   });
 
   it('remarks on a reply that is earlier than its request', () =>
-    expect(ntp.solve({ times: '10,50,40,30' }).working[0]).toContain('check the order'));
+    expect(ntp.solve({ times: '10,50,40,30' }).lines.join(' ')).toMatch(
+      /^A reply is earlier.*check the order.*Offset/,
+    ));
 
   it('combines no exchanges that contradict each other', () =>
     expect(ntp.solve({ times: '0,11,12,3; 100,121,122,103' }).result.combined).toBeNull());

@@ -4,7 +4,7 @@ import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { lightPalette } from '../../../../shared/simulation/diagram/palette.ts';
 import { timeAxisOf } from '../../../../shared/simulation/diagram/time-axis.ts';
-import { drawDiagram, drawSteps } from '../../../../shared/teaching/exercises/diagram.ts';
+import { drawDiagram } from '../../../../shared/teaching/exercises/diagram.ts';
 import { pageColumns } from '../../../../shared/teaching/exercises/format.ts';
 import { exerciseNames, exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { writeReport } from '../../../../shared/teaching/exercises/report.ts';
@@ -114,7 +114,7 @@ it('makes space for a name and a timestamp at each of many events', () => {
   const marks = Array.from({ length: 14 }, (_, i) =>
     lanes.map(({ id }) => ({ node: id, atUs: i, kind: 'step', text: `e${i}`, effect: `${i} (${i},10,0)` })),
   ).flat();
-  expect(readableLabelsOf(drawSteps({ lanes, marks, arrows: [], bars: [] }))).toHaveLength(2 * marks.length);
+  expect(readableLabelsOf(drawDiagram({ lanes, marks, arrows: [], bars: [] }))).toHaveLength(2 * marks.length);
 });
 
 it('shortens a period without messages to the length of a message', () => {

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { flagsOf } from '../../../../../shared/teaching/exercises/fields.ts';
 import { calculations, exercises } from '../../../../../shared/teaching/exercises/index.ts';
 import { lockstep, temporaryFolder } from '../../../../helpers/run-command.ts';
 
@@ -93,7 +94,10 @@ it.each(['r.HTM', 'report', 'lab-1.2'])('writes a report with the name %s', asyn
 
 it.each([
   ['bully --initiator 10', /^--initiator: process 10 is down/],
-  ['ring --nodes 5', /^--nodes is for bully and mutex: ring takes --order, --down, --initiator/],
+  [
+    'ring --round-trip 5ms',
+    /^--round-trip is for cristian and berkeley: ring takes --nodes, --order, --down, --initiator/,
+  ],
   ['berkeley --clocks 3:00 PM,3:25 PM', /^PM belongs to no flag, because a space ends a value/],
   ['cristian --server-time 3:00 --round-trip 20 ms', /^ms belongs to no flag/],
   ['cristian --server-time 3:00 --round-trip 20ms --program true', /cannot be given a question's times/],
@@ -120,17 +124,14 @@ it.each([
   expect(existsSync(path)).toBe(false);
 });
 
-it.each(Object.entries({ ...exercises, ...calculations }))(
-  '%s refuses 100,000 digits in any flag',
-  async (name, { flags }) => {
-    for (const flag of flags)
-      expect(await lockstep('exercise', name, `--${flag}`, `1,2,3,${'9'.repeat(100_000)}`)).toEqual({
-        code: 2,
-        out: '',
-        err: expect.stringMatching(`^--${flag}: .{0,60} 100000 characters, expected at most 200`),
-      });
-  },
-);
+it.each(Object.entries({ ...exercises, ...calculations }))('%s refuses 100,000 digits in any flag', async (name) => {
+  for (const flag of flagsOf[name])
+    expect(await lockstep('exercise', name, `--${flag}`, `1,2,3,${'9'.repeat(100_000)}`)).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringMatching(`^--${flag}: .{0,60} 100000 characters, expected at most 200`),
+    });
+});
 
 it('prints a scenario to edit, whose run then says what has changed', async () => {
   const path = join(temporaryFolder(), 'mine.yaml');

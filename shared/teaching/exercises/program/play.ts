@@ -1,0 +1,32 @@
+/** Runs a student's program with the input of an exercise. */
+import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import type { ProgramRun } from '../../../simulation/simulator/run-program.ts';
+import { berkeley } from '../berkeley.ts';
+import { type Account, describeRun } from './account.ts';
+import { judgeSteps } from './outcome.ts';
+import { type ProgramTask, toProgramTask } from './task.ts';
+
+/** The assignment `berkeley` lets a program leave out clocks that are further apart than this. */
+const keptSpreadUs = 400_000;
+const closeClocks = '0,+190ms,+380ms';
+
+/**
+ * A rule for faulty clocks and a wrong average both make the clocks agree on another time than their mean. A second run,
+ * with clocks that every such rule must keep, tells the two apart.
+ */
+export function playTask(task: ProgramTask, run: (scenario: Scenario) => ProgramRun): Account {
+  const played = run(task.scenario);
+  const account = describeRun(task, played);
+  if (account.isCorrect || task.assignment !== 'berkeley' || played.error !== undefined) return account;
+  const starts = task.scenario.nodes.map(({ offset }) => offset);
+  const { agreedTime } = judgeSteps(task, played.steps);
+  if (agreedTime === undefined || Math.max(...starts) - Math.min(...starts) <= keptSpreadUs) return account;
+  const close = toProgramTask('berkeley', berkeley.prepare({ clocks: closeClocks }, false));
+  if (!describeRun(close, run(close.scenario)).isCorrect) return account;
+  const verdict = [
+    `The clocks agree on ${agreedTime}, which is not the average of all.`,
+    `In a second run, with the clocks ${closeClocks}, they reach their average.`,
+    `Correct: a program may leave out clocks that are more than ${keptSpreadUs / 1e6} s apart.`,
+  ];
+  return { ...account, isCorrect: true, summary: [...account.summary.slice(0, -1), ...verdict] };
+}
