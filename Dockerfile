@@ -11,6 +11,7 @@ RUN npm ci --ignore-scripts --no-audit --no-fund && npm cache clean --force --lo
 COPY tsconfig.json ./
 COPY shared ./shared
 COPY services ./services
+COPY docs ./docs
 RUN npm run build:page && npm run build:programs
 # Compose files and manifests start a program by the name of its source, so that name becomes a link to the bundle.
 RUN for program in node/main node/key node/targets console/main lab/main; do ln -sf /app/dist/program/services/$program.js services/$program.ts; done

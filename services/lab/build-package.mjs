@@ -31,4 +31,5 @@ if (isDependency || !process.argv.includes('--if-dependency')) {
   run('npm run -s build:page -- --logLevel warn');
   run('npm run -s build:programs');
   for (const path of dockerFiles) cpSync(join(root, path), join(root, 'dist', 'docker', path), { recursive: true });
+  run('node services/lab/build-docs.ts dist/docker/docs');
 }

@@ -12,6 +12,7 @@ import { commandNames } from '../../shared/simulation/scenario/command-names.ts'
 import { version } from '../common/package.ts';
 import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { registerCommands } from './commands/index.ts';
+import { addContainerAdvice } from './container-advice.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
 import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
 import { adaptCommands } from './invocation.ts';
@@ -85,7 +86,7 @@ export async function runLab(
       err(`this is a bug in Lockstep: ${error instanceof Error ? error.stack : String(error)}\n`);
       return exitCodes.failed;
     }
-    const message = adaptCommands(failure.message);
+    const message = addContainerAdvice(adaptCommands(failure.message), argv[0] ?? '', env);
     if (argv.includes('--json')) out(`${JSON.stringify({ ok: false, error: message })}\n`);
     else err(`${message}\n`);
     return failure.exitCode;

@@ -7,10 +7,13 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { scenarioTopics } from '../../shared/simulation/scenario/catalog/index.ts';
+import { calculations, exercises } from '../../shared/teaching/exercises/index.ts';
+import { manual } from './vite-plugins/manual/manual.ts';
 import { pyodideFiles } from './vite-plugins/pyodide-files.ts';
 import { browserCheck, buildTarget } from './vite-plugins/supported-browsers.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
+const allExercises = { ...exercises, ...calculations };
 
 /** The static site cannot set headers, so its policy goes in a meta tag. It allows only the site's own files. */
 const policy =
@@ -76,8 +79,12 @@ export default defineConfig(({ mode }) => ({
   root: here,
   // Relative URLs work under any path prefix of a proxy.
   base: './',
-  // See services/web/views/scenarios/built-in.ts.
-  define: { SCENARIO_TOPICS: JSON.stringify(scenarioTopics, ['title', 'scenarios', 'name']) },
+  define: {
+    // See services/web/views/scenarios/built-in.ts.
+    SCENARIO_TOPICS: JSON.stringify(scenarioTopics, ['title', 'scenarios', 'name']),
+    // See services/web/views/exercises/exercise.tsx.
+    EXERCISES: JSON.stringify(allExercises, [...Object.keys(allExercises), 'title', 'algorithms']),
+  },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
     outDir: fileURLToPath(new URL(`../../dist/${mode === 'site' ? 'site' : 'page'}`, import.meta.url)),
@@ -113,5 +120,5 @@ export default defineConfig(({ mode }) => ({
   },
   // Without `comments: false`, bundler annotations would stay in the worker's files.
   worker: { format: 'es', plugins: () => [forbidZod()], rolldownOptions: { output: { comments: false } } },
-  plugins: [pyodideFiles, browserCheck, ...(mode === 'site' ? [site, openingFirst] : [])],
+  plugins: [pyodideFiles, manual(), browserCheck, ...(mode === 'site' ? [site, openingFirst] : [])],
 }));

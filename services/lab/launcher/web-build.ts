@@ -15,6 +15,7 @@ const sources = [
   'services/{web,starter}/**/*',
   'services/console/protocol/live-frames.ts',
   'shared/**/*.ts',
+  'docs/**/*',
   'package-lock.json',
 ];
 

@@ -11,7 +11,7 @@ import { ProgramFailures } from '../components/panels/program-failures.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
 import { statusIcons } from '../components/widgets/icons.tsx';
 import { lazy } from '../components/widgets/lazy.tsx';
-import { clocks, isLecture, lessonName, store, view } from '../data/state/model.ts';
+import { clocks, hidesCluster, isLecture, lessonName, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import { Header } from './header.tsx';
 import { listenToKeys } from './keys.ts';
@@ -61,10 +61,10 @@ export function App() {
 
   const isInLesson = lessonName.value !== undefined;
   const Content = isInLesson ? LessonScreen : viewDefinitions[view.value].Content;
-  // A lesson shows only what its step needs. The Code view does not show the cluster, and works without it.
-  if (isInLesson || view.value === 'code')
+  // A lesson shows only what its step needs. Exercises and Code work without the cluster.
+  if (hidesCluster.value)
     return (
-      <div class={`room view-${isInLesson ? 'lesson' : 'code'}`}>
+      <div class={`room view-${isInLesson ? 'lesson' : view.value}`}>
         <Header openHelp={openHelp} />
         <main>
           <Content />

@@ -4,10 +4,11 @@ import { statusIcons } from '../components/widgets/icons.tsx';
 import { Menu } from '../components/widgets/menu.tsx';
 import { isOperating, operatorCapabilities, setOperating } from '../data/control/operator.ts';
 import { recording } from '../data/playback/run-progress.ts';
-import { lessonName, openView, store, view } from '../data/state/model.ts';
+import { hidesCluster, lessonName, openExercise, openView, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
 import { isLessonListOpen } from '../lessons/progress.ts';
+import { chapterUrls } from '../text/chapters.ts';
 import { dashboardUrl } from '../text/dashboards.ts';
 import { viewDefinitions } from './views.tsx';
 
@@ -30,9 +31,7 @@ const OperateSwitch = () =>
   );
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
-  // The Code view hides the cluster's status, which would look like a result of the user's program there. A lesson
-  // hides it too.
-  const showsCluster = view.value !== 'code' && lessonName.value === undefined;
+  const showsCluster = !hidesCluster.value;
   return (
     <header class="top">
       <h1>
@@ -63,7 +62,7 @@ function ViewTabs() {
       key={name}
       type="button"
       aria-current={current === name ? 'page' : undefined}
-      onClick={() => openView(name)}
+      onClick={() => (name === 'exercises' && current === name ? openExercise('') : openView(name))}
     >
       {viewDefinitions[name].title}
     </button>
@@ -80,12 +79,16 @@ function ViewTabs() {
       >
         Lessons
       </button>
+      {tabOf('exercises')}
       {tabOf('code')}
       <Menu
         label={<>More{further && <span>: {viewDefinitions[further].title}</span>}</>}
         isCurrent={further !== undefined}
       >
         {furtherViews.map(tabOf)}
+        <a href={chapterUrls.first} target="_blank" rel="noopener">
+          Chapters
+        </a>
       </Menu>
     </nav>
   );

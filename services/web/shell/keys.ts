@@ -64,6 +64,8 @@ export function listenToKeys(openHelp: () => void): () => void {
     if (event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
     if (event.key === ' ' && target.closest(pressable) !== null) return;
     if (event.key.length > 1 && target.closest(scrollable) !== null) return;
+    // An exercise is a page to scroll, and has no playback.
+    if (view.peek() === 'exercises' && lessonName.peek() === undefined && !/^[?q[\]]$/.test(event.key)) return;
     const key = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
     if (event.key === '?') openHelp();
     else if (/^[1-9]$/.test(event.key)) {

@@ -25,6 +25,10 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
         : (await import('../views/scenarios/live-list.tsx')).LiveList,
     ),
   },
+  exercises: {
+    title: 'Exercises',
+    Content: lazy(async () => (await import('../views/exercises/exercises.tsx')).Exercises),
+  },
   code: { title: 'Code', Content: lazy(async () => (await import('../views/editor/code-view.tsx')).CodeView) },
 };
 

@@ -38,17 +38,33 @@ export const isLecture = signal(false);
 export const lessonName = signal<string | undefined>(undefined);
 /** The assignment in the Code view, as the URL names it. */
 export const assignment = signal<string | undefined>(undefined);
+/** The question in the Exercises view, as the URL has it. */
+export const exerciseText = signal('');
+
+function navigate(change: () => void): void {
+  replaceFragment(currentFragment());
+  batch(change);
+  pushFragment(currentFragment());
+}
 
 /** Shows a view, or a lesson in front of it, as a new entry in the browser's history. */
 export function openView(name: View, lesson?: string): void {
   if (name === view.peek() && lesson === lessonName.peek()) return;
-  replaceFragment(currentFragment());
-  batch(() => {
+  navigate(() => {
     view.value = name;
     lessonName.value = lesson;
   });
-  pushFragment(currentFragment());
 }
+
+/** Shows another question in the Exercises view, as a new entry in the browser's history. */
+export function openExercise(text: string): void {
+  if (text !== exerciseText.peek()) navigate(() => (exerciseText.value = text));
+}
+
+/** These screens hide the cluster's status, which would look like their own result. */
+export const hidesCluster = computed(
+  () => lessonName.value !== undefined || view.value === 'code' || view.value === 'exercises',
+);
 
 /** The span of true time that the space-time diagram shows. */
 export const diagram: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
@@ -65,6 +81,7 @@ export function currentUrlState(run = runText.value): UrlState {
     run,
     lesson: lessonName.value,
     assignment: assignment.value,
+    exercise: exerciseText.value,
     atUs,
   };
 }
@@ -90,6 +107,7 @@ export function syncWithUrl(omitsRun: () => boolean = () => false): void {
     view.value = urlState.view;
     lessonName.value = urlState.lesson;
     if (urlState.assignment !== undefined) assignment.value = urlState.assignment;
+    if (urlState.exercise !== undefined) exerciseText.value = urlState.exercise;
     if (isSameVisit) return;
     if (urlState.node !== undefined) store.chosen.value = urlState.node;
     if (urlState.atUs !== undefined) store.playback.seek(urlState.atUs);

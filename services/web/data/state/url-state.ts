@@ -2,7 +2,18 @@
  * The state that is stored in the URL's fragment: the view and the node, plus the instant and the speed unless playback
  * is live. A copied URL shows another viewer the same picture, as long as the console retains that instant.
  */
-export const views = ['home', 'clocks', 'elections', 'lock', 'code', 'room', 'verdicts', 'history', 'lab'] as const;
+export const views = [
+  'home',
+  'clocks',
+  'elections',
+  'lock',
+  'exercises',
+  'code',
+  'room',
+  'verdicts',
+  'history',
+  'lab',
+] as const;
 /** `home` is the Overview, and `room` is the Cluster view. */
 export type View = (typeof views)[number];
 
@@ -18,6 +29,8 @@ export interface UrlState {
   readonly lesson?: string | undefined;
   /** The assignment in the Code view. */
   readonly assignment?: string | undefined;
+  /** The parameters of the Exercises view, which shared/teaching/exercises/url.ts reads. Empty for its list. */
+  readonly exercise?: string | undefined;
 }
 
 /**
@@ -28,6 +41,13 @@ function viewOf(name: string | null, details: readonly unknown[]): View {
   if (name === 'cluster' || name === 'overview') return 'room';
   return views.find((view) => view === name) ?? (details.some((detail) => detail !== undefined) ? 'room' : 'home');
 }
+
+const exerciseOf = (fragment: string): string =>
+  fragment
+    .replace(/^#/, '')
+    .split('&')
+    .filter((pair) => !/^(?:view|token|lesson|run|node|at|speed)=/.test(pair))
+    .join('&');
 
 export function parseUrlState(fragment: string): UrlState {
   const params = new URLSearchParams(fragment.replace(/^#/, ''));
@@ -49,10 +69,13 @@ export function parseUrlState(fragment: string): UrlState {
     // `story` is the old name of this parameter.
     lesson: params.get('lesson') ?? params.get('story') ?? undefined,
     assignment: params.get('assignment') ?? undefined,
+    ...(params.get('view') === 'exercises' && { exercise: exerciseOf(fragment) }),
   };
 }
 
-export function formatUrlState({ view, node, atUs, speed, run, lesson, assignment }: UrlState): string {
+export function formatUrlState({ view, node, atUs, speed, run, lesson, assignment, exercise }: UrlState): string {
+  // An exercise does not depend on the cluster.
+  if (view === 'exercises' && lesson === undefined) return `#view=exercises${exercise ? `&${exercise}` : ''}`;
   const params = new URLSearchParams({
     ...(run === undefined ? {} : { run }),
     view: view === 'room' ? 'cluster' : view,

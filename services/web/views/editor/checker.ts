@@ -9,7 +9,7 @@ import type { Failure, Trial } from '../../../../shared/teaching/assignments/typ
 import type { CheckRequest, FromProgramWorker, PassedRun } from './worker/messages.ts';
 
 export type Status =
-  | { readonly is: 'starting' | 'running' | 'passed' }
+  | { readonly is: 'starting' | 'running' | 'reporting' | 'passed' }
   | { readonly is: 'loading'; readonly bytes: number }
   | { readonly is: 'shrinking' | 'failed'; readonly failure: Failure }
   /**
@@ -29,10 +29,14 @@ export interface Check {
   readonly progress: { readonly trial: Trial; readonly passed: number } | undefined;
   /** One run of each stage that has passed. */
   readonly passedRuns: readonly PassedRun[];
+  /** The page to hand in, if the request asks for one. */
+  readonly report?: string;
 }
 
 export const isRunning = ({ status }: Check): boolean =>
-  status.is === 'hung' ? status.isTracing : ['starting', 'loading', 'running', 'shrinking'].includes(status.is);
+  status.is === 'hung'
+    ? status.isTracing
+    : ['starting', 'loading', 'running', 'shrinking', 'reporting'].includes(status.is);
 
 export interface Checker {
   /** The newest check. */
@@ -117,6 +121,10 @@ export function createChecker(
       case 'stage':
         update({ passedRuns: [...current().passedRuns, message.first] });
         break;
+      case 'report':
+        update({ report: message.html });
+        break;
+      case 'reporting':
       case 'loading':
       case 'shrinking':
         if (!isTracing) update({ status: message });

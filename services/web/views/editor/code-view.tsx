@@ -3,12 +3,15 @@ import { signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { download } from '../../components/input/download.ts';
 import { assignment as assignmentInUrl } from '../../data/state/model.ts';
+import { adoptStyles } from '../../styles/adopt.ts';
+import { chapterUrls } from '../../text/chapters.ts';
 import { keyNames } from '../../text/platform.ts';
 import { argumentOf, writeArchive } from './archive.ts';
 import type { Opened } from './assignment/opened.ts';
 import { createChoice } from './assignment-choice.ts';
 import { AssignmentSelect, OpenButtons, Sharing } from './assignment-controls.tsx';
 import { createChecker, isRunning } from './checker.ts';
+import { CodeReport } from './code-report.tsx';
 import { createDrafts } from './drafts.ts';
 import styles from './editor.css?inline';
 import { errorLineOf } from './error-line.ts';
@@ -18,11 +21,7 @@ import { openPackaged, packagedNames, starterProgram, starterTask } from './star
 import { type EditorControls, TextEditor } from './text-editor.tsx';
 import { type Language, languages } from './worker/messages.ts';
 
-// The styles are added here, because the build would put an imported style sheet into the one CSS file that every
-// visitor loads at the start.
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(styles);
-document.adoptedStyleSheets.push(sheet);
+adoptStyles(styles);
 
 const drafts = createDrafts(() => localStorage);
 const checker = createChecker(
@@ -77,6 +76,9 @@ export function CodeView() {
         </label>
         <p class="soft">{opened.assignment.description}</p>
         <div class="code-actions">
+          <a href={chapterUrls.code} target="_blank" rel="noopener">
+            Chapter
+          </a>
           <OpenButtons onOpen={(files) => void choice.openFiles(files)} />
         </div>
       </div>
@@ -110,6 +112,12 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const startCheck = (): void => {
     showsResult.value = true;
     checker.start({ assignment, program: currentProgram() });
+  };
+  const isReportOpen = useSignal(false);
+  const openReport = (): void => {
+    isReportOpen.value = showsResult.value = true;
+    if (check?.report === undefined || check.request.program.main.text !== text.peek())
+      checker.start({ assignment, program: currentProgram(), reportAs: argumentOf(opened) });
   };
   const save = (changed: string): void => {
     text.value = changed;
@@ -166,7 +174,13 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           >
             Download
           </button>
+          <button type="button" onClick={openReport}>
+            Report
+          </button>
         </div>
+        {isReportOpen.value && check !== undefined && (
+          <CodeReport check={check} onClose={() => (isReportOpen.value = false)} />
+        )}
         {earlierText !== undefined && earlierText !== main.text && text.value === main.text && (
           <p class="error-box plain">
             <span>You have a text for another assignment named “{assignment.name}”, or for an earlier version.</span>

@@ -51,7 +51,9 @@ const stageStyles: Readonly<Record<StageState, readonly [tone: string, symbol: s
 function Stages({ assignment: { stages }, check }: Pick<Props, 'assignment' | 'check'>) {
   const { status, progress } = check ?? {};
   const current =
-    status?.is === 'passed' ? stages.length : stages.findIndex(({ name }) => name === progress?.trial.stage);
+    check?.passedRuns.length === stages.length
+      ? stages.length
+      : stages.findIndex(({ name }) => name === progress?.trial.stage);
   const currentState =
     status?.is === 'running' ? 'running' : status?.is === 'stopped' || status?.is === 'error' ? 'stopped' : 'failed';
   return (
@@ -103,6 +105,8 @@ function summarise(
       return ['plain', `Checking “${stage?.name}”. ${stage?.description}`];
     case 'shrinking':
       return ['plain', 'A run has failed. Looking for a shorter run with the same failure…'];
+    case 'reporting':
+      return ['plain', 'Writing the report…'];
     case 'hung':
       return [
         'bad',

@@ -15,9 +15,13 @@ import { isSimulated, isStaticSite } from '../../data/state/simulated.ts';
 import { type Lesson, obstacleOf, type Part, type Step } from '../../lessons/lesson.ts';
 import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart } from '../../lessons/player.ts';
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
+import { chapterUrls } from '../../text/chapters.ts';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { keyNames } from '../../text/platform.ts';
 import { SimulationLink } from './list.tsx';
+
+/** The URL of the section that names each lesson, if one does. The build finds them. */
+declare const LESSON_SECTIONS: Readonly<Record<string, string>>;
 
 export function LessonScreen() {
   // Nothing here is animated, but the lessons' requirements are tested against the displayed state.
@@ -40,6 +44,7 @@ export function LessonScreen() {
 
 interface FrameProps {
   readonly title: string;
+  readonly chapterUrl?: string;
   readonly position?: string;
   readonly canGoBack?: boolean;
   readonly nextLabel: string;
@@ -47,7 +52,15 @@ interface FrameProps {
   readonly children: ComponentChildren;
 }
 
-const Frame = ({ title, position, canGoBack = false, nextLabel, isWaiting = false, children }: FrameProps) => (
+const Frame = ({
+  title,
+  chapterUrl,
+  position,
+  canGoBack = false,
+  nextLabel,
+  isWaiting = false,
+  children,
+}: FrameProps) => (
   <section class="panel lesson" aria-labelledby="lesson-title" ref={useFocus(position, nextLabel)}>
     <h2 id="lesson-title">
       {title} <span class="soft">{position}</span>
@@ -77,6 +90,11 @@ const Frame = ({ title, position, canGoBack = false, nextLabel, isWaiting = fals
       <button type="button" class="leave" onClick={endLesson}>
         Close
       </button>
+      {chapterUrl !== undefined && (
+        <a href={chapterUrl} target="_blank" rel="noopener">
+          Chapter
+        </a>
+      )}
     </div>
   </section>
 );
@@ -112,6 +130,7 @@ function Progress(progress: LessonProgress) {
     <Frame
       title={lesson.titleFor?.(roles) ?? lesson.title}
       position={`${index + 1} of ${total}`}
+      chapterUrl={LESSON_SECTIONS[lesson.name] ?? chapterUrls[lesson.topic]}
       canGoBack={index > 0}
       nextLabel={isEnd ? 'Done' : isWaiting ? 'Waiting…' : step === undefined ? 'Try again' : stepLabel}
       isWaiting={isWaiting}

@@ -1,34 +1,53 @@
-/** Checks a program against the stages of an assignment, up to the first failure, and reports the progress. */
+/** Checks a program against the stages of an assignment, and reports the progress. */
 
 import { type Launch, ProgramError } from '../../../../../shared/runtime/program/process.ts';
 import type { InputLine } from '../../../../../shared/runtime/program/protocol.ts';
 import { runTrial } from '../../../../../shared/teaching/assignments/run-trial.ts';
 import { shrinkFailure } from '../../../../../shared/teaching/assignments/shrink.ts';
 import { trialsOf } from '../../../../../shared/teaching/assignments/stage-trials.ts';
-import type { Trial } from '../../../../../shared/teaching/assignments/types.ts';
+import type { Failure, Trial } from '../../../../../shared/teaching/assignments/types.ts';
 import type { CheckRequest, FromProgramWorker, Hang, PassedRun } from './messages.ts';
+import { writeCodeReport } from './report.ts';
 
 type Send = (message: FromProgramWorker) => void;
 
-export function checkProgram({ assignment, hang }: Omit<CheckRequest, 'program'>, launch: Launch, send: Send): void {
-  const stages: readonly (readonly Trial[])[] =
-    hang === undefined ? assignment.stages.map((stage) => trialsOf(assignment, stage)) : [[hang.trial]];
-  for (const trials of stages) {
+/** The page shows the check up to its first failure. Only a report needs the stages after that. */
+export function checkProgram(request: CheckRequest, launch: Launch, send: Send): void {
+  const { assignment, hang, reportAs } = request;
+  if (hang !== undefined) {
+    send(verdictOf(runTrial(hang.trial, reportSteps(launch, send, hang)).failure));
+    return;
+  }
+  const [failures, passedRuns]: [Failure[], PassedRun[]] = [[], []];
+
+  function checkStage(trials: readonly Trial[]): void {
     let first: PassedRun | undefined;
     for (const [passed, trial] of trials.entries()) {
-      if (hang === undefined) send({ is: 'trial', trial, passed });
-      const { failure } = runTrial(trial, reportSteps(launch, send, hang), {
+      if (failures.length === 0) send({ is: 'trial', trial, passed });
+      const { failure } = runTrial(trial, reportSteps(launch, send), {
         onPass: ({ run, steps }) => (first ??= { trial, run, steps }),
       });
       if (failure === undefined) continue;
-      if (hang === undefined) send({ is: 'shrinking', failure });
-      send({ is: 'failed', failure: hang === undefined ? shrinkFailure(failure, reportSteps(launch, send)) : failure });
+      if (failures.length === 0) send({ is: 'shrinking', failure });
+      failures.push(shrinkFailure(failure, reportSteps(launch, send)));
       return;
     }
-    if (first !== undefined && hang === undefined) send({ is: 'stage', first });
+    if (first === undefined) return;
+    passedRuns.push(first);
+    send({ is: 'stage', first });
   }
-  send({ is: 'passed' });
+
+  for (const stage of assignment.stages)
+    if (failures.length === 0 || reportAs !== undefined) checkStage(trialsOf(assignment, stage));
+  if (reportAs !== undefined) {
+    if (failures.length === 0) send({ is: 'reporting' });
+    send({ is: 'report', html: writeCodeReport(request, { failures, passedRuns }, reportSteps(launch, send)) });
+  }
+  send(verdictOf(failures[0]));
 }
+
+const verdictOf = (failure: Failure | undefined): FromProgramWorker =>
+  failure === undefined ? { is: 'passed' } : { is: 'failed', failure };
 
 /**
  * Reports each step to the page before the program runs that step. The step that `hang` names is not run, and fails

@@ -37,6 +37,8 @@ export interface CheckRequest {
    * the last worker lost.
    */
   readonly hang?: Hang;
+  /** If set, the worker checks every stage, and writes a report. This is what `lockstep check` calls the assignment. */
+  readonly reportAs?: string;
 }
 
 export type FromProgramWorker =
@@ -55,6 +57,9 @@ export type FromProgramWorker =
   | { readonly is: 'stage'; readonly first: PassedRun }
   | { readonly is: 'shrinking'; readonly failure: Failure }
   | { readonly is: 'failed'; readonly failure: Failure }
+  /** Every stage has passed, and the program now runs its exercise. */
+  | { readonly is: 'reporting' }
+  | { readonly is: 'report'; readonly html: string }
   | { readonly is: 'passed' }
   /** The check could not run, which is not the program's fault. */
   | { readonly is: 'error'; readonly message: string };

@@ -45,9 +45,9 @@ async function prepare(program: Program): Promise<Launch> {
   return launch;
 }
 
-async function handleRequest({ program, ...request }: CheckRequest): Promise<void> {
+async function handleRequest(request: CheckRequest): Promise<void> {
   try {
-    checkProgram(request, await prepare(program), send);
+    checkProgram(request, await prepare(request.program), send);
   } catch (error) {
     send({ is: 'error', message: error instanceof Error ? error.message : String(error) });
   }

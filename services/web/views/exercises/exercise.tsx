@@ -1,0 +1,136 @@
+/** One exercise: its fields, and the answer to exactly what they contain. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { examples, findNearestExample, formatTask } from '../../../../shared/teaching/exercises/examples.ts';
+import { type AnyExerciseName, flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
+import { practices } from '../../../../shared/teaching/exercises/practice.ts';
+import type { Flag } from '../../../../shared/teaching/exercises/types.ts';
+import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
+import { ReportDialog } from '../../components/panels/report-dialog.tsx';
+import { exerciseText, openExercise } from '../../data/state/model.ts';
+import type { Reply } from './answer.ts';
+import { ExerciseField } from './field.tsx';
+import { toOptions } from './field-text.ts';
+import { ExerciseLink } from './link.tsx';
+import { findSection } from './sections.ts';
+import { createSolver } from './solver.ts';
+import { Working } from './working.tsx';
+
+/** The build fills this in, so that only the worker loads the algorithms. */
+declare const EXERCISES: Readonly<
+  Record<AnyExerciseName, { readonly title: string; readonly algorithms?: readonly string[] }>
+>;
+
+const solver = createSolver(() => new Worker(new URL('./exercise-worker.ts', import.meta.url), { type: 'module' }));
+
+function Summary({ reply, question }: { readonly reply: Reply | undefined; readonly question: string | undefined }) {
+  if (reply?.is === 'refused') return <p class="soft">Correct the marked field to see the answer.</p>;
+  if (reply?.is === 'failed') return <p>{reply.reason}</p>;
+  if (question !== undefined) return <p class="main">{question}</p>;
+  if (reply === undefined) return <p class="soft late">Calculating…</p>;
+  return (
+    <>
+      {reply.summary.map((sentence, i) => (
+        <p key={i} class={i === 0 ? 'main' : undefined}>
+          {sentence}
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function Exercise({ url }: { readonly url: ExerciseUrl }) {
+  const { exercise, hidesAnswer = false } = url;
+  const { title, algorithms } = EXERCISES[exercise];
+  const onSheet = examples.find(
+    (each) => url.task !== undefined && each.task === url.task && each.exercise === exercise,
+  );
+  const input = Object.keys(url.input).length === 0 ? (onSheet?.input ?? {}) : url.input;
+  const question = { exercise, input: toOptions(input) };
+  useLayoutEffect(() => solver.ask(question), [JSON.stringify(question)]);
+  const reply = solver.replyTo(question);
+  const answer = reply?.is === 'answered' ? reply : undefined;
+  const refusal = reply?.is === 'refused' ? reply : undefined;
+  const isReportOpen = useSignal(false);
+
+  // The fields keep their places while the student types. They are chosen again for a question from elsewhere.
+  const edits = useRef({ text: '', opened: 0 });
+  if (edits.current.text !== exerciseText.value)
+    edits.current = { text: exerciseText.value, opened: edits.current.opened + 1 };
+  const change = (changes: Partial<ExerciseUrl>): void => {
+    exerciseText.value = edits.current.text = formatExerciseUrl({ ...url, ...changes });
+  };
+  const [main, folded] = useMemo(() => {
+    const usual = (onSheet ?? findNearestExample(exercise, input)).input;
+    const isMain = (flag: Flag): boolean => flag in usual || flag in question.input;
+    return [flagsOf[exercise].filter(isMain), flagsOf[exercise].filter((flag) => !isMain(flag))];
+  }, [edits.current.opened]);
+  const fold = useRef<HTMLDetailsElement>(null);
+  useLayoutEffect(() => {
+    if (fold.current !== null && refusal !== undefined && folded.includes(refusal.flag)) fold.current.open = true;
+  }, [refusal]);
+
+  const fieldOf = (flag: Flag) => (
+    <ExerciseField
+      key={flag}
+      flag={flag}
+      value={input[flag] ?? ''}
+      assumed={answer?.input[flag]}
+      mistake={refusal?.flag === flag ? refusal.reason : undefined}
+      choices={flag === 'algorithm' ? algorithms : undefined}
+      onChange={(value) => change({ input: { ...input, [flag]: value } })}
+    />
+  );
+  const goOn = ({ detail }: MouseEvent): void => {
+    if (hidesAnswer) change({ hidesAnswer: false });
+    // The second click of a double click on "Show the answer" must not open the report.
+    else if (detail <= 1) isReportOpen.value = true;
+  };
+  const practise = (): void =>
+    openExercise(
+      formatExerciseUrl({ exercise, input: practices[exercise].draw(Math.random, question.input), hidesAnswer: true }),
+    );
+
+  return (
+    <div class="exercise">
+      <header>
+        <h2>
+          {onSheet?.task && `${formatTask(onSheet.task)}: `}
+          {title}
+        </h2>
+        <a href={findSection({ exercise, input: { ...answer?.input, ...input } })}>Read the chapter</a>
+        <ExerciseLink to="">All exercises</ExerciseLink>
+      </header>
+      <div class="exercise-fields">
+        {main.map(fieldOf)}
+        {folded.length > 0 && (
+          <details ref={fold}>
+            <summary>More fields</summary>
+            {folded.map(fieldOf)}
+          </details>
+        )}
+        <div class="exercise-buttons">
+          <button type="button" onClick={practise}>
+            Practise
+          </button>
+          <button type="button" class="onwards" disabled={reply !== undefined && answer === undefined} onClick={goOn}>
+            {hidesAnswer ? 'Show the answer' : 'Report'}
+          </button>
+        </div>
+      </div>
+      <section class="exercise-answer" aria-label="Answer" aria-busy={reply === undefined}>
+        <div role="status">
+          <Summary reply={reply} question={hidesAnswer ? practices[exercise].ask(question.input) : undefined} />
+        </div>
+        {answer !== undefined && !hidesAnswer && <Working answer={answer} />}
+      </section>
+      {isReportOpen.value && (
+        <ReportDialog
+          report={answer?.report}
+          fileName={`${onSheet === undefined ? '' : `${onSheet.task}-`}${exercise}.html`}
+          onClose={() => (isReportOpen.value = false)}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,57 @@
+/** One input of an exercise, with its label, and its hint or its mistake. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { fields } from '../../../../shared/teaching/exercises/fields.ts';
+import type { Flag } from '../../../../shared/teaching/exercises/types.ts';
+import { nameFields } from './field-text.ts';
+
+interface Props {
+  readonly flag: Flag;
+  readonly value: string;
+  /** What the answer assumes while the field is empty. */
+  readonly assumed: string | undefined;
+  readonly mistake: string | undefined;
+  readonly choices: readonly string[] | undefined;
+  readonly onChange: (value: string) => void;
+}
+
+export function ExerciseField({ flag, value, assumed, mistake, choices, onChange }: Props) {
+  const { label, hint, separator } = fields[flag];
+  const id = `field-${flag}`;
+  const area = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => {
+    if (area.current === null) return;
+    area.current.style.height = 'auto';
+    area.current.style.height = `${area.current.scrollHeight + 2}px`;
+  });
+  const common = { id, 'aria-describedby': `${id}-note`, 'aria-invalid': mistake !== undefined };
+  const chosen = value || assumed || choices?.[0];
+  // Rows from a URL are shown on lines of their own. Replacing a semicolon that was just typed would move the cursor.
+  const shown = separator === ';' && area.current?.value !== value ? value.replaceAll(/; ?/g, '\n') : value;
+  return (
+    <div class="exercise-field">
+      <label for={id}>{label}</label>
+      {choices === undefined ? (
+        <textarea
+          {...common}
+          ref={area}
+          rows={1}
+          value={shown}
+          placeholder={assumed}
+          spellcheck={false}
+          autocapitalize="off"
+          autocomplete="off"
+          onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        />
+      ) : (
+        <select {...common} value={chosen} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
+          {[...new Set([...choices, chosen])].map((choice) => (
+            <option key={choice}>{choice}</option>
+          ))}
+        </select>
+      )}
+      <p id={`${id}-note`} class={mistake === undefined ? 'soft' : 'mistake'} aria-live="polite">
+        {mistake === undefined ? hint : nameFields(mistake)}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,85 @@
+/** A Vite plugin that adds the chapters, and all pages that they lead to, to the build. These pages have no script. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Plugin } from 'vite';
+import { element, escapeXml } from '../../../../shared/simulation/diagram/markup.ts';
+import { isPicture, outputOf, type Page, renderMarkdown, renderSource, rootOf } from './page.ts';
+import { readLessonNames } from './view-links.ts';
+
+const repository = fileURLToPath(new URL('../../../..', import.meta.url));
+const read = (path: string): Buffer => readFileSync(join(repository, path));
+
+function writeDocument(path: string, { title, body }: Page, chapters: readonly (readonly [string, Page])[]): string {
+  const root = rootOf(path);
+  const links = chapters.map(([chapter, page]) =>
+    element(
+      'a',
+      { href: root + outputOf(chapter), ...(chapter === path && { 'aria-current': 'page' }) },
+      escapeXml(page.title),
+    ),
+  );
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escapeXml(title)} - Lockstep</title>
+<link rel="icon" type="image/svg+xml" href="${root}favicon.svg">
+<link rel="stylesheet" href="${root}docs/manual.css">
+</head>
+<body>
+<nav><a href="${root}">Lockstep</a>${links.join('')}<a href="${root}#view=exercises">Exercises</a></nav>
+<main>
+${body}
+</main>
+</body>
+</html>
+`;
+}
+
+interface Manual extends Pick<Page, 'exercises'> {
+  /** By their path in the build. */
+  readonly files: ReadonlyMap<string, string | Buffer>;
+  /** The URL of the first section that names each lesson. */
+  readonly lessons: Readonly<Record<string, string>>;
+}
+
+export function renderManual(): Manual {
+  const lessonNames = readLessonNames(repository);
+  const first = readdirSync(join(repository, 'docs'))
+    .filter((name) => /^\d-.*\.md$/.test(name))
+    .toSorted();
+  const paths = new Set(first.map((name) => `docs/${name}`));
+  const pages = new Map<string, Page>();
+  const styles = ['tokens', 'manual'].map((name) => read(`services/web/styles/${name}.css`));
+  const files = new Map<string, string | Buffer>([['docs/manual.css', styles.join('\n')]]);
+  for (const path of paths) {
+    if (isPicture(path)) files.set(path, read(path));
+    else pages.set(path, (path.endsWith('.md') ? renderMarkdown : renderSource)(path, `${read(path)}`, lessonNames));
+    for (const target of pages.get(path)?.targets ?? []) paths.add(target);
+  }
+  const chapters = [...pages].slice(0, first.length);
+  for (const [path, page] of pages) files.set(outputOf(path), writeDocument(path, page, chapters));
+  // The first chapter lists exercises, but explains none.
+  const explaining = chapters.slice(1).map(([, page]) => page);
+  return {
+    files,
+    exercises: explaining.flatMap(({ exercises }) => exercises),
+    lessons: Object.fromEntries(explaining.flatMap(({ lessons }) => lessons).toReversed()),
+  };
+}
+
+export function manual(): Plugin {
+  const { files, exercises, lessons } = renderManual();
+  return {
+    name: 'manual',
+    config: () => ({
+      define: { EXERCISE_SECTIONS: JSON.stringify(exercises), LESSON_SECTIONS: JSON.stringify(lessons) },
+    }),
+    generateBundle() {
+      for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
+    },
+  };
+}

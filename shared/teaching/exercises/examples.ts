@@ -1,0 +1,79 @@
+/** The questions with which the web UI opens the exercises. The names of the lab sheet's tasks are stored in URLs. */
+import type { AnyExerciseName } from './fields.ts';
+import type { Input } from './types.ts';
+
+export interface Example {
+  /** The number on the lab sheet, as in `task-1`. */
+  readonly task?: string;
+  readonly title: string;
+  readonly exercise: AnyExerciseName;
+  /** Its flags are the fields that a student sees at first. */
+  readonly input: Input;
+}
+
+export const examples: readonly Example[] = [
+  { task: 'example-1', title: 'Cristian with one client', exercise: 'cristian', input: { clients: 'CLIENT=+480ms' } },
+  {
+    task: 'example-2',
+    title: 'Berkeley with one client',
+    exercise: 'berkeley',
+    input: { clocks: 'MASTER=3:00, CLIENT=3:10' },
+  },
+  {
+    task: 'task-1',
+    title: 'Berkeley with four clients',
+    exercise: 'berkeley',
+    input: { clocks: 'MASTER=3:00, KMC=3:15, MIT=3:25, TAPMI=2:50, SOLS=2:55' },
+  },
+  {
+    task: 'task-2',
+    title: 'Cristian with two clients',
+    exercise: 'cristian',
+    input: { clients: 'MOBILE=+480ms, LAPTOP=-310ms' },
+  },
+  {
+    task: 'task-3',
+    title: 'The Bully election',
+    exercise: 'bully',
+    input: { nodes: '10', down: '10', initiator: '5' },
+  },
+  { task: 'task-4', title: 'The ring election', exercise: 'ring', input: { nodes: '8', down: '8', initiator: '5' } },
+  {
+    title: 'Cristian with given times',
+    exercise: 'cristian',
+    input: { t0: '5:08:15.100', t1: '5:08:15.900', 'server-time': '5:09:25.300' },
+  },
+  {
+    title: 'Cristian with round trips',
+    exercise: 'cristian',
+    input: { 'round-trip': '22ms, 20ms', 'server-time': '10:54:23.674, 10:54:28.342', 'min-delay': '8ms' },
+  },
+  { title: 'NTP', exercise: 'ntp', input: { times: '1100, 800, 850, 1200' } },
+  {
+    title: 'Lamport and vector clocks',
+    exercise: 'logical',
+    input: { events: 'P1: a b c;P2: d e f', messages: 'b>e, f>c', compare: 'a, d' },
+  },
+  { title: 'Compare two vectors', exercise: 'logical', input: { compare: '[4,2], [3,3]' } },
+  {
+    title: 'Mutual exclusion',
+    exercise: 'mutex',
+    input: { algorithm: 'ricart-agrawala', nodes: '5', requests: '1, 3' },
+  },
+];
+
+/** `task-1` is `Task 1`. */
+export const formatTask = (task: string): string =>
+  task.replace(/^./, (letter) => letter.toUpperCase()).replace('-', ' ');
+
+/** The example of an exercise whose flags differ least from those of `input`. */
+export function findNearestExample(exercise: AnyExerciseName, input: Input): Example {
+  const typed = Object.keys(input);
+  const distanceOf = (example: Example): number =>
+    typed.length === 0
+      ? 0
+      : Object.keys(example.input).length - 4 * typed.filter((flag) => flag in example.input).length;
+  return examples
+    .filter((example) => example.exercise === exercise)
+    .reduce((a, b) => (distanceOf(b) < distanceOf(a) ? b : a));
+}
