@@ -92,7 +92,13 @@ it.each(cases)(
     expect(stderr).not.toContain('Downloading');
     expect(existsSync(join(folder, 'node_modules/lockstep/node_modules/.cache/lockstep', nodePackage))).toBe(node < 24);
     const context = JSON.parse(/\{context: ("[^"]+")/.exec(stdout)?.[1] ?? '');
-    for (const file of ['Dockerfile', 'package-lock.json', 'services/node/main.ts', 'grafana/dashboards/clocks.json'])
+    for (const file of [
+      'Dockerfile',
+      'docs/2-clocks.md',
+      'package-lock.json',
+      'services/node/main.ts',
+      'grafana/dashboards/clocks.json',
+    ])
       expect(existsSync(join(context, file)), file).toBe(true);
   },
 );

@@ -1,12 +1,16 @@
 /**
- * The package, the image and the site contain no program that passes an assignment. The solutions are in `test/` and
- * `docs/`, which only the repository has.
+ * The package, the image and the site contain no program that passes an assignment, except the Bully of chapter 5. The
+ * solutions are in `test/`, which only the repository has, and in `docs/`, whose copies leave them out.
  */
+
+import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
 import { isSourceName } from '../../services/common/program/start-failure.ts';
+import { renderManual } from '../../services/web/vite-plugins/manual/manual.ts';
 import { filesUnder } from '../helpers/architecture/sources.ts';
+import { temporaryFolder } from '../helpers/run-command.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 const expand = (path: string): readonly string[] => (statSync(path).isDirectory() ? filesUnder('.', path) : [path]);
@@ -16,7 +20,9 @@ const inPackage = [
   ...(/const dockerFiles = \[(.*?)\n\];/s.exec(read('services/lab/build-package.mjs'))?.[1] ?? '').matchAll(/'(.+?)'/g),
 ].map(([, path]) => path);
 const [ignored, ...inContext] = read('.dockerignore').match(/^\*$|(?<=^!).+/gm);
-const shipped = [...new Set(['README.md', ...inPackage, ...inContext])].flatMap(expand);
+const shipped = [...new Set(['README.md', ...inPackage, ...inContext])]
+  .filter((path) => path !== 'docs')
+  .flatMap(expand);
 
 /** The libraries, and Lockstep's own scripts that are not TypeScript. */
 const isLockstep = (path: string): boolean =>
@@ -43,13 +49,15 @@ it('recognises every solution of the repository', () => {
   expect(solutions.filter((path) => !mayBeSolution(path, read(path)))).toEqual([]);
 });
 
-it('builds the package and the image without test/ and docs/', () => {
+it('builds the package and the image without test/, and without docs/ as it is', () => {
   expect(JSON.parse(read('package.json')).files).toEqual([
     'services/lab/lockstep.cjs',
     'services/lab/download-node.cjs',
     ...['page', 'program', 'docker'].map((folder) => `dist/${folder}`),
   ]);
   expect([ignored, inPackage]).toEqual(['*', expect.arrayContaining(['services', 'shared'])]);
+  expect(inPackage).not.toContain('docs');
+  expect(read('Dockerfile').split(' AS runtime')[1]).not.toMatch(/^COPY.*docs/m);
   expect(shipped.filter((path) => /^(?:test|docs)\//.test(path))).toEqual([]);
 });
 
@@ -66,4 +74,15 @@ it('builds the site only from files that the package has too', () => {
 it('ships no solution', () => {
   expect(shipped).toContain('services/starter/python/bully.py');
   expect(shipped.filter((path) => mayBeSolution(path, read(path)))).toEqual([]);
+});
+
+it('has a program only in chapter 5, in the rendered manual and in the copy for the package', () => {
+  const hasProgram = (text) => /class \w+\(Node\)|extends Node\b|#include/.test(text);
+  const folder = temporaryFolder();
+  execFileSync(process.execPath, ['services/lab/build-docs.ts', `${folder}/docs`]);
+  const pagesIn = (root) => filesUnder(root, 'docs').filter((path) => hasProgram(read(`${root}/${path}`)));
+  expect(pagesIn('.')).toContain('docs/reference/program-protocol.md');
+  expect(pagesIn(folder)).toEqual(['docs/5-write-your-own.md']);
+  const rendered = [...renderManual().files].filter(([, text]) => hasProgram(text));
+  expect(rendered.map(([path]) => path)).toEqual(['docs/5-write-your-own.html']);
 });

@@ -9,18 +9,8 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { chapters, followChapter, type Reader } from '../helpers/docs/chapters.ts';
+import { applyMethods, chapters, followChapter, type Reader } from '../helpers/docs/chapters.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
-
-/** Replaces each method of the class that `code` defines, and adds the others at the end of the class. */
-function applyMethods(source, code) {
-  const method = (name) => new RegExp(`^ {4}def (${name})\\(.*\\n(?: {8}.*\\n)+`, 'gm');
-  return [...code.matchAll(method('\\w+'))].reduce(
-    (text, [definition, name]) =>
-      method(name).test(text) ? text.replace(method(name), definition) : text.replace(/\n\nrun\(/, `\n${definition}$&`),
-    source,
-  );
-}
 
 const withoutNumbers = (text: string): string => text.replaceAll(/[-+]?\d[\d.]*/g, '0').replaceAll(/ +/g, ' ');
 

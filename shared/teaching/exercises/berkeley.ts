@@ -7,7 +7,7 @@ import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulatio
 import { addRoundTrips, type Clock, type Clocks, parseClocks } from './clock-input.ts';
 import { agreeingClocks, explainLimit, type Limit, parseLimit } from './clock-limit.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
-import { dayUs, fitsPage, formatClock, formatTwelveHourClock } from './format.ts';
+import { countDecimals, dayUs, fitsPage, formatClock, formatTwelveHourClock } from './format.ts';
 import { maxRealOffset, withoutSpaces } from './input.ts';
 import type { Answer, Exercise } from './types.ts';
 import { formatMean, type Units } from './units.ts';
@@ -125,7 +125,7 @@ const reportedOffsetOf = ({ measured, roundTrip = none }: Row): number => measur
 function decimalsOf(rows: readonly Row[], masterUs: number): number | undefined {
   if (rows[1]?.roundTrip === undefined) return undefined;
   const times = [masterUs, ...rows.flatMap((row) => [row.measured, row.by, reportedOffsetOf(row)])];
-  return [0, 3, 6].find((decimals) => times.every((us) => us % 10 ** (6 - decimals) === 0));
+  return countDecimals(times);
 }
 
 function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | undefined {

@@ -1,7 +1,9 @@
 /** The Bully election. */
 
+import type { NodeId } from '../../core/protocol.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { formatBullySheet } from '../../simulation/scenario/catalog/election/sheet.ts';
+import type { Run } from '../../simulation/scenario/scenario.ts';
 import { deliveriesOf } from './cluster.ts';
 import {
   describeElection,
@@ -16,9 +18,10 @@ import {
   resultOf,
   summaryOf,
 } from './election.ts';
-import { fitsPage, formatSum } from './format.ts';
+import { fitsPage, formatSum, formatTotal } from './format.ts';
 import { describeIds, formatNodes, mentionsZero, parseNodes, refuseConsoleId } from './process-input.ts';
-import type { Exercise } from './types.ts';
+import { addRecoveries, formatRecovery, parseRecoveries, splitRun } from './recovery.ts';
+import type { Answer, Exercise } from './types.ts';
 
 const title = 'The Bully election';
 
@@ -31,24 +34,77 @@ export const bully: Exercise = {
     const ids = parseNodes(input.nodes ?? '10', mentionsZero(input.down, input.initiator));
     if (isRealTime) refuseConsoleId('nodes', ids);
     const election = parseElection('bully', ids, input, isRealTime);
+    const recovering = parseRecoveries(input.recover, election);
+    const hasRecovery = recovering.length > 0;
     return {
-      input: { nodes: formatNodes(ids), ...electionInput(election) },
-      given: [['Processes', describeIds(ids)], ...describeElection(election)],
-      scenario: electionScenario(election, title, isRealTime),
-      answer(run) {
-        const outcome = outcomeOf(run, ['bully.election', 'bully.ok', 'bully.coordinator']);
-        if (outcome === undefined) return undefined;
-        return {
-          summary: summaryOf(outcome),
-          lines: formatBullySheet(run),
-          working: workingOf(election, outcome),
-          result: resultOf(outcome),
-          diagram: diagramOf(election, outcome),
-        };
+      input: {
+        nodes: formatNodes(ids),
+        ...electionInput(election),
+        ...(hasRecovery && { recover: recovering.join() }),
       },
+      given: [
+        ['Processes', describeIds(ids)],
+        ...describeElection(election),
+        ...(hasRecovery ? [['Recovers afterwards', recovering.join(', then ')] as const] : []),
+      ],
+      scenario: addRecoveries(electionScenario(election, title, isRealTime), recovering, election, isRealTime),
+      ...(hasRecovery && { programError: 'your program is run in one election only: leave out --recover' }),
+      answer: (run) => (hasRecovery ? answerWithRecoveries(election, recovering, run) : answerOf(election, run)),
     };
   },
 };
+
+const kinds = ['bully.election', 'bully.ok', 'bully.coordinator'];
+
+function answerOf(election: Election, run: Run): Answer | undefined {
+  const outcome = outcomeOf(run, kinds);
+  return (
+    outcome && {
+      summary: summaryOf(outcome),
+      lines: formatBullySheet(run),
+      working: workingOf(election, outcome),
+      result: resultOf(outcome),
+      diagram: diagramOf(election, outcome),
+    }
+  );
+}
+
+function answerWithRecoveries(election: Election, recovering: readonly NodeId[], run: Run): Answer | undefined {
+  const parts = splitRun(run).flatMap((part, i) => {
+    const [outcome, id] = [outcomeOf(part, kinds), recovering[i - 1]];
+    if (outcome === undefined) return [];
+    return {
+      id,
+      outcome,
+      heading: id === undefined ? 'First election:' : `After process ${id} recovers:`,
+      lines: id === undefined ? formatBullySheet(part) : formatRecovery(id, outcome),
+      marks: diagramOf(id === undefined ? election : { ...election, initiators: [id] }, outcome).marks,
+    };
+  });
+  const whole = outcomeOf(run, kinds);
+  if (whole === undefined || parts.length <= recovering.length) return undefined;
+  const { lanes, events } = diagramOf(election, whole);
+  return {
+    summary: [
+      `Process ${parts.map(({ outcome }) => `${outcome.winner} wins`).join(', and then ')}.`,
+      ...parts.map(({ heading, outcome }) => `${heading} ${summaryOf(outcome)[1]}`),
+    ],
+    lines: parts.flatMap(({ lines }) => lines),
+    working: [
+      ...parts.flatMap(({ heading, outcome }) => [heading, ...workingOf(election, outcome), '']),
+      `Delivered in all elections: ${formatTotal(parts.map(({ outcome }) => outcome.total))}`,
+    ],
+    result: { ...resultOf(whole), elections: parts.map(({ outcome }) => resultOf(outcome)) },
+    diagram: {
+      lanes: lanes.map((lane) => ({
+        ...lane,
+        recoversUs: parts.find(({ id }) => id === lane.id)?.outcome.history[0]?.trueUs,
+      })),
+      events,
+      marks: parts.flatMap(({ marks }) => marks),
+    },
+  };
+}
 
 function workingOf(election: Election, outcome: Outcome): readonly string[] {
   const { history, winner, counts } = outcome;

@@ -17,7 +17,7 @@ import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet
 import type { Run, Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
 import { parseQuestion, type Question } from './exchange-input.ts';
-import { dayUs, describeOffset, formatClock, formatTwelveHourClock } from './format.ts';
+import { countDecimals, dayUs, describeOffset, formatClock, formatTwelveHourClock } from './format.ts';
 import { halfDay, maxRealOffset } from './input.ts';
 import type { Answer, Flag, Input, Task } from './types.ts';
 
@@ -145,8 +145,7 @@ function outcomeOf(question: Question, { history }: Run): Outcome | undefined {
 function timeFormatOf({ notation, units }: Question, { rows, newUs, accuracy }: Outcome): (us: number) => string {
   if (notation === 'duration') return units.operand;
   const times = [newUs, accuracy, ...rows.flatMap((row) => [row.serverUs, ...Object.values(row.client ?? {})])];
-  const areMultiples = (unitUs: number): boolean => times.every((us) => us % unitUs === 0);
-  const decimals = areMultiples(1e6) ? 0 : areMultiples(1e3) ? 3 : 6;
+  const decimals = countDecimals(times);
   return (us) => (notation === '12-hour' ? formatTwelveHourClock : formatClock)(us, decimals);
 }
 

@@ -59,6 +59,12 @@ export function formatClock(us: number, decimals?: number): string {
   return text.slice(0, text.length - 6 + decimals).replace(/\.$/, '');
 }
 
+/** The number of decimals that shows all these times exactly: 0, 3 or 6. */
+export function countDecimals(times: readonly number[]): number {
+  const areMultiples = (unitUs: number): boolean => times.every((us) => us % unitUs === 0);
+  return areMultiples(1e6) ? 0 : areMultiples(1e3) ? 3 : 6;
+}
+
 const sinceMidnight = (us: number): number => ((us % dayUs) + dayUs) % dayUs;
 
 /** Like `formatClock`, on the 12-hour clock: `3:05 PM`. */

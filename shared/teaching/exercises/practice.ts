@@ -39,7 +39,8 @@ function drawCristian(random: Random, current: Input): Input {
 function drawBerkeley(random: Random): Input {
   const master = 60 * randomInteger(random, 2, 10);
   const offsets = [0, ...upTo(randomInteger(random, 2, 4)).map(() => 5 * drawSigned(random, 6))];
-  if (offsets.reduce((a, b) => a + b) % offsets.length !== 0) return drawBerkeley(random);
+  const total = offsets.reduce((a, b) => a + b);
+  if (total === 0 || total % offsets.length !== 0) return drawBerkeley(random);
   return {
     clocks: offsets
       .map((offset, i) => `${'ABCD'[i - 1] ?? 'MASTER'}=${formatClock((master + offset) * 60e6)}`)

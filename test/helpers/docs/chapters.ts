@@ -5,7 +5,7 @@
  * |---|---|
  * | a `sh` block, `npx lockstep ...` in the text, or `npm start` in a table | commands to run |
  * | a `yaml` block | a scenario, which is saved under its name |
- * | a `python` block | methods that replace those of the reader's program |
+ * | a `python` block | the reader's program, or methods that replace its own |
  * | `<!-- output -->` and a `text` block | the whole last output |
  * | `<!-- status: TIME; TIMELINE -->` and a `text` block | `status` of the simulated default cluster at that time |
  * | `<!-- output: PATTERN -->` and a `text` block | the parts of the last output that the regular expression matches |
@@ -37,6 +37,17 @@ const stepPattern =
 /** The arguments of a command that starts with `npx lockstep`. */
 export const argumentsOf = (command: string): string[] =>
   (command.match(/"[^"]*"|\S+/g) ?? []).slice(2).map((word) => word.replaceAll('"', ''));
+
+/** Replaces each method of the class that `code` defines, and adds the others. A whole program replaces everything. */
+export function applyMethods(source, code) {
+  if (/^class /m.test(code)) return code;
+  const method = (name) => new RegExp(`^ {4}def (${name})\\(.*\\n(?: {8}.*\\n)+`, 'gm');
+  return [...code.matchAll(method('\\w+'))].reduce(
+    (text, [definition, name]) =>
+      method(name).test(text) ? text.replace(method(name), definition) : text.replace(/\n\nrun\(/, `\n${definition}$&`),
+    source,
+  );
+}
 
 /** GitHub does not wrap a code block, and a sentence can have 200 characters. */
 const wrap = (line: string): string =>

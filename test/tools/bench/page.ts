@@ -2,7 +2,7 @@
  * Measures the CPU time, memory and latency of the web UI. It asserts nothing, because the results depend on the
  * machine and its load.
  *
- *     npm run bench:page -- [TRIALS] [tab] [calm] [apart] [crowd] [heap] [crown]
+ *     npm run bench:page -- [TRIALS] [tab] [exercise] [calm] [apart] [crowd] [heap] [crown]
  */
 import { execFileSync } from 'node:child_process';
 import { availableParallelism, loadavg } from 'node:os';
@@ -279,6 +279,43 @@ async function tab(browser: Browser): Promise<void> {
   }
 }
 
+/** Measures the time from a change of a field until the frame that has the new answer, for each task of the lab sheet. */
+async function exercise(browser: Browser): Promise<void> {
+  const site = await serveSite();
+  const changes: readonly (readonly [task: string, flag: string, textOf: (i: number) => string])[] = [
+    ['Task 1', 'clocks', (i) => `3:00,3:15,3:25,2:50,2:${10 + (i % 40)}`],
+    ['Task 2', 'clients', (i) => `MOBILE=+${i + 1}s,LAPTOP`],
+    ['Task 3', 'initiator', (i) => `${4 + (i % 2)}`],
+    ['Task 4', 'initiator', (i) => `${4 + (i % 2)}`],
+  ];
+  try {
+    const { page } = await openPage(browser, { viewport });
+    await page.goto(`${site.url}#view=exercises`);
+    for (const [task, flag, textOf] of changes) {
+      await page.getByRole('link', { name: task }).click();
+      await page.locator('.exercise-working').waitFor();
+      const times: number[] = [];
+      for (let i = 0; i < trials; i += 1) {
+        await sleep(500);
+        times.push(
+          await page.evaluate<number>(`${once} {
+            const shown = () => document.querySelector('.exercise-working')?.textContent;
+            const [before, field, began] = [shown(), document.getElementById('field-${flag}'), performance.now()];
+            field.value = '${textOf(i)}';
+            field.dispatchEvent(new Event('input'));
+            once(() => (shown() ?? before) !== before).then((at) => at - began);
+          }`),
+        );
+      }
+      report(`${task} of the lab sheet, from the last key until answered`, formatStats(times));
+      await page.getByRole('link', { name: 'All exercises' }).click();
+    }
+    await page.close();
+  } finally {
+    await site.stop();
+  }
+}
+
 /**
  * A script that records when the clocks are first shown, in milliseconds since navigation. The value is infinite until
  * then.
@@ -305,7 +342,7 @@ console.log(
 );
 const browser = await startChromium();
 try {
-  for (const measure of [tab, calm, apart, crowd, heap, crown])
+  for (const measure of [tab, exercise, calm, apart, crowd, heap, crown])
     if (selected.length === 0 || selected.includes(measure.name)) await measure(browser);
 } finally {
   await browser.close();

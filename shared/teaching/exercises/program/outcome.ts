@@ -88,7 +88,11 @@ function judgeLock(steps: readonly ProgramStep[]): Outcome {
 /** The tolerance of the assignment `berkeley`. It is also above the error of any estimate in `cristian`. */
 const toleranceUs = 30_000;
 
-function judgeClocks({ lanes, scenario }: ProgramTask, goal: ClockGoal, steps: readonly ProgramStep[]): Outcome {
+function judgeClocks(
+  { lanes, scenario, acceptance }: ProgramTask,
+  goal: ClockGoal,
+  steps: readonly ProgramStep[],
+): Outcome {
   const reading = (us: number): string => (goal.isTimeOfDay ? formatClock(us) : formatSigned(us));
   const clocks = lanes.map(({ id, name }) => {
     const adjustments = steps.flatMap(({ at, node, actions }) =>
@@ -116,13 +120,15 @@ function judgeClocks({ lanes, scenario }: ProgramTask, goal: ClockGoal, steps: r
     Math.max(latest - earliest, Math.min(...starts) - earliest, latest - Math.max(...starts)) <= toleranceUs;
   return {
     ...(agree && { agreedTime: reading(earliest) }),
-    isCorrect: wrong.length === 0,
+    isCorrect: wrong.length === 0 || acceptance !== undefined,
     lines: [
       ...formatTable([['Clock', 'Starts at', 'Change', 'Start + change'], ...rows], { leftColumns: 4 }),
       `The table has all adjustments of the first ${formatLength(scenario.span)}.`,
-      wrong.length === 0
-        ? `Correct: every clock is ${aim}.`
-        : `Wrong: ${wrong.join(', ')} ${wrong.length === 1 ? 'is' : 'are'} not ${aim}.`,
+      ...(acceptance ?? [
+        wrong.length === 0
+          ? `Correct: every clock is ${aim}.`
+          : `Wrong: ${wrong.join(', ')} ${wrong.length === 1 ? 'is' : 'are'} not ${aim}.`,
+      ]),
     ],
     result: { clocks: clocks.map(({ name, adjustmentUs, errorUs }) => ({ name, adjustmentUs, errorUs })) },
     reachedAt: firstTimes.length === 0 ? undefined : Math.max(...firstTimes),

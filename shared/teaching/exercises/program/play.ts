@@ -23,10 +23,10 @@ export function playTask(task: ProgramTask, run: (scenario: Scenario) => Program
   if (agreedTime === undefined || Math.max(...starts) - Math.min(...starts) <= keptSpreadUs) return account;
   const close = toProgramTask('berkeley', berkeley.prepare({ clocks: closeClocks }, false));
   if (!describeRun(close, run(close.scenario)).isCorrect) return account;
-  const verdict = [
+  const acceptance = [
     `The clocks agree on ${agreedTime}, which is not the average of all.`,
     `In a second run, with the clocks ${closeClocks}, they reach their average.`,
     `Correct: a program may leave out clocks that are more than ${keptSpreadUs / 1e6} s apart.`,
   ];
-  return { ...account, isCorrect: true, summary: [...account.summary.slice(0, -1), ...verdict] };
+  return describeRun({ ...task, acceptance }, played);
 }

@@ -30,6 +30,8 @@ export interface ProgramTask {
   readonly from: Duration;
   /** Only in the clock exercises. */
   readonly clocks?: ClockGoal;
+  /** If set, clocks that miss their goal are correct, and these sentences say why. */
+  readonly acceptance?: readonly string[];
 }
 
 export interface ClockGoal {

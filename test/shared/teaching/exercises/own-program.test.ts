@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';
-import { describeRun } from '../../../../shared/teaching/exercises/program/account.ts';
+import { playTask } from '../../../../shared/teaching/exercises/program/play.ts';
 import { writeProgramReport } from '../../../../shared/teaching/exercises/program/report.ts';
 import { toProgramTask } from '../../../../shared/teaching/exercises/program/task.ts';
 
@@ -17,7 +17,7 @@ const taskOf = (name, input) => toProgramTask(name, exercises[name].prepare(inpu
 function play(name, input, text) {
   const task = taskOf(name, input);
   const launch = launchJavaScript({ language: 'javascript', library, main: { name: 'a.mjs', text } });
-  return describeRun(task, runProgram(task.scenario, launch, { vectors: false }));
+  return playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }));
 }
 
 const three = { nodes: '3', down: '3', initiator: '1' };
@@ -103,4 +103,27 @@ it('escapes every text of the program in the report, and has none of the built-i
   expect(page).not.toMatch(/<[biuqs]>|coordinator/i);
   for (const part of ['Process 1: &#60;b&#62;', '&#60;I&#62; (1)', 'class extends Node', 'Wrong:', check.summary])
     expect(page).toContain(part);
+});
+
+it.each([
+  ['leaves out far clocks', 'mean(all.filter((offset) => Math.abs(offset) < 1))', true],
+  ["copies the master's clock", '0', false],
+  ['has the wrong sign', '-mean(all)', false],
+  ['leaves out the master', 'mean(all.slice(1))', false],
+])('judges a Berkeley program that %s', (_, average, isCorrect) => {
+  const text = programWith(`
+    offsets = new Map();
+    onLeader(id) { if (id === this.id) { this.broadcast('poll'); this.setTimer('end', 0.5); } }
+    onMessage(peer, { type, value }) {
+      if (type === 'poll') this.send(peer, 'time', { value: this.clock });
+      else if (type === 'time') this.offsets.set(peer, value + 0.01 - this.clock);
+      else this.adjust(value);
+    }
+    onTimer() {
+      const [all, mean] = [[0, ...this.offsets.values()], (list) => list.reduce((a, b) => a + b) / list.length];
+      for (const [peer, offset] of this.offsets) this.send(peer, 'adjust', { value: ${average} - offset });
+      this.adjust(${average});
+    }`);
+  const account = play('berkeley', {}, text);
+  expect([account.isCorrect, account.summary.join().includes('Wrong')]).toEqual([isCorrect, !isCorrect]);
 });

@@ -1,0 +1,93 @@
+/** Does the lab sheet and chapter 5 in the web UI, as a student does. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { signReport } from '../../../shared/teaching/exercises/signature.ts';
+import { applyMethods } from '../docs/chapters.ts';
+import { lockstep, temporaryFolder } from '../run-command.ts';
+import { codeViewOf } from './code-view.ts';
+import { showView } from './navigation.ts';
+
+export const student = { Name: 'Zoë <img src=x> $&', Number: '180905', Date: '1 June' };
+
+export const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+export const fieldOf = (page, name) => page.getByRole('textbox', { name, exact: true });
+export const answerOn = (page) => page.locator('.exercise-answer[aria-busy="false"]').textContent();
+
+async function save(page, button) {
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+export async function saveReport(page) {
+  await press(page, 'Report');
+  for (const [label, text] of Object.entries(student)) await fieldOf(page, label).fill(text);
+  const report = await save(page, 'Save');
+  await press(page, 'Close');
+  return report;
+}
+
+export async function reportOfCommand(name, ...words) {
+  const path = join(temporaryFolder(), 'report.html');
+  await lockstep('exercise', name, '--report', path, ...words);
+  return signReport(readFileSync(path, 'utf8'), student);
+}
+
+const tasks = [
+  ['Example 1', { Clients: 'PC = +3 s' }, 'cristian --clients PC=+3s', /^PC adjusts its clock by -[23]\.\d+ s/],
+  ['Example 2', { Clocks: '4:00, 4:30' }, 'berkeley --clocks 4:00,4:30', /^Every clock ends at 4:15/],
+  [
+    'Task 1',
+    { Clocks: 'MASTER=1:00\nKMC=1:10\nMIT=1:20,\nTAPMI=1:30\nSOLS=0:50\n' },
+    'berkeley --clocks MASTER=1:00,KMC=1:10,MIT=1:20,TAPMI=1:30,SOLS=0:50',
+    /^Every clock ends at 1:10/,
+  ],
+  ['Task 2', { Clients: 'MOBILE=-2s, LAPTOP=5s' }, 'cristian --clients MOBILE=-2s,LAPTOP=5s', /LAPTOP by -[45]\./],
+  [
+    'Task 3',
+    { Processes: '7', Crashed: '6, 7', 'Starts the election': '3' },
+    'bully --nodes 7 --down 6,7 --initiator 3',
+    /^Process 5 wins.10 messages/,
+  ],
+  [
+    'Task 4',
+    { Processes: '5', Crashed: '5', 'Starts the election': '2' },
+    'ring --nodes 5 --down 5 --initiator 2',
+    /^Process 4 wins.8 messages/,
+  ],
+];
+
+export async function doLabSheet(page, url) {
+  await page.goto(url);
+  for (const [task, typed, command, answer] of tasks) {
+    await showView(page, 'Exercises');
+    await page.getByRole('link', { name: task }).click();
+    expect(await answerOn(page)).toContain('Arithmetic');
+    for (const [label, text] of Object.entries(typed)) await fieldOf(page, label).fill(text);
+    const shown = await answerOn(page);
+    expect(shown).toMatch(answer);
+    const { lines, working } = JSON.parse((await lockstep('exercise', ...command.split(' '), '--json')).out);
+    for (const line of [...lines, ...working]) expect(shown).toContain(line);
+    expect(await saveReport(page)).toBe(await reportOfCommand(...command.split(' ')));
+    expect(page.url()).not.toContain(student.Number);
+  }
+}
+
+export async function doChapterFive(chapter, url) {
+  await chapter.goto(`${url}docs/5-write-your-own.html`);
+  const blocks = (await chapter.locator('pre').allTextContents()).filter((text) => text.includes('def on_message'));
+  const [page] = await Promise.all([chapter.waitForEvent('popup'), chapter.getByText('Open it in Code').click()]);
+  const view = codeViewOf(page);
+  let program = '';
+  for (const [i, result] of ['election.highest', 'election.agreement', 'passed all'].entries()) {
+    program = applyMethods(program, `${blocks[i]}\n`);
+    await view.write(program);
+    expect(await view.check()).toContain(result);
+  }
+  const report = await saveReport(page);
+  for (const part of ['def on_elect', 'Correct: process 9', '6 of 6 stages passed', student.Number])
+    expect(report).toContain(part);
+  await press(page, 'Report');
+  expect(await save(page, 'Save bully.py')).toBe(program);
+  await page.close();
+}

@@ -1,0 +1,61 @@
+/** The report of the Code view. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { bullyInJavaScript, codeViewOf } from '../../helpers/browser/code-view.ts';
+import { doChapterFive, press, reportOfCommand, saveReport } from '../../helpers/browser/exercises.ts';
+import { serveSite } from '../../helpers/browser/site.ts';
+import { temporaryFolder } from '../../helpers/run-command.ts';
+
+let [site, browser, page, errors] = [];
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+  ({ page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } }));
+  page.context().setDefaultTimeout(120_000);
+});
+afterEach(() => expect(errors.splice(0)).toEqual([]));
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+async function write(assignment, language, text) {
+  await page.goto(`${site.url}#view=code`);
+  const view = codeViewOf(page);
+  await view.choose(assignment, language);
+  if (text !== undefined) await view.write(text);
+  return view;
+}
+
+it('leads through chapter 5 to its report', () => doChapterFive(page, site.url));
+
+it.each([
+  ['skeleton', undefined],
+  ['solution', bullyInJavaScript],
+])('equals the report of the command for the %s', async (_, text) => {
+  const view = await write('bully', 'JavaScript', text);
+  const folder = temporaryFolder();
+  for (const [name, content] of Object.entries(await view.downloadAll())) writeFileSync(join(folder, name), content);
+  const expected = await reportOfCommand('bully', '--', 'node', join(folder, 'bully.mjs'));
+  expect(await saveReport(page)).toBe(expected.replaceAll(`${folder}/`, ''));
+});
+
+it('shows a run of the check for an assignment without an exercise', async () => {
+  const view = await write('lamport-clock', 'Python');
+  expect(await saveReport(page)).toMatch(/0 of \d stages passed.*TODO.*A failing run/s);
+  await view.write(readFileSync('test/programs/solutions/lamport_clock.py', 'utf8'));
+  expect(await saveReport(page)).toMatch(/(\d) of \1 stages passed.*<svg/s);
+});
+
+it('stops a program that hangs only in the exercise', async () => {
+  const view = await write(
+    'bully',
+    'JavaScript',
+    bullyInJavaScript.replace('onElect() {', '$& while (this.peers.length === 9);'),
+  );
+  await press(page, 'Report');
+  await page.getByText('There is no report').waitFor();
+  await press(page, 'Close');
+  expect(await view.result.textContent()).toMatch(/^[^✕]*endless loop/);
+});

@@ -1,0 +1,92 @@
+/** The Exercises view and the chapters, on the static site under a sub-path. */
+
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { answerOn, doLabSheet, fieldOf, press, saveReport, student } from '../../helpers/browser/exercises.ts';
+import { serveSite } from '../../helpers/browser/site.ts';
+import { lockstep } from '../../helpers/run-command.ts';
+
+let [site, browser, page, errors] = [];
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+  ({ page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } }));
+  page.context().setDefaultTimeout(120_000);
+});
+afterEach(() => expect(errors.splice(0)).toEqual([]));
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+const open = (question) => page.goto(`${site.url}#view=exercises&${question}`);
+
+it('answers each task of the lab sheet, and saves its report, as the command does', () => doLabSheet(page, site.url));
+
+it('keeps the question in the URL, and never shows the answer to an earlier one', async () => {
+  await open('exercise=berkeley&clocks=3:00,3:25,2:50');
+  expect(await answerOn(page)).toContain('ends at 3:05');
+  const atOnce = await fieldOf(page, 'Clocks').evaluate(async (field) => {
+    field.value = '3:00,+20min';
+    field.dispatchEvent(new Event('input'));
+    await new Promise(requestAnimationFrame);
+    return document.querySelector('.exercise-answer').textContent;
+  });
+  expect(atOnce).not.toContain('3:05');
+  await page.waitForURL(/#view=exercises&exercise=berkeley&clocks=3:00,%2B20min$/);
+  expect(await answerOn(page)).toContain('ends at 3:10');
+});
+
+it('refuses what the command refuses, and drops a long run for a newer question', async () => {
+  await open('exercise=mutex&algorithm=lamport&nodes=50&requests=1-50');
+  for (const text of ['51', '9'.repeat(5_000), '<img src=x>']) {
+    await fieldOf(page, 'Processes').fill(text);
+    expect(await answerOn(page)).not.toContain('enters');
+    const { err } = await lockstep('exercise', 'mutex', '--nodes', text);
+    expect(`--nodes: ${await page.locator('#field-nodes + .mistake').textContent()}\n`).toBe(err);
+    expect(await fieldOf(page, 'Processes').inputValue()).toBe(text);
+  }
+});
+
+it('shows markup in a URL or a name as text, and prints the report with its styles', async () => {
+  await open('exercise=<img src=x>');
+  expect(await page.getByRole('alert').textContent()).toContain('<img src=x>');
+  await open('exercise=cristian&task=<img src=x>&round-trip=a<img>=26ms');
+  expect(await answerOn(page)).toContain('±13 ms');
+  expect(await page.locator('img').count()).toBe(0);
+  expect(await saveReport(page)).not.toContain('<img');
+  await press(page, 'Report');
+  await press(page, 'Print or PDF');
+  const name = page.frameLocator('#printed').locator('[aria-label="Name"]');
+  expect(await name.textContent()).toBe(student.Name);
+  await expect.poll(() => name.evaluate((element) => getComputedStyle(element).fontWeight)).toBe('400');
+  await press(page, 'Close');
+});
+
+it('hides the answer of a practice question, with the keyboard and on a phone', async () => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await open('exercise=ntp&times=10,42,44,20');
+  await fieldOf(page, 'Times T1, T2, T3, T4').focus();
+  for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
+  expect(await answerOn(page)).not.toMatch(/\d/);
+  for (const key of ['Tab', 'Space']) await page.keyboard.press(key);
+  expect(await answerOn(page)).toMatch(/^The offset is [+-]?\d/);
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  expect(await page.evaluate(() => ['html', '.views'].map((each) => document.querySelector(each).scrollWidth))).toEqual(
+    [360, 360],
+  );
+  await page.goBack();
+  await page.goBack();
+  expect(await answerOn(page)).toContain('The offset is +28');
+});
+
+it('opens a lesson and an exercise from a chapter, and links back to their section', async () => {
+  const section = 'docs/4-locks.html#the-token-ring';
+  await page.goto(site.url + section);
+  const [lesson] = await Promise.all([page.waitForEvent('popup'), page.getByText('Token ring: waiting').click()]);
+  expect(await lesson.getByRole('link', { name: 'Chapter' }).getAttribute('href')).toBe(section);
+  await lesson.close();
+  await page.locator('#the-token-ring ~ .open').first().click();
+  expect(await answerOn(page)).toContain('Token ring');
+  expect(await page.getByText('Read the chapter').getAttribute('href')).toBe(section);
+});

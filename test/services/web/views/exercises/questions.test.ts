@@ -1,0 +1,87 @@
+/** Questions as sheets set them, on the command line and from a URL of the web UI. */
+import { expect, it } from 'vitest';
+import { answerQuestion } from '../../../../../services/web/views/exercises/answer.ts';
+import { nameFields, toOptions } from '../../../../../services/web/views/exercises/field-text.ts';
+import { examples, findNearestExample } from '../../../../../shared/teaching/exercises/examples.ts';
+import { formatExerciseUrl, parseExerciseUrl } from '../../../../../shared/teaching/exercises/url.ts';
+import { lockstep } from '../../../../helpers/run-command.ts';
+
+const onPage = ({ exercise, input }) => answerQuestion({ exercise, input: toOptions(input) });
+
+async function ask(question) {
+  const [name, ...options] = question.split('&');
+  const { code, out } = await lockstep('exercise', name, ...options.map((option) => `--${option}`), '--json');
+  return { code, json: JSON.parse(out), reply: onPage(parseExerciseUrl(`exercise=${question}`)) };
+}
+
+it.each([
+  ['bully&nodes=6&down=5&down=6&initiator=4', /^Process 4 wins/, { winner: 4 }],
+  ['bully&nodes=5&nodes=6&down=none&down=6&down=6', /^Process 5 wins/, { total: 4 }],
+  ['ring&initiator=2&initiator=5', /ELECTION of 2.*ELECTION of 5/s, { total: 28 }],
+  ['mutex&requests=1=8&requests=3=12', /^Process 1 enters, then 3/, { order: [1, 3] }],
+  [
+    'berkeley&clocks=master=10:15:33.352,a=10:15:35.140,b=10:15:37.752&round-trip=12ms,20ms',
+    /A +10:15:35.140 +12 ms +10:15:35.146.*\+274 ms/s,
+    { endsAt: '10:15:35.420' },
+  ],
+  ['berkeley&clocks=203,195,197,209', /^(?!.*\d m?s\b)Every clock ends at 201\./s, { endsAt: '201' }],
+  ['berkeley&clocks=100,104,900&round-trip=0,4,4&limit=10', /C is left out/, { endsAt: '103' }],
+  ['cristian&t0=100&t1=121&server-time=500', /^(?!.*\d m?s\b).*±10\.5/s, { newTime: '510.5' }],
+  ['cristian&round-trip=26ms&min-delay=7ms', /^The accuracy is ±6 ms/, { accuracyUs: 6_000, newTime: null }],
+  ['cristian&round-trip=26ms&min-delay=8ms,6ms&server-time=10:00:00', /±6 ms/, { newTime: '10:00:00.012' }],
+  ['cristian&round-trip=26ms&min-delay=0ms,26ms&server-time=10:00:00', /±0/, { newTime: '10:00:00.026' }],
+  [
+    'bully&nodes=4&down=4&initiator=2&recover=4',
+    /^Process 3 wins, and then 4/,
+    { winner: 4, total: 7, elections: [{ total: 4 }, { total: 3 }] },
+  ],
+  ['ring&nodes=5&down=5&initiator=2', /^Process 4 wins/, { total: 8 }],
+  ['logical&compare=[4,2],[3,3]', /are concurrent/, { comparisons: [{ relation: 'concurrent' }] }],
+  ['logical&compare=(4,2),(3,3)&compare=(1,2) and (1,2)', /are concurrent.*are equal/s, { events: [] }],
+  [
+    'logical&events=P1: P1.1..P1.3;P2: P2.1&messages=P1.2>P2.1&compare=P1.1,P2.1',
+    /^P1.1 happened before P2.1/,
+    { order: ['P1.1', 'P1.2', 'P1.3', 'P2.1'] },
+  ],
+  ['ntp&times=8:22:10.300,8:22:10.350,8:10:00.600,8:10:00.610', /^A reply is earlier/, { adjustmentUs: 20_000 }],
+])('answers %s', async (question, text, result) => {
+  const { code, json, reply } = await ask(question);
+  expect([code, json.result]).toMatchObject([0, result]);
+  expect(reply).toMatchObject({ lines: json.lines, working: json.working });
+  expect([...reply.summary, ...reply.working].join('\n')).toMatch(text);
+});
+
+it.each([
+  ['bully&nodes=4&down=5', 'write 1-5 in “Processes”'],
+  ['bully&recover=3', 'add it to “Crashed”'],
+  ['bully&down=--nodes', 'found "--nodes"'],
+  ['ring&nodes=5&order=3,1,2', 'leave out “Processes”'],
+  ['berkeley&clocks=1:00,2:00,3:00&round-trip=2ms', 'B, C'],
+  ['berkeley&clocks=1,2&limit=1s', 'without a unit'],
+  ['berkeley&clocks=1,99999', 'within 43200'],
+  ['cristian&t0=3:00', 'this field is missing'],
+  ['cristian&round-trip=10ms&min-delay=8ms,6ms', 'do not fit'],
+  ['logical&compare=[1,2],[1,2,3]', '2 and 3 entries'],
+  ['logical&messages=b', 'receives, as in'],
+])('refuses %s', async (question, advice) => {
+  const { code, json, reply } = await ask(question);
+  expect([code, json.error]).toEqual([2, `--${reply.flag}: ${reply.reason}`]);
+  expect(nameFields(reply.reason)).toContain(advice);
+});
+
+it.each(examples)('answers the example $title from its URL, which opens its fields', (example) => {
+  const url = parseExerciseUrl(formatExerciseUrl(example));
+  expect([url.input, url.task, onPage(url).is]).toEqual([example.input, example.task, 'answered']);
+  expect(Object.keys(findNearestExample(url.exercise, url.input).input)).toEqual(Object.keys(example.input));
+});
+
+it('reads version 1 of the URL, and refuses what it does not know', () => {
+  expect(parseExerciseUrl('exercise=cristian&task=task-2&clients=A=%2B2s,+B&answer=hidden&v=1')).toEqual({
+    exercise: 'cristian',
+    task: 'task-2',
+    input: { clients: 'A=+2s, B' },
+    hidesAnswer: true,
+  });
+  for (const text of ['exercise=ntp&v=2', 'exercise=berkeley&clock=3:00', 'exercise=constructor'])
+    expect(parseExerciseUrl(text)).toHaveProperty('error');
+});
