@@ -67,7 +67,8 @@ it('builds the site only from files that the package has too', () => {
     [...read(path).matchAll(/'!?(\.\.\/[^']*)'/g)].map(([, target]) => posix.join(posix.dirname(path), target)),
   );
   expect(named.some((path) => path.startsWith('services/starter/'))).toBe(true);
-  expect(named.filter((path) => !/^(?:services|shared)\//.test(path))).toEqual([]);
+  // Only the manual is read from the root. The last test checks what it renders.
+  expect(named.filter((path) => !/^(?:services|shared)\//.test(path))).toEqual(['.']);
   expect(read('.github/workflows/pages.yml').match(/^ *path: .*/gm)).toEqual([expect.stringMatching(/ dist\/site$/)]);
 });
 
