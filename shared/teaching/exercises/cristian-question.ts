@@ -60,7 +60,8 @@ function scenarioOf(question: Question, title: string, isRealTime: boolean): Sce
   const { mean: minDelay, shift } = splitMinDelays(question);
   const requestDelayOf = (roundTrip: Duration): Duration => microseconds(Math.min(roundTrip, half(roundTrip) - shift));
   const roundTrips = exchanges.map(({ roundTrip }) => roundTrip);
-  const span = sum(...roundTrips, seconds(isRealTime ? 4 : 1));
+  // The messages from which the client learns who the server is take the minimum delay too.
+  const span = sum(...roundTrips, minDelay, minDelay, seconds(isRealTime ? 4 : 1));
   const best = exchanges.reduce((a, b) => (b.roundTrip < a.roundTrip ? b : a));
   const offset = best.sentUs === undefined ? 0 : best.sentUs + half(best.roundTrip) - best.serverUs;
   const link = (from: ScenarioNode, to: ScenarioNode, message: string, delays: readonly Duration[]) =>

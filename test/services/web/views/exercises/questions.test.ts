@@ -35,6 +35,7 @@ it.each([
     /^Process 3 wins, and then 4/,
     { winner: 4, total: 7, elections: [{ total: 4 }, { total: 3 }] },
   ],
+  ['cristian&round-trip=26&min-delay=7', /^The accuracy is ±6\./, { accuracyUs: 6e6 }],
   ['ring&nodes=5&down=5&initiator=2', /^Process 4 wins/, { total: 8 }],
   ['logical&compare=[4,2],[3,3]', /are concurrent/, { comparisons: [{ relation: 'concurrent' }] }],
   ['logical&compare=(4,2),(3,3)&compare=(1,2) and (1,2)', /are concurrent.*are equal/s, { events: [] }],
