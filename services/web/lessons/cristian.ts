@@ -73,7 +73,7 @@ const lanesOf = ({ leader, node }: Roles) => [
 /** The request, the reply, and the reply's arrival. */
 const layersOf = ({ request, reply, t0, t, t1 }: Exchange): readonly [Layer, Layer, Layer] => [
   { arrows: arrowsOf([request]), marks: [markAt(request.from, request.sentUs, `T0 = ${formatMs(t0)}`)] },
-  { arrows: arrowsOf([reply], () => `REPLY (T = ${formatMs(t)})`) },
+  { arrows: arrowsOf([reply], () => `REPLY (Ts = ${formatMs(t)})`) },
   { marks: [markAt(reply.to, arrivalOf(reply), `T1 = ${formatMs(t1)}`)] },
 ];
 
@@ -92,7 +92,7 @@ const offsetsOf = (...rows: readonly OffsetRow[]): Picture => ({
 const errorOf = ({ reply, t, t1, by }: Exchange): number => t1 + by - (t + reply.delayUs);
 
 const formula = ({ t, roundTrip, t1, by }: Exchange): string =>
-  `T + RTT / 2 = ${inMs(t)} + ${inMs(roundTrip)} / 2 = ${formatMs(t1 + by)}`;
+  `Ts + RTT / 2 = ${inMs(t)} + ${inMs(roundTrip)} / 2 = ${formatMs(t1 + by)}`;
 
 function boundStep(context: Context, exchange: Exchange): Step {
   const { roundTrip, bound } = exchange;
@@ -144,7 +144,7 @@ export const asymmetryLesson: Lesson = {
           picture: diagramOf(lanes, asks),
         },
         {
-          rule: 'The server sends a REPLY with the time T on its clock.',
+          rule: 'The server sends a REPLY with the time Ts on its clock.',
           text: `The server’s clock shows ${formatMs(t)}. That time is already old when the REPLY arrives.`,
           picture: diagramOf(lanes, asks, replies),
         },
@@ -159,7 +159,7 @@ export const asymmetryLesson: Lesson = {
           working: [`RTT = T1 − T0 = ${inMs(t1)} − ${inMs(t0)} = ${formatMs(roundTrip)}`],
         },
         {
-          rule: 'The client sets its clock to T + RTT / 2. It assumes that the REPLY took half of the round trip.',
+          rule: 'The client sets its clock to Ts + RTT / 2. It assumes that the REPLY took half of the round trip.',
           text: `The client’s clock moves from ${formatMs(t1)} to ${formatMs(t1 + by)}. The server’s clock now shows ${formatMs(t + reply.delayUs)}.`,
           picture: diagramOf(lanes, asks, {
             ...replies,
@@ -191,7 +191,7 @@ export const asymmetryLesson: Lesson = {
             picture: diagramOf(lanesOf(context), {
               arrows,
               marks: [
-                markAt(reply.from, reply.sentUs, `T = ${formatMs(t)}`),
+                markAt(reply.from, reply.sentUs, `Ts = ${formatMs(t)}`),
                 markAt(reply.to, request.sentUs + roundTrip / 2, 'half of RTT', 'wait'),
               ],
             }),
@@ -230,7 +230,7 @@ export const holdoverLesson: Lesson = {
   parts: [
     exchangePart(3, (context, exchange) => [
       {
-        rule: 'In Cristian’s algorithm, a client asks a server for its time T, and sets its own clock to T\u00a0+\u00a0RTT\u00a0/\u00a02.',
+        rule: 'In Cristian’s algorithm, a client asks a server for its time Ts, and sets its own clock to Ts\u00a0+\u00a0RTT\u00a0/\u00a02.',
         text: `RTT is the round-trip time, which the client measures on its own clock: T1 − T0 = ${formatMs(exchange.roundTrip)}.`,
         picture: diagramOf(lanesOf(context), mergeLayers(layersOf(exchange))),
         working: [formula(exchange)],
