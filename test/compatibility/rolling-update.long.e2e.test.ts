@@ -30,6 +30,7 @@ test('nodes of two images work in one cluster: no frame is refused, and the verd
   const build = newerBuild(
     'package-lock.json',
     'tsconfig.json',
+    'docs',
     'grafana',
     'Dockerfile',
     '.dockerignore',

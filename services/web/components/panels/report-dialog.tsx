@@ -8,7 +8,7 @@ import { printReport } from '../input/print.ts';
 import { Field } from '../widgets/form-dialog.tsx';
 
 /** It is stored nowhere, because students share URLs and the computers of a lab. */
-const signature = signal<Signature>({ Date: new Date().toLocaleDateString('en-GB', { dateStyle: 'long' }) });
+const signature = signal<Signature>({ Date: new Date().toLocaleDateString('en-GB', { dateStyle: 'medium' }) });
 
 interface Props {
   /** `undefined` while it is being written. */

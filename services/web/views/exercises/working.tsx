@@ -3,7 +3,11 @@ import { isTableRow, splitAtTables } from '../../../../shared/teaching/exercises
 import type { Answered } from './answer.ts';
 import { nameFields } from './field-text.ts';
 
+/** About 1,000 messages. Laying out more would block the page while the student types. */
+const maxSvgLength = 250_000;
+
 function Diagram({ svg }: { readonly svg: string }) {
+  if (svg.length > maxSvgLength) return <p class="soft">The diagram is too large for this page. The report has it.</p>;
   const width = Number(/viewBox="\S+ \S+ (\d+)/.exec(svg)?.[1]);
   // The markup escapes every text.
   return (

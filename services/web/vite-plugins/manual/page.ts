@@ -5,7 +5,7 @@ import { Marked, Renderer } from 'marked';
 import { element, escapeXml } from '../../../../shared/simulation/diagram/markup.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { withoutSolutions } from '../../../../shared/teaching/solutions.ts';
-import { findAssignment, findExercise } from './view-links.ts';
+import { addDefaults, findAssignment, findExercise } from './view-links.ts';
 
 export interface Page {
   readonly title: string;
@@ -58,7 +58,7 @@ export function renderMarkdown(path: string, markdown: string, lessonNames: Read
     const found = findExercise(command);
     if (found === undefined) return undefined;
     exercises.push({ ...found, href: section });
-    return `${root}#view=exercises&${formatExerciseUrl(found)}`;
+    return `${root}#view=exercises&${formatExerciseUrl(addDefaults(found))}`;
   }
 
   const marked = new Marked({

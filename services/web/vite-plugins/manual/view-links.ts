@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assignmentNames } from '../../../../shared/teaching/assignments/types.ts';
+import { calculations, exercises, isCalculation } from '../../../../shared/teaching/exercises/index.ts';
 import { type ExerciseUrl, parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 
 /** Returns `undefined` for any other command, and for an exercise with an option that only the command line has. */
@@ -14,6 +15,17 @@ export function findExercise(command: string): ExerciseUrl | undefined {
     params.append(flag, quoted ?? bare);
   const parsed = parseExerciseUrl(`${params}`);
   return 'error' in parsed ? undefined : parsed;
+}
+
+/** Writes the defaults into the fields, where a student can edit them. The order of a ring would repeat its `nodes`. */
+export function addDefaults({ exercise, input }: ExerciseUrl): ExerciseUrl {
+  const full = isCalculation(exercise)
+    ? calculations[exercise].solve(input)
+    : exercises[exercise].prepare(input, false);
+  const defaults = Object.entries(full.input)
+    .filter(([flag]) => flag !== 'order' || input.nodes === undefined)
+    .map(([flag, value]) => [flag, value.replaceAll(',', ', ')]);
+  return { exercise, input: { ...Object.fromEntries(defaults), ...input } };
 }
 
 export const findAssignment = (commands: string): string | undefined =>

@@ -4,7 +4,7 @@ import { formatUrlState, parseUrlState, views } from '../../../../../services/we
 
 it('round-trips the view state through a URL', () => {
   const states = fc.record({
-    view: fc.constantFrom(...views),
+    view: fc.constantFrom(...views.filter((view) => view !== 'exercises')),
     node: fc.option(fc.constantFrom('kmc', 'a & b=c', 'größe#1'), { nil: undefined }),
     atUs: fc.option(fc.integer({ min: 1, max: 2 ** 48 }), { nil: undefined }),
     speed: fc.option(fc.constantFrom(0.001, 0.05, 10), { nil: undefined }),
@@ -29,3 +29,9 @@ it.each([
 ])('opens the Cluster view for %s, as earlier releases did', (fragment) =>
   expect(formatUrlState(parseUrlState(fragment))).toContain('view=cluster'),
 );
+
+it('keeps only the question in the URL of an exercise', () => {
+  const url = '#view=exercises&exercise=berkeley&clocks=3:00,3:25,2:50';
+  expect(formatUrlState(parseUrlState(`${url}&token=secret&run=abc&node=kmc`))).toBe(url);
+  expect(formatUrlState({ ...parseUrlState(url), view: 'lock' })).toBe('#view=lock');
+});
