@@ -37,7 +37,7 @@ it('says if a lesson is unknown, or needs another cluster', async () => {
   await said('There is no lesson with the name “cellar”');
   await goTo('lesson=bully');
   await said('This lesson needs ten nodes');
-  expect(await page.locator('.lesson a').getAttribute('href')).toBe('?simulated#lesson=bully');
+  expect(await page.locator('.lesson .said a').getAttribute('href')).toBe('?simulated#lesson=bully');
 });
 
 it('runs on the live cluster with the keys of a presentation remote, and shows the answer only after the prediction', async () => {
@@ -107,7 +107,7 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
   expect(await verdict().textContent()).toContain('You were right');
   await page.keyboard.press('Enter');
   await said('npx lockstep new election');
-  expect(await page.locator('.lesson a').getAttribute('href')).toBe('#view=code&assignment=election');
+  expect(await page.locator('.lesson .said a').getAttribute('href')).toBe('#view=code&assignment=election');
   const [sheet] = await Promise.all([page.waitForEvent('download'), button('Save the sheet').click()]);
   expect(readFileSync(await sheet.path(), 'utf8')).toContain('Answer: <strong>13 to 24</strong>');
 });
