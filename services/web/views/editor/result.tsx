@@ -127,13 +127,17 @@ function summarise(
           <p class="passed-title">
             <statusIcons.good /> Your program passed all {stages.reduce((sum, { seeds }) => sum + seeds, 0)} runs.
           </p>
-          <p class="soft">
-            To check it on your computer, first install Lockstep. Press Download, and unpack the file {inLockstepFolder}
-            . Then go to the folder with {main.name}, and type:
-          </p>
-          <code>
-            npx lockstep check {argument} -- {language === 'python' ? pythonCommand : 'node'} {main.name}
-          </code>
+          <p>To hand it in, press Report.</p>
+          <details>
+            <summary>Check it in a terminal</summary>
+            <p class="soft">
+              First install Lockstep. Press Download, and unpack the file {inLockstepFolder}. Then go to the folder with{' '}
+              {main.name}, and type:
+            </p>
+            <code>
+              npx lockstep check {argument} -- {language === 'python' ? pythonCommand : 'node'} {main.name}
+            </code>
+          </details>
         </>,
       ];
     }
