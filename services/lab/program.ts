@@ -12,10 +12,9 @@ import { commandNames } from '../../shared/simulation/scenario/command-names.ts'
 import { version } from '../common/package.ts';
 import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { registerCommands } from './commands/index.ts';
-import { addContainerAdvice } from './container-advice.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
 import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
-import { adaptCommands } from './invocation.ts';
+import { adaptCommands, addContainerAdvice } from './invocation.ts';
 import { detectConsumedOptions } from './npm.ts';
 import { restoreSeparator } from './separator.ts';
 

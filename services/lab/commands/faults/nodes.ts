@@ -6,7 +6,6 @@ import type { Command } from 'commander';
 import { withReadableAmounts } from '../../../../shared/core/text/amounts.ts';
 import { describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import type { NodeFault } from '../../../../shared/runtime/faults/types.ts';
-import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
@@ -140,6 +139,8 @@ async function injectNodeFault(
   await executeCommand(console, commandName, [name, ...args]);
   const fault = parsed.command as NodeFault<string>;
   const summary = `${name}: ${commandName === 'crash' ? 'crashes' : withReadableAmounts(describeNodeFault(fault))}`;
+  // The limits come from the clock algorithms, which must not delay the fault.
+  const { describeRepair } = await import('../../../../shared/runtime/sentences/step-repair.ts');
   const repair = fault.verb === 'clock' && fault.fault.fault === 'step' && describeRepair(state, name, fault.fault.by);
   return { fields: { verb: commandName, node: name, args }, text: repair ? `${summary}\n${repair}` : summary };
 }
