@@ -16,6 +16,7 @@ export class RejoinWait {
   readonly #patience: Duration;
   readonly #awaited: Set<NodeId>;
   #deadline: MonoTime | undefined;
+  #lastHiddenClaim = Number.NEGATIVE_INFINITY;
 
   /** The wait ends if no further member answers for `patience`. */
   constructor(member: Member, patience: Duration) {
@@ -24,19 +25,25 @@ export class RejoinWait {
     this.#awaited = new Set(peers(member));
   }
 
-  isWaiting(now: MonoTime): boolean {
+  /** After the wait, the leader's next claim starts the election. That records the true reason: the leader is lower. */
+  mustListen(now: MonoTime, listen: Duration): boolean {
+    return this.#isWaiting(now) || now < this.#lastHiddenClaim + listen;
+  }
+
+  #isWaiting(now: MonoTime): boolean {
     return this.#awaited.size > 0 && (this.#deadline === undefined || now < this.#deadline);
   }
 
   /** Returns the input to handle. During the wait, a heartbeat loses a claim that this member would challenge. */
   filter(state: Node['state'], input: Input<Node>, now: MonoTime): Input<Node> {
-    if (!this.isWaiting(now) || state.role !== 'member') return input;
+    if (!this.#isWaiting(now) || state.role !== 'member') return input;
     if (state.election.leadership.term !== undefined || electionDescriptorOf(state.setup.election, 'classic').anyLeads)
       this.#awaited.clear();
     if (input.kind !== 'message' || input.message.kind !== 'heartbeat.beat') return input;
     const { from, message } = input;
     this.#record(from, message, now);
-    if (!this.isWaiting(now) || message.term === null || message.leader !== from || from > this.#self) return input;
+    if (!this.#isWaiting(now) || message.term === null || message.leader !== from || from > this.#self) return input;
+    this.#lastHiddenClaim = now;
     return { ...input, message: { ...message, term: null, highest: message.term.number } };
   }
 

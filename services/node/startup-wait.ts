@@ -97,8 +97,9 @@ export class StartupWait {
 
   #isHeld(timer: Node['timer'], now: MonoTime): boolean {
     const phase = this.#phase;
-    if (phase.kind === 'joined-running-cluster') return timer === 'election.listen' && this.#rejoin.isWaiting(now);
     const { listen, detector } = this.#options.election;
+    if (phase.kind === 'joined-running-cluster')
+      return timer === 'election.listen' && this.#rejoin.mustListen(now, listen);
     // The last member to start needs a moment to connect to all the others.
     const isConnecting = phase.kind === 'waiting' || now < phase.at + listen;
     switch (timer) {

@@ -5,6 +5,7 @@ import { electionDefaults } from '../../../../shared/algorithms/elections/config
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { RunChecker } from '../../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../../shared/core/random.ts';
+import { decodeReason } from '../../../../shared/core/reasons.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
 
@@ -170,6 +171,7 @@ it.each([
     });
     cluster.at(milliseconds(15_000 + opensMs), () => isCut.clear()).run(seconds(latestS));
     expect(wins().map(({ node }) => node)).toEqual([5, 4, 5]);
+    expect(decodeReason(eventsOf('election.started').findLast(({ node }) => node === 5).why).kind).toBe('lower-leader');
     expect(eventsOf('election.started').find(({ trueUs }) => trueUs > seconds(15)).trueUs).toBeGreaterThan(
       seconds(17.5),
     );
