@@ -215,6 +215,6 @@ export const commandToTry = (id: number, purpose: string, command: string): Pane
   targets: [],
   options: {
     mode: 'markdown',
-    content: `Values can be 4 s late, and a crash loses the last second. ${purpose}: \`${command}\``,
+    content: `${purpose}: \`${command}\``,
   } satisfies Options<'text'>,
 });

@@ -108,7 +108,7 @@ export const verdicts = (id: number, invariants: string): Panel =>
     states: [
       { text: 'holds', color: 'green' },
       { text: 'at risk', color: 'yellow' },
-      { text: 'expected violation', color: 'blue' },
+      { text: 'expected violation', color: 'dark-orange' },
       { text: 'bug', color: 'red' },
       { text: 'inconclusive', color: 'gray' },
       { text: 'holds again', color: 'super-light-green' },
