@@ -124,8 +124,9 @@ export function createCommandRouter(
     const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
     if (done && verb === 'pause' && monitor.activeFaults.isPaused(node.name)) return { ok: true, understood: true };
-    const result = done ? { ok: true } : await executeOn(node, action);
-    monitor.recordNote(node, 'command.result', { verb, args, ...result });
+    const result: Result = done ? { ok: true } : await executeOn(node, action);
+    const { shellCommand: _, ...recorded } = result;
+    monitor.recordNote(node, 'command.result', { verb, args, ...recorded });
     return { ...result, understood: true };
   }
 

@@ -16,6 +16,8 @@ import { containerCommand, endPauseCommand, type Orchestrator } from '../protoco
 export interface Result {
   readonly ok: boolean;
   readonly error?: string;
+  /** What the user can type on the host, if the console cannot execute the command itself. */
+  readonly shellCommand?: string;
   /** The fault's number, which `heal` takes to revert it. */
   readonly fault?: number;
   /** The clock steps that the command `scramble` applied. */
@@ -28,6 +30,12 @@ export interface CommandOutcome extends Result {
   /** The term has changed since the operator saw it, so nothing was executed. */
   readonly outdated?: true;
 }
+
+const askToRun = (shellCommand: string, reason = ''): Result => ({
+  ok: false,
+  error: `${reason}run: ${shellCommand}`,
+  shellCommand,
+});
 
 export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
 export type ProcessCommandName = (typeof processCommands)[number];
@@ -82,10 +90,7 @@ export function createProcessControl(
     if (monitor.runtime !== 'docker')
       return { ok: false, error: `cannot ${verb} a node: the nodes were not started by \`lockstep up\`` };
     const endsOwnPause = verb === 'resume' && monitor.activeFaults.isPaused(node);
-    return {
-      ok: false,
-      error: `run: ${endsOwnPause ? endPauseCommand(orchestrator, node) : containerCommand(orchestrator, verb, node)}`,
-    };
+    return askToRun(endsOwnPause ? endPauseCommand(orchestrator, node) : containerCommand(orchestrator, verb, node));
   }
 
   async function execute(verb: ProcessCommandName, node: NodeRecord, lasts: Duration | undefined): Promise<Result> {
@@ -93,10 +98,10 @@ export function createProcessControl(
     if (act !== undefined) return act(verb, node.name, lasts);
     if (executorOf(verb) === 'line') return manualCommandError(verb, node.name);
     if (monitor.activeFaults.isPaused(node.name))
-      return {
-        ok: false,
-        error: `${node.name} is paused and cannot receive commands. To resume it, run: ${endPauseCommand(orchestrator, node.name)}`,
-      };
+      return askToRun(
+        endPauseCommand(orchestrator, node.name),
+        `${node.name} is paused and cannot receive commands. To resume it, `,
+      );
     const send = (): Promise<Result> => sendCommand(node, verb, lasts === undefined ? [] : [`${lasts}us`]);
     const wasKilled = monitor.activeFaults.isKilled(node.name);
     let result = await send();

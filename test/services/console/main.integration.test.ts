@@ -80,7 +80,10 @@ describe('the console', () => {
       headers,
       body: '{"id":"a","verb":"stop","args":["kmc"]}',
     });
-    expect(response).toMatchObject({ status: 200, text: '{"ok":false,"error":"run: docker compose stop kmc"}' });
+    expect(response).toMatchObject({
+      status: 200,
+      text: '{"ok":false,"error":"run: docker compose stop kmc","shellCommand":"docker compose stop kmc"}',
+    });
 
     program.stop();
     expect((await program.finished).code).toBe(0);

@@ -17,6 +17,8 @@ export interface FetchedHistory {
 export interface CommandResponse {
   readonly ok: boolean;
   readonly error?: string;
+  /** What the user can type on the host, if the console cannot execute the command itself. */
+  readonly shellCommand?: string;
   /** The number of the injected fault. Pass it to the `heal` command to undo the fault. */
   readonly fault?: number;
 }

@@ -51,12 +51,12 @@ export async function sendCommand(command: OperatorCommand, { reportsSuccess = t
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const response = post({ id: newId(), verb, args, ...when });
   void markWorking(command, response);
-  const { ok, error, fault } = await response;
+  const { ok, error, fault, shellCommand } = await response;
   if (!ok)
     showNotice({
       ok,
       text: `${verb} ${args.join(' ')}: ${error}`,
-      shellCommand: /run: (.*)$/.exec(error ?? '')?.[1],
+      shellCommand,
     });
   const undoFault: OperatorCommand['undo'] = {
     label: 'Undo',

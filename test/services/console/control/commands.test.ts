@@ -91,6 +91,7 @@ describe('a process command', () => {
     expect(await execute(command('resume', 'kmc'))).toMatchObject({
       ok: false,
       error: 'run: docker compose unpause kmc',
+      shellCommand: 'docker compose unpause kmc',
     });
     expect(await execute(command('restart', 'mit'))).toMatchObject({
       ok: false,
