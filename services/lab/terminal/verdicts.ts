@@ -23,15 +23,18 @@ interface ListedProblem extends Problem {
   readonly age: string;
 }
 
+function formatAge(foundUs: number, lastUs: number): string {
+  const [found, last] = [formatWholeSpan(foundUs), formatWholeSpan(lastUs)];
+  return found === last ? ` (${found} ago)` : ` (${found} ago, last seen ${last} ago)`;
+}
+
 function listProblems(verdicts: readonly Verdict[], now: string, nowUs: number | undefined): readonly ListedProblem[] {
   const headings = { now: `Does not hold ${now}`, earlier: 'Violated earlier', undecided: 'Not decided' };
   return problemsOf(verdicts).map((problem) => {
     const { when, verdict, of, atUs } = problem;
     const rule = of.under === undefined || when === 'now' ? of.rule : `${of.rule} under ${of.under}`;
     const isDated = when === 'earlier' && nowUs !== undefined && atUs !== undefined;
-    const age = isDated
-      ? ` (${formatWholeSpan(nowUs - atUs)} ago${(of.lastUs ?? atUs) > atUs ? ', and also later' : ''})`
-      : '';
+    const age = isDated ? formatAge(nowUs - atUs, nowUs - Math.max(atUs, of.lastUs ?? atUs)) : '';
     return { ...problem, rule, age, heading: `${headings[when]} (${verdict}):` };
   });
 }

@@ -49,7 +49,7 @@ export function registerSwitch(program: Command): void {
     return runOnCluster(flags, async ({ console }) => {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
-      const text = `change ${number}: election ${election} (${mode}), clock ${clock} (${discipline}), mutual exclusion ${mutex ?? 'off'}`;
+      const text = `change ${number}: election ${election} (${mode}), clock ${clock} (discipline: ${discipline}), mutual exclusion ${mutex ?? 'off'}`;
       return { fields: { verb: 'switch', setup }, text };
     });
   });

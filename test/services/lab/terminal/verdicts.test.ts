@@ -37,4 +37,4 @@ it('only names the last ones if the lines do not fit', () =>
 it('gives the age of the earlier violation that it describes', () =>
   expect(
     formatProblems([{ ...verdicts[1], atUs: 1e6, lastUs: 8e6 }], { rows: 24, columns: 80, paint: plain }, 'now', 10e6),
-  ).toContain('  b under central (9 s ago, and also later): two entered'));
+  ).toContain('  b under central (9 s ago, last seen 2 s ago): two entered'));
