@@ -72,8 +72,14 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   const drawBacking = ({ x, y, width, height }: Box): string =>
     element('rect', { x: x - width / 2, y: y - height / 2, width, height, fill: colour('panel') });
 
-  function drawLabel(text: string, places: readonly [Box, ...Box[]], fill: string, more: Attributes): string {
-    const box = place(places);
+  function drawLabel(
+    text: string,
+    places: readonly [Box, ...Box[]],
+    fill: string,
+    more: Attributes,
+    isOptional = false,
+  ): string {
+    const box = place(places, isOptional);
     if (box.isOmitted) return '';
     return (isDense ? drawBacking({ ...box, width: 0.85 * box.width }) : '') + drawText(text, box, fill, more);
   }
@@ -178,7 +184,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     if (first === undefined) return '';
     const fill = arrow.isFaint ? colour('soft') : colourOf(arrow.from);
     const style = { class: 'message-name', 'font-weight': arrow.isFaint ? 400 : 700 };
-    const markup = drawLabel(arrow.label, [first, ...others], fill, style);
+    const markup = drawLabel(arrow.label, [first, ...others], fill, style, labelled.has(arrow.label));
     if (markup !== '') labelled.set(arrow.label, arrow.fromX);
     return markup;
   }

@@ -50,24 +50,24 @@ const overlapCost = 100;
 
 /**
  * Returns a function that takes the first of some places that covers least, moved inside the diagram. Later labels
- * avoid that place. With `omitsLabels`, a label that would cover another or be cut off is omitted.
+ * avoid that place. With `omitsLabels` or `isOptional`, a label that would cover another or be cut off is omitted.
  */
 export function createLabelPlacer(
   lines: readonly Line[],
   width: number,
   height: number,
   omitsLabels = false,
-): (places: readonly [Box, ...Box[]]) => Box & { readonly isOmitted: boolean } {
+): (places: readonly [Box, ...Box[]], isOptional?: boolean) => Box & { readonly isOmitted: boolean } {
   const taken: Box[] = [];
   const faultsOf = (box: Box): number =>
     taken.filter((other) => overlaps(other, box)).length + Number(box.y + box.height / 2 > height);
   const costOf = (box: Box): number => lines.filter((line) => crosses(line, box)).length + overlapCost * faultsOf(box);
-  return (places) => {
+  return (places, isOptional = false) => {
     const { box } = places
       .map((place) => ({ ...place, x: Math.max(place.width / 2, Math.min(width - place.width / 2, place.x)) }))
       .map((place) => ({ box: place, cost: costOf(place) }))
       .reduce((best, next) => (next.cost < best.cost ? next : best));
-    const isOmitted = omitsLabels && (faultsOf(box) > 0 || box.width > width);
+    const isOmitted = (omitsLabels || isOptional) && (faultsOf(box) > 0 || box.width > width);
     if (!isOmitted) taken.push(box);
     return { ...box, isOmitted };
   };
