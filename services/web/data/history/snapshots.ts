@@ -32,7 +32,9 @@ export class SnapshotHistory {
   }
 
   push(snapshot: TimedState): void {
-    if (snapshot.atUs <= (this.last?.atUs ?? Number.NEGATIVE_INFINITY)) return;
+    if (snapshot.atUs < (this.last?.atUs ?? Number.NEGATIVE_INFINITY)) return;
+    // While a paused node holds the instant back, the console can still learn that another node is down.
+    if (snapshot.atUs === this.last?.atUs) this.#recent.remove(this.#recent.length - 1);
     this.#recent.insert(snapshot);
     for (const old of this.#recent.prune(snapshot.atUs - denseUs).flatMap(({ items }) => items()))
       if (this.#older.countUpTo(old.atUs - secondUs) === this.#older.length) this.#older.insert(old);
