@@ -53,8 +53,19 @@ export interface Problem extends Judgement {
   readonly of: Verdict;
 }
 
-function severityOf(when: Problem['when'], verdict: VerdictKind): Severity {
-  if (verdict === 'bug' || when === 'now') return 'bad';
+/** Two leaders, two holders of the lock, a deadlock and damaged data need attention, even if a fault explains them. */
+const urgentRules: ReadonlySet<string> = new Set([
+  'election.one-leader',
+  'election.one-lease',
+  'mutex.exclusion',
+  'mutex.votes',
+  'mutex.fencing',
+  'ledger.value',
+]);
+
+function severityOf(when: Problem['when'], verdict: VerdictKind, rule: string): Severity {
+  if (verdict === 'bug') return 'bad';
+  if (when === 'now') return urgentRules.has(rule) ? 'bad' : 'warn';
   if (when === 'undecided') return 'plain';
   return verdict === 'expected-violation' ? 'good' : 'warn';
 }
@@ -65,7 +76,7 @@ export function problemsOf(verdicts: readonly Verdict[]): readonly Problem[] {
   const toProblem = (when: Problem['when'], of: Verdict): Problem => {
     // The console of an older release sends only the sentence.
     const { verdict, finding = of.detail, cause, atUs } = (when === 'now' && of.ongoing) || of;
-    return { when, severity: severityOf(when, verdict), of, verdict, finding, cause, atUs };
+    return { when, severity: severityOf(when, verdict, of.rule), of, verdict, finding, cause, atUs };
   };
   const wasWorse = wrongNow.filter(({ verdict, ongoing }) => verdict !== ongoing?.verdict);
   return [

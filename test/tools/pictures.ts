@@ -3,7 +3,7 @@
  * leader and partitions its network. Each screenshot waits for the state that it shows.
  *
  * `npm run pictures -- FOLDER` takes screenshots of many more states, for review after a change: in two sizes, dark and
- * light.
+ * light. With `first-buttons` after the folder, it takes only the main views after Scramble, Kill the leader and Restart.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import { type Lab, startLab } from '../helpers/browser/lab.ts';
 import { showView } from '../helpers/browser/navigation.ts';
 import { serveSite } from '../helpers/browser/site.ts';
 
-const folder = process.argv[2];
+const [folder, only] = process.argv.slice(2);
 const inDocs = ['overview'];
 const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 1920, height: 1080 }, laptop];
@@ -86,6 +86,24 @@ async function overview(lab: Lab): Promise<void> {
   await button('Restart master').click();
   await heading('master is the leader');
   await show('Cluster');
+}
+
+async function firstButtons(lab: Lab): Promise<void> {
+  await heading(/^The clocks agree/);
+  await waitForEntries(lab, 25);
+  await button('Scramble the clocks').click();
+  await heading(/^The clocks are coming together/);
+  await heading(/^The clocks agree/);
+  await button('Kill the leader').click();
+  await heading(/ 3.s ago: sols won/);
+  await button('Restart master').click();
+  await heading(/ 3.s ago: master won/);
+  for (const name of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts']) {
+    await show(name);
+    if (name === 'Lock') await heading(/Its entry took/);
+    await page.waitForTimeout(500);
+    await save(join(folder ?? '', `${name.toLowerCase()}.png`));
+  }
 }
 
 async function calm(lab: Lab): Promise<void> {
@@ -208,7 +226,7 @@ async function inSite(): Promise<void> {
   const site = await serveSite();
   try {
     await page.goto(site.url);
-    await heading(/^The clocks disagree/);
+    await heading(/^The clocks are .* apart/);
     if (folder === undefined) return await recordAnimation(page, 'docs/pictures/story.gif', story);
     await screenshot('home', [...phones, ...screens]);
     await page.goto('about:blank');
@@ -226,10 +244,13 @@ async function inSite(): Promise<void> {
 
 try {
   mkdirSync(folder ?? 'docs/pictures', { recursive: true });
-  await inCluster(overview, ...(folder === undefined ? [] : [calm, cone, election, split]));
-  await inSite();
-  Object.assign(process.env, crowded);
-  if (folder !== undefined) await inCluster(crowd);
+  if (only === 'first-buttons') await inCluster(firstButtons);
+  else {
+    await inCluster(overview, ...(folder === undefined ? [] : [calm, cone, election, split]));
+    await inSite();
+    Object.assign(process.env, crowded);
+    if (folder !== undefined) await inCluster(crowd);
+  }
 } finally {
   await browser.close();
 }

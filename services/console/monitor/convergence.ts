@@ -27,8 +27,9 @@ export class ConvergenceRecorder {
   /** The injected steps of clocks that no snapshot has shown yet. */
   #steps: readonly { readonly node: number; readonly atUs: number }[] = [];
 
-  addEvent({ kind, fault, node, trueUs }: ConsoleEvent): void {
-    if (kind === 'clock.fault' && fault === 'step') this.#steps = [...this.#steps, { node, atUs: trueUs }];
+  addEvent(event: ConsoleEvent): void {
+    if (event.kind === 'clock.fault' && event.fault === 'step')
+      this.#steps = [...this.#steps, { node: event.node, atUs: event.trueUs }];
   }
 
   addSnapshot({ atUs, state: { nodes } }: Snapshot, changes: ChangeRecorder): void {

@@ -26,13 +26,14 @@ export class ChangeRecorder {
   /** When a node last won an election. Changes on both sides of it stay apart. */
   #wonUs = 0;
 
-  addEvent({ kind, how, node, leader, trueUs }: ConsoleEvent): void {
-    if (kind === 'election.elected' && leader === node) this.#wonUs = Math.max(this.#wonUs, trueUs);
+  addEvent(event: ConsoleEvent): void {
+    const { kind, node, trueUs } = event;
+    if (kind === 'election.elected' && event.leader === node) this.#wonUs = Math.max(this.#wonUs, trueUs);
     if (kind === 'node.started') {
       this.#startedUs.set(node, trueUs);
       this.firstStartUs = Math.min(this.firstStartUs, trueUs);
     }
-    if (kind === 'node.stopped' && how === 'left') this.#left.add(node);
+    if (kind === 'node.stopped' && event.how === 'left') this.#left.add(node);
     // A quick restart falls between two snapshots, and its stop must not explain a later crash.
     else if (kind === 'node.started') this.#left.delete(node);
   }

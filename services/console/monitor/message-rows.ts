@@ -9,6 +9,7 @@
  */
 
 import { fullNameOf } from '../../../shared/core/message-names.ts';
+import { isMessageEvent } from '../../../shared/runtime/history.ts';
 import type { ConsoleEvent, MessagesFrame } from '../protocol/live-frames.ts';
 import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../protocol/message-outcomes.ts';
 
@@ -60,19 +61,18 @@ export class MessageRows {
 
   /** `id` is the event's number in the console's history. */
   addEvent(event: ConsoleEvent, id: number): void {
-    const { kind: eventKind, node, trueUs, lamport } = event;
-    const message = event.message as { readonly kind: string } | undefined;
+    if (!isAboutMessage(event)) return;
+    const { kind: eventKind, node, trueUs, lamport, message } = event;
     if (message?.kind === undefined) return;
     const kind = fullNameOf(message);
     if (eventKind === 'message.received') {
-      const from = Number(event.from);
-      const delayUs = Number(event.delayUs);
+      const { from, delayUs } = event;
       this.#reported.push({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
       const key = `${from}/${node}/${event.sentLamport}`;
       if (!this.#inFlight.delete(key) && !this.#slow.delete(key)) this.#earlyArrivals.set(key, trueUs);
       return;
     }
-    const to = Number(event.to);
+    const { to } = event;
     const key = `${node}/${to}/${lamport}`;
     if (eventKind === 'message.sent') {
       this.#lastSent.set(node, key);
@@ -169,3 +169,6 @@ function rarestFirst(reported: readonly ReportedMessage[]): ReportedMessage[] {
   for (const { kind } of reported) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   return reported.toSorted((a, b) => (counts.get(a.kind) ?? 0) - (counts.get(b.kind) ?? 0));
 }
+
+const isAboutMessage = (event: ConsoleEvent): event is Extract<ConsoleEvent, { kind: `message.${string}` }> =>
+  isMessageEvent(event.kind);

@@ -20,7 +20,7 @@ import type { RunningAlgorithms } from '../../../shared/runtime/metrics/kinds.ts
 import { heartbeatTimeoutOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
 import type { Highlights } from '../protocol/highlights.ts';
-import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
+import type { ConsoleEvent, Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import { Setups } from '../protocol/setups.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { ConvergenceRecorder } from './convergence.ts';
@@ -248,7 +248,7 @@ export class Monitor {
       hybrid: { l: atUs, c: 0 },
       kind,
     };
-    this.history.append(note);
+    this.history.append(note as ConsoleEvent);
     if (kind === 'command.result' && fields.ok === true) this.#states.recordCommand(node, fields.verb);
   }
 

@@ -29,10 +29,8 @@ export const sectionLogAfterRestart = ({ changes }: SectionLog): SectionLog => (
  */
 const maxChanges = 2_000;
 
-export function recordSectionEvent(
-  { changes }: SectionLog,
-  { kind, trueUs, token, number, generation }: ConsoleEvent,
-): void {
+export function recordSectionEvent({ changes }: SectionLog, event: ConsoleEvent): void {
+  const { kind, trueUs } = event;
   const last = changes.at(-1)?.section ?? idle;
   if (changes.length >= maxChanges) changes.splice(0, maxChanges / 2);
   switch (kind) {
@@ -40,14 +38,18 @@ export function recordSectionEvent(
       changes.push({ atUs: trueUs, section: { ...last, state: 'wanted', token: null } });
       break;
     case 'mutex.entered':
-      changes.push({ atUs: trueUs, section: { state: 'held', token: tokenText(token), entries: last.entries + 1 } });
+      changes.push({
+        atUs: trueUs,
+        section: { state: 'held', token: tokenText(event.token), entries: last.entries + 1 },
+      });
       break;
     case 'mutex.exited':
       changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
     case 'node.switched':
       // The cluster has switched to a new lock. A node that waited for the previous lock makes a new request.
-      if (generation === number) changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
+      if (event.generation === event.number)
+        changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
   }
 }
@@ -65,9 +67,9 @@ export function pruneSectionLog({ changes }: SectionLog, since: number): void {
 export const noWrites: Omit<LedgerView, 'overlaps'> = { value: null, accepted: 0, refused: 0, stale: 0, highest: null };
 
 export function applyLedgerEvent(ledger: typeof noWrites, event: ConsoleEvent): typeof noWrites {
-  const { kind, value, token, stale } = event;
-  if (kind === 'ledger.refused') return { ...ledger, refused: ledger.refused + 1 };
-  if (kind !== 'ledger.accepted' || typeof value !== 'number') return ledger;
+  if (event.kind === 'ledger.refused') return { ...ledger, refused: ledger.refused + 1 };
+  if (event.kind !== 'ledger.accepted' || typeof event.value !== 'number') return ledger;
+  const { value, token, stale } = event;
   const highest = stale === true ? ledger.highest : (tokenText(token) ?? ledger.highest);
   return { ...ledger, value, highest, accepted: ledger.accepted + 1, stale: ledger.stale + (stale === true ? 1 : 0) };
 }

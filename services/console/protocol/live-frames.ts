@@ -12,7 +12,7 @@ import type { Status } from '../../../shared/algorithms/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { NodeState } from '../../../shared/core/node-state.ts';
-import type { EventHeader } from '../../../shared/runtime/history.ts';
+import type { EventBody, EventHeader } from '../../../shared/runtime/history.ts';
 import type { Catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import type { Choice } from '../../../shared/runtime/node/node.ts';
 import type { LockStructure } from '../../../shared/runtime/view.ts';
@@ -257,21 +257,32 @@ export type TickView = Pick<StateView, 'leader' | 'term' | 'nodes' | 'spreadUs' 
 export type TotalsView = Omit<StateView, keyof TickView>;
 
 /** `T` with plain numbers in place of branded ones. */
-type Unbranded<T> = T extends number ? number : { readonly [K in keyof T]: Unbranded<T[K]> };
-type PlainHeader = Unbranded<EventHeader>;
+type Unbranded<T> = T extends number ? number : T extends object ? { readonly [K in keyof T]: Unbranded<T[K]> } : T;
+
+type ConsoleHeader = Omit<EventHeader, 'clockUs' | 'vector' | 'hybrid'> &
+  Partial<Pick<EventHeader, 'vector' | 'hybrid'>> & { readonly clockUs: number | null };
+
+/** What the console adds to the history under a node's id. */
+type NoteBody =
+  | {
+      readonly kind: 'command.result';
+      readonly verb: string;
+      readonly args: readonly (string | number)[];
+      readonly ok: boolean;
+      readonly error?: string;
+    }
+  /** An older history has no `state`. */
+  | { readonly kind: 'node.silent'; readonly state?: NodeState }
+  | { readonly kind: 'node.heard' };
 
 /**
  * An entry of the console's history, as `GET /api/history` returns it: a `HistoryEvent` of a node, or a note that the
  * console added (`noteKinds`). `seq` counts over all nodes. Live frames omit `vector` and `hybrid`, which are half the
  * size of most events.
  */
-export interface ConsoleEvent
-  extends Omit<PlainHeader, 'clockUs' | 'vector' | 'hybrid'>,
-    Partial<Pick<PlainHeader, 'vector' | 'hybrid'>> {
-  readonly clockUs: number | null;
-  readonly kind: string;
-  readonly [field: string]: unknown;
-}
+export type ConsoleEvent = Unbranded<ConsoleHeader & (EventBody | NoteBody)>;
+/** Events of one kind, or of several. */
+export type ConsoleEventOf<K extends ConsoleEvent['kind']> = Extract<ConsoleEvent, { kind: K }>;
 
 /**
  * The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`, and not from a console of

@@ -86,7 +86,12 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const freeRows = rows - head.length - 3 - recent.length - held.length;
   const problemRows = freeRows - state.nodes.length;
   const problems = indent(
-    formatProblems(state.verdicts, { columns: width, rows: problemRows, paint }, 'now', timeOf(state)),
+    formatProblems(
+      state.verdicts,
+      { columns: width, rows: problemRows, paint },
+      state.checkDelayUs > 0 ? 'at the last check' : 'now',
+      timeOf(state),
+    ),
   );
   const nodeRows = Math.max(minNodeRows, freeRows - problems.length);
   const nodes = nodeRows < state.nodes.length ? sortByImportance(state) : state.nodes;
@@ -228,6 +233,6 @@ function criticalSectionLine({ mutex, ledger }: StateView, withCounts = false): 
 
 const styleOf = (node: NodeView, state: StateView): Style => {
   const status = shownStatusOf(node, state);
-  if (!node.up || status === 'disrupted') return 'red';
+  if (!node.up) return 'red';
   return status === 'synchronized' ? 'green' : 'yellow';
 };

@@ -1,7 +1,6 @@
 /** Lessons on Berkeley's algorithm: one round, a clock that jumps, and a frozen clock. */
 
-import { type FinishedRound, isLeftOut as wasLeftOut } from '../../../shared/runtime/sentences/round.ts';
-import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
+import { type RecordedRound, roundsIn } from '../data/analysis/rounds.ts';
 import { freezeCommand, stepCommand } from '../data/control/commands.ts';
 import { averageNameOf, formatterFor } from '../text/arithmetic.ts';
 import { berkeleyCluster } from './clusters.ts';
@@ -34,55 +33,33 @@ const berkeleyLesson = {
   assignment: 'berkeley',
   experiment: berkeleyCluster,
   startUs: 0,
-  needs: ({ setup, spreadUs }: StateView) =>
-    setup?.clock !== 'berkeley'
-      ? 'Berkeley’s algorithm'
-      : spreadUs === null || spreadUs > maxSpreadUs
-        ? 'clocks that are in sync'
-        : undefined,
+  needs: () => 'clocks whose offsets are round numbers',
 } as const;
 
 /** A finished round. */
 interface Round {
-  readonly finished: ConsoleEvent & FinishedRound;
+  readonly finished: RecordedRound['event'];
   readonly master: LessonNode;
   /** The offset of each clock from the master's, and whether the mean leaves it out. */
   readonly clocks: readonly (LessonNode & { readonly us: number; readonly isLeftOut: boolean })[];
   readonly meanUs: number;
 }
 
-function roundsOf({ events, members, node }: Context): readonly Round[] {
-  return events.flatMap((event) => {
-    if (event.kind !== 'berkeley.round-finished') return [];
-    const finished = event as Round['finished'];
-    const master = node(finished.node);
-    // The master emits its readings directly before the result of their round.
-    const own = events.filter((e) => e.node === master.id && e.seq < finished.seq);
-    const readings = own.filter(({ kind }) => kind === 'berkeley.sampled').slice(1 - Number(finished.heard));
-    const offsets = members.flatMap((member) => {
-      const offset = member.id === master.id ? 0 : readings.find(({ of }) => of === member.id)?.offset;
-      return offset === undefined ? [] : [{ ...member, us: Number(offset) }];
-    });
-    const meanUs = Number(finished.average);
-    return [
-      {
-        finished,
-        master,
-        meanUs,
-        clocks: offsets.map((clock) => ({ ...clock, isLeftOut: wasLeftOut(finished, clock.id) })),
-      },
-    ];
-  });
-}
+const roundsOf = ({ events, node }: Context): readonly Round[] =>
+  roundsIn(events).map(({ event, clocks }) => ({
+    finished: event,
+    master: node(event.node),
+    meanUs: event.average,
+    clocks: clocks.map((clock) => ({ ...node(clock.id), ...clock })),
+  }));
 
 const { operand, average } = formatterFor(1);
 const sumOf = (clocks: Round['clocks']): number => clocks.reduce((sum, { us }) => sum + us, 0);
 
-/** A live cluster can be set to use another average than the mean. */
 function workingOf({ finished, meanUs }: Round): string {
   const name = averageNameOf(finished.rule);
   const terms = finished.counted?.map(({ offset }) => offset) ?? [];
-  return average(name, terms, meanUs, { showsSum: true });
+  return average(name, terms, meanUs);
 }
 
 const offsetsOf = (rows: readonly OffsetRow[]): OffsetPicture => ({
@@ -120,7 +97,7 @@ const roundPart = (stepCount: number, describe: (context: Context, round: Round)
       findEvent(context, 'berkeley.round-started', undefined, (e) => e.round === finished.round),
     );
     const settled = rounds.find(
-      ({ finished }) => finished.seq >= Number(round?.finished.seq) && Number(finished.round) >= settledRound,
+      ({ finished }) => finished.seq >= Number(round?.finished.seq) && finished.round >= settledRound,
     );
     return round && settled && { atUs: settled.finished.trueUs, steps: describe(context, round) };
   },
@@ -131,7 +108,6 @@ function describeRound(context: Context, round: Round): readonly Step[] {
   const peers = clocks.filter(({ id }) => id !== master.id);
   const delivered = (kind: string) =>
     context.messages.filter((message) => message.kind === kind && isDelivered(message));
-  // A live master polls several times in a round. The diagram shows the last time.
   const reports = peers.flatMap(
     ({ id }) => delivered('berkeley.report').findLast((m) => m.from === id && m.sentUs < finished.trueUs) ?? [],
   );
@@ -197,18 +173,12 @@ function describeRound(context: Context, round: Round): readonly Step[] {
 const offsetIn = ({ clocks }: Round, { id }: LessonNode): number => clocks.find((clock) => clock.id === id)?.us ?? 0;
 const hasMoved = ({ meanUs }: Round): boolean => Math.abs(meanUs) > maxSpreadUs;
 
-/** A live cluster can be set to use another average. */
-function outlierRuleOf({ finished }: Round): string {
-  if (finished.rule === 'mean') return 'With the plain mean, every clock counts, even a faulty one.';
-  if (finished.rule !== 'gamma') return `The ${averageNameOf(finished.rule)} ignores the highest and the lowest clock.`;
-  return 'If a majority of the clocks agree, the master takes the mean of only those. A clock that is far from them is left out.';
-}
+const outlierRule =
+  'If a majority of the clocks agree, the master takes the mean of only those. A clock that is far from them is left out.';
 
 /** Explains what a round does with one faulty clock. */
 const outlierStep = (round: Round, { name }: LessonNode): Step => ({
-  text: hasMoved(round)
-    ? `This master counts the clock of ${name} like any other, so one faulty clock moves all the others.`
-    : `The other clocks agree, so ${name} is left out. With it, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}.`,
+  text: `The other clocks agree, so ${name} is left out. With it, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}.`,
   picture: meanPicture(round),
   working: [workingOf(round)],
 });
@@ -255,7 +225,7 @@ export const jumpLesson: Lesson = {
     roundPart(6, (context, round) => [
       ...describeRound(context, round),
       {
-        rule: outlierRuleOf(round),
+        rule: outlierRule,
         text: `Suppose that the clock of ${context.lowest.name} now jumps ahead by ${jumpMs} ms. How far do the other clocks move towards it?`,
         options: ['not at all', 'part of the way'],
       },
@@ -291,15 +261,12 @@ export const jumpLesson: Lesson = {
         );
         if (inSync === undefined || round === undefined) return undefined;
         const delayS = delaySOf(context, round);
-        // On a live cluster, the node may have restarted just before the lesson.
-        const hasStepped = findEvent(context, 'berkeley.adjusted', lowest, (e) => e.how === 'step') !== undefined;
         const step = {
-          text: `After five seconds, the clocks are ${formatWait(spreadUs)} apart. ${hasStepped ? `${lowest.name} has only just started, so it was allowed to set its clock back.` : `In the end, ${lowest.name} is in sync again.`}`,
+          text: `After five seconds, the clocks are ${formatWait(spreadUs)} apart. In the end, ${lowest.name} is in sync again.`,
           picture: returnPicture(context, [...[0.2, 3, 5, 7].map((s) => jumpUs + s * 1e6), inSync.atUs]),
-          working:
-            hasStepped || hasMoved(round) || delayS > 5
-              ? []
-              : [`${jumpMs} − ${slewMs} × (5 − ${delayS}) = ${formatWait(1_000 * (jumpMs - slewMs * (5 - delayS)))}`],
+          working: [
+            `${jumpMs} − ${slewMs} × (5 − ${delayS}) = ${formatWait(1_000 * (jumpMs - slewMs * (5 - delayS)))}`,
+          ],
           answer: spreadUs <= maxSpreadUs ? 'at most 20 ms' : spreadUs <= 400_000 ? '20 to 400 ms' : 'more than 400 ms',
         };
         return { atUs: inSync.atUs, steps: [step] };
@@ -323,7 +290,7 @@ export const frozenClockLesson: Lesson = {
         working: [workingOf(round)],
       },
       {
-        rule: outlierRuleOf(round),
+        rule: outlierRule,
         text: `Suppose that the clock of ${lowest.name} stops, but the node keeps answering. What do the other clocks do?`,
         options: ['they slow down', 'they keep their pace'],
       },
@@ -341,7 +308,7 @@ export const frozenClockLesson: Lesson = {
           { ...outlierStep(round, lowest), answer: hasMoved(round) ? 'they slow down' : 'they keep their pace' },
           {
             rule: 'The master remembers a faulty clock, and excludes it from the later rounds too.',
-            text: `A frozen clock loses one second every second. The master excludes ${lowest.name} at an offset of ${formatOffset(Number(excluded.offset))}, but still sends it adjustments.`,
+            text: `A frozen clock loses one second every second. The master excludes ${lowest.name} at an offset of ${formatOffset(excluded.offset)}, but still sends it adjustments.`,
           },
         ];
         return { atUs: excluded.trueUs, steps };

@@ -116,7 +116,7 @@ function findElection(context: Context): Election | undefined {
     },
     {
       rule: 'A node that gets no OK before its timeout has won. It sends COORDINATOR to all other nodes.',
-      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. ${coordinators.filter(isDelivered).length} nodes receive its COORDINATOR, and follow it.`,
+      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. ${nodesOf(coordinators.filter(isDelivered).map(({ to }) => to)).length} nodes receive its COORDINATOR, and follow it.`,
       answer: winner.label,
     },
     {

@@ -3,7 +3,7 @@
  * it.
  */
 import type { Bar } from '../../../shared/simulation/diagram/types.ts';
-import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../console/protocol/live-frames.ts';
 import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import { describeRule, findAlgorithm, purposeOf } from '../text/algorithms.ts';
@@ -43,13 +43,13 @@ export const electionLesson = {
   startUs: 2_000_000,
 } as const;
 
-const isWin = ({ kind, leader, node }: ConsoleEvent): boolean => kind === 'election.elected' && leader === node;
+type Win = ConsoleEventOf<'election.elected'>;
+
+const isWin = (event: ConsoleEvent): event is Win => event.kind === 'election.elected' && event.leader === event.node;
 
 /** Returns the first event in which a node other than `except` becomes the leader. */
-export const findWin = ({ events }: Context, except?: LessonNode): ConsoleEvent | undefined =>
-  events.find((e) => isWin(e) && e.node !== except?.id);
-
-const termNumber = (event: ConsoleEvent): number => (event.term as { readonly number: number }).number;
+export const findWin = ({ events }: Context, except?: LessonNode): Win | undefined =>
+  events.filter(isWin).find((e) => e.node !== except?.id);
 
 /** `10 ELECTION + 4 OK = 14 messages` */
 export function countMessages(messages: readonly Message[]): string {
@@ -76,7 +76,7 @@ export function suspicionOf(
   );
   if (suspected === undefined) return undefined;
   const { node, trueUs, why, silent } = suspected;
-  const reason = why === 'missed' ? `no heartbeat for ${formatWait(Number(silent))}` : 'no connection';
+  const reason = why === 'missed' ? `no heartbeat for ${formatWait(silent)}` : 'no connection';
   return {
     text: `${context.node(node).label} suspects it, because there is ${reason}.`,
     layer: { marks: [markAt(node, trueUs, reason, 'wait'), markAt(node, trueUs, 'suspects')] },
@@ -89,7 +89,7 @@ function leadersUntil({ before, events }: Context, untilUs: number): readonly (B
   const past = events.filter(({ trueUs }) => trueUs <= untilUs);
   return [
     ...earlier.map(({ id, term }) => ({ node: id, trueUs: 0, seq: 0, term: Number(formatTermNumber(term)) })),
-    ...past.filter(isWin).map((e) => ({ ...e, term: termNumber(e) })),
+    ...past.filter(isWin).map((e) => ({ ...e, term: e.term.number })),
   ].map(({ node, trueUs, seq, term }) => {
     const end = past.find((e) => e.node === node && e.seq > seq && (e.kind === 'election.stepped-down' || isWin(e)));
     return { ...barOf('leads', node, `leader, term ${term}`, trueUs, end?.trueUs), term };
@@ -139,7 +139,7 @@ function findReunion(
   const winner = bars.findLast((bar) => bar.node === node(settled.state.leader).id);
   const loser = bars.findLast((bar) => bar.node !== winner?.node);
   if (winner === undefined || loser === undefined) return undefined;
-  const win = context.events.find((e) => isWin(e) && e.trueUs === winner.fromUs && e.trueUs >= afterUs);
+  const win = context.events.filter(isWin).find((e) => e.trueUs === winner.fromUs && e.trueUs >= afterUs);
   const announcements =
     win === undefined
       ? []
@@ -198,7 +198,7 @@ export const leaderPauseLesson: Lesson = {
             text: `${node(win.node).label} wins. ${leader.label} is still paused, and knows nothing of this.`,
             picture: diagramOf(members, paused, {
               bars: leadersUntil(context, win.trueUs).slice(-1),
-              arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${termNumber(win)})`),
+              arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${win.term.number})`),
             }),
             answer: node(win.node).label,
           },
@@ -214,7 +214,7 @@ export const leaderPauseLesson: Lesson = {
         const resumed = findEvent(context, 'heartbeat.stalled', leader);
         const reunion = resumed && findReunion(context, resumed.trueUs, 'The pause is over.');
         if (resumed === undefined || reunion === undefined) return undefined;
-        const pause = formatRoughDuration(Number(resumed.gap));
+        const pause = formatRoughDuration(resumed.gap);
         const step = {
           rule: 'A leader that finds that it was paused steps down, because it may have been replaced.',
           text: `${leader.label} resumes. Its own timer is late, which shows that it has missed ${pause}.`,
@@ -342,7 +342,7 @@ const partitionQuestion = (roles: Roles): Step => ({
  */
 const partitionPart = (
   stepCount: number,
-  describe: (context: Context, win: ConsoleEvent, answer: string) => readonly Step[] | undefined,
+  describe: (context: Context, win: Win, answer: string) => readonly Step[] | undefined,
 ): Part => ({
   preview: () => 'The network is partitioned.',
   commands(roles) {
@@ -354,7 +354,7 @@ const partitionPart = (
   },
   stepCount,
   explain(context) {
-    const win = context.events.find((e) => isWin(e) && !isInMinority(context, e.node));
+    const win = context.events.filter(isWin).find((e) => !isInMinority(context, e.node));
     if (win === undefined) return undefined;
     const leaders = leadersUntil(context, win.trueUs).filter(({ untilUs }) => untilUs === undefined);
     const steps = describe(context, win, leaderCounts[leaders.length] ?? 'more');
@@ -420,7 +420,7 @@ const majorityOf = ({ before, members }: Context): number =>
   Math.floor((before?.nodes.filter(({ role }) => role === 'member') ?? members).length / 2) + 1;
 
 /** The winner's last request to each node, which is its proposal, and the votes for it. */
-function votesFor(context: Context, win: ConsoleEvent | undefined): readonly Message[] {
+function votesFor(context: Context, win: Win | undefined): readonly Message[] {
   const { election } = context.setup;
   const requests = messagesOf(context, election, 'request').filter(
     ({ from, sentUs }) => from === win?.node && sentUs < win.trueUs,
@@ -434,7 +434,7 @@ function votesFor(context: Context, win: ConsoleEvent | undefined): readonly Mes
 }
 
 /** Counts the votes that the winner had when it won. */
-function countVotes(context: Context, win: ConsoleEvent | undefined): readonly string[] {
+function countVotes(context: Context, win: Win | undefined): readonly string[] {
   const accepts = votesFor(context, win).filter(
     (m) => m.to === win?.node && isDelivered(m) && arrivalOf(m) <= win.trueUs,
   ).length;

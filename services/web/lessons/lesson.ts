@@ -7,7 +7,7 @@
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { AssignmentName, exampleNames } from '../../../shared/teaching/assignments/types.ts';
-import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { OperatorCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import type { TimedState } from '../data/history/snapshots.ts';
@@ -182,13 +182,15 @@ export const immediately = (stepCount: number, describe: (context: Context) => r
 });
 
 /** Returns the first event of a kind that satisfies `matches`, optionally only on one node. */
-export const findEvent = (
+export const findEvent = <K extends ConsoleEvent['kind']>(
   { events }: Context,
-  kind: string,
+  kind: K,
   on?: LessonNode,
-  matches: (event: ConsoleEvent) => boolean = () => true,
-): ConsoleEvent | undefined =>
-  events.find((event) => event.kind === kind && (on === undefined || event.node === on.id) && matches(event));
+  matches: (event: ConsoleEventOf<K>) => boolean = () => true,
+): ConsoleEventOf<K> | undefined =>
+  events
+    .filter((event): event is ConsoleEventOf<K> => event.kind === kind && (on === undefined || event.node === on.id))
+    .find(matches);
 
 export const findState = (
   { states }: Context,

@@ -1,6 +1,6 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
 import type { Bar } from '../../../shared/simulation/diagram/types.ts';
-import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../console/protocol/live-frames.ts';
 import { enterCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import { findAlgorithm, purposeOf, titleOf } from '../text/algorithms.ts';
@@ -43,14 +43,13 @@ export interface Entry {
  * themselves.
  */
 export function entriesOf(context: Context): readonly Entry[] {
-  const entries = context.events.flatMap(({ kind, node, seq, trueUs, request, timestamp }): readonly Entry[] => {
-    const next = (wanted: string) =>
+  const requests = context.events.filter((event) => event.kind === 'mutex.requested');
+  const entries = requests.flatMap(({ node, seq, trueUs, request, timestamp }): readonly Entry[] => {
+    const next = (wanted: 'mutex.entered' | 'mutex.exited') =>
       findEvent(context, wanted, context.node(node), (e) => e.seq > seq && e.request === request);
-    const [entered, exited] = kind === 'mutex.requested' ? [next('mutex.entered'), next('mutex.exited')] : [];
+    const [entered, exited] = [next('mutex.entered'), next('mutex.exited')];
     if (entered === undefined || exited === undefined) return [];
-    return [
-      { node, timestamp: Number(timestamp), requestedUs: trueUs, enteredUs: entered.trueUs, exitedUs: exited.trueUs },
-    ];
+    return [{ node, timestamp, requestedUs: trueUs, enteredUs: entered.trueUs, exitedUs: exited.trueUs }];
   });
   return entries.toSorted((a, b) => a.enteredUs - b.enteredUs);
 }
@@ -190,13 +189,16 @@ export const leaseLesson: Lesson = {
         const { node, leader, messages } = context;
         const [kmc, mit] = [node('kmc'), node('mit')];
         const [entered, entersNext] = [kmc, mit].map((holder) => findEvent(context, 'mutex.entered', holder));
-        const [paused, resumed] = ['node.silent', 'heartbeat.stalled'].map((kind) => findEvent(context, kind, kmc));
-        const [reclaimed, refused] = ['mutex.reclaimed', 'ledger.refused'].map((kind) => findEvent(context, kind));
+        const [paused, resumed] = [
+          findEvent(context, 'node.silent', kmc),
+          findEvent(context, 'heartbeat.stalled', kmc),
+        ];
+        const [reclaimed, refused] = [findEvent(context, 'mutex.reclaimed'), findEvent(context, 'ledger.refused')];
         if (!entered || !entersNext || !paused || !resumed || !reclaimed || !refused) return undefined;
         const lanes = [...withoutIds([kmc, mit]), { ...leader, label: 'coordinator' }, node('ledger')];
         const [oldToken, newToken] = [countOf(entered.token), countOf(entersNext.token)];
         const [grant] = messagesOf(context, 'central-lease', 'grant');
-        const acquires = ({ node: holder, trueUs, token }: ConsoleEvent): Layer => ({
+        const acquires = ({ node: holder, trueUs, token }: ConsoleEventOf<'mutex.entered'>): Layer => ({
           arrows: arrowsOf(
             messagesOf(context, 'central-lease').filter(
               ({ from, to, sentUs }) => [from, to].includes(holder) && sentUs < trueUs,

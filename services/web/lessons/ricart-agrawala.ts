@@ -1,5 +1,5 @@
 /** The lesson on Ricart and Agrawala's lock: one request, two requests at once, and a crash. */
-import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEventOf } from '../../console/protocol/live-frames.ts';
 import { enterCommand, killCommand, restartCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import {
@@ -201,17 +201,12 @@ export const permissionLesson: Lesson = {
       stepCount: 1,
       explain(context) {
         const { lowest, members, node } = context;
-        const blockOf = ({ node: id, request }: ConsoleEvent) =>
-          findEvent(
-            context,
-            'mutex.blocked',
-            node(id),
-            (e) => e.request === request && (e.on as readonly number[]).includes(lowest.id),
-          );
+        const blockOf = ({ node: id, request }: ConsoleEventOf<'mutex.requested'>) =>
+          findEvent(context, 'mutex.blocked', node(id), (e) => e.request === request && e.on.includes(lowest.id));
         const requested = findEvent(context, 'mutex.requested', undefined, (e) => blockOf(e) !== undefined);
         const blocked = requested && blockOf(requested);
         if (requested === undefined || blocked === undefined) return undefined;
-        const request = { node: requested.node, timestamp: Number(requested.timestamp), requestedUs: requested.trueUs };
+        const request = { node: requested.node, timestamp: requested.timestamp, requestedUs: requested.trueUs };
         const { replies } = exchangeOf(context, request);
         const step = {
           rule: 'A node that has crashed sends no REPLY. So one crash blocks all other nodes.',

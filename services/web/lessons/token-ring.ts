@@ -109,7 +109,9 @@ export const tokenRingLesson: Lesson = {
       commands: () => [killCommand(victim), enterCommand(late)],
       stepCount: 2,
       explain(context) {
-        const [created, entered] = ['mutex.regenerated', 'mutex.entered'].map((kind) => findEvent(context, kind));
+        const [created, entered] = (['mutex.regenerated', 'mutex.entered'] as const).map((kind) =>
+          findEvent(context, kind),
+        );
         if (created === undefined || entered === undefined) return undefined;
         const passes = passesIn(context).filter((pass) => arrivalOf(pass) <= entered.trueUs);
         const steps = [

@@ -28,8 +28,11 @@ const shortcuts = [
 
 const signs = [
   [statusIcons.good, `${stateWords.synchronized}, holds`],
-  [statusIcons.warn, `${stateWords['catching-up']}, ${stateWords['free-running']}, at risk`],
-  [statusIcons.bad, `${stateWords.disrupted}, ${stateWords.paused}, violated`],
+  [
+    statusIcons.warn,
+    `${stateWords['catching-up']}, ${stateWords['free-running']}, ${stateWords.disrupted}, at risk, expected violation`,
+  ],
+  [statusIcons.bad, `${stateWords.paused}, bug, two leaders or lock holders`],
   [statusIcons.plain, `${stateWords.unknown}, inconclusive`],
   [statusIcons.gone, stateWords.down],
   [() => <NodeId id={5} />, 'the id of a member'],
@@ -44,8 +47,8 @@ export const Legend = () => (
       page knows the true time; the nodes do not.
     </p>
     <p>
-      The Overview draws one line for each clock: the further a line is from 0, the more that clock is wrong. The leader
-      is the large node with the crown, and a line joins it to each node that follows it. The other views, and{' '}
+      The Overview draws one line for each clock: the further a line is from 0, the larger is that clock’s error. The
+      leader is the large node with the crown, and a line joins it to each node that follows it. The other views, and{' '}
       <em>More</em>, have the details and all faults.
     </p>
     <dl>
@@ -58,7 +61,7 @@ export const Legend = () => (
     </dl>
     <h3>Colours and lines</h3>
     <p>
-      Each node has one colour in all views. Red marks a fault or a violation, and a green tick marks success. In every
+      Each node has one colour in all views. Red needs attention, and orange is the expected effect of a fault. In every
       diagram, a dashed arrow is a message that did not arrive, and a coloured arrow has its sender’s colour. In the
       Cluster view, each flashing line is a message, and its thick end is the receiver. In slow motion, a message is a
       moving dot.

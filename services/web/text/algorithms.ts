@@ -4,6 +4,7 @@
  */
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { parseProgramName } from '../../../shared/core/message-names.ts';
+import { withReadableAmounts } from '../../../shared/core/text/amounts.ts';
 import type { Catalogue, Entry } from '../../../shared/runtime/node/catalogue.ts';
 import type { SetupView } from '../../console/protocol/live-frames.ts';
 
@@ -30,9 +31,9 @@ export const purposeOf = (kind: string): Purpose =>
 export const messageNameOf = (kind: string): string =>
   parseProgramName(kind)?.type ?? kind.slice(kind.indexOf('.') + 1).toUpperCase();
 
-/** Replaces each kind of message in a checker's sentence with its name. */
-export const withMessageNames = (text: string): string =>
-  text.replace(/[a-z-]+\.[a-z]+/g, (word) => (senders.has(word) ? messageNameOf(word) : word));
+/** A checker's sentence, with the names of its messages and with large amounts in minutes. */
+export const rewordFinding = (text: string): string =>
+  withReadableAmounts(text).replace(/[a-z-]+\.[a-z]+/g, (word) => (senders.has(word) ? messageNameOf(word) : word));
 
 /** The name of an algorithm for people. */
 export const titleOf = (name: string): string =>
@@ -58,5 +59,5 @@ export function describeRule(name: string | undefined, mode?: string): string {
   const rule = findAlgorithm(name)?.rule;
   return name === undefined || rule === undefined
     ? ''
-    : `${titleOf(name)}: ${rule}${mode === 'safe' ? ' It first needs the votes of a majority.' : ''}`;
+    : `${titleOf(name)}${mode === 'safe' ? ', with a majority’s votes' : ''}: ${rule}`;
 }

@@ -1,30 +1,39 @@
 /** Writes the calculations that the lessons and the Clocks view show. All values are given in microseconds. */
 
+import { median } from '../../../shared/core/maths.ts';
+
 export { averageNameOf } from '../../../shared/runtime/sentences/round.ts';
+
+const sumOf = (terms: readonly number[]): number => terms.reduce((sum, term) => sum + term, 0);
+
+/** What a reader with a calculator gets. `name` comes from `averageNameOf`. */
+function calculate(name: string, terms: readonly number[]): number {
+  if (name === 'median') return median(terms);
+  const kept = name === 'mean' ? terms : terms.toSorted((a, b) => a - b).slice(1, -1);
+  return sumOf(kept) / kept.length;
+}
 
 /** Formats microseconds as milliseconds, rounded to `unitUs`. */
 export function formatterFor(unitUs: number) {
   /** A half is rounded away from zero, as by a calculator. */
-  const round = (us: unknown): number => Math.sign(Number(us)) * Math.round(Math.abs(Number(us)) / unitUs) * unitUs;
+  const round = (us: number): number => Math.sign(us) * Math.round(Math.abs(us) / unitUs) * unitUs;
   const number = (us: number): string => `${round(us) / 1_000}`.replace('-', '−');
   const operand = (us: number): string => (round(us) < 0 ? `(${number(us)})` : number(us));
   const ms = (us: number): string => `${number(us)}\u00a0ms`;
   const signed = (us: number): string => `${round(us) > 0 ? '+' : ''}${ms(us)}`;
 
-  /** The mean that a reader gets from the rounded terms, if only rounding separates it from the true mean `us`. */
-  function meanOf(terms: readonly number[], us: number): number {
-    const meanUs = terms.reduce((sum, term) => sum + term, 0) / terms.length;
-    return round(Math.abs(meanUs - us) <= unitUs ? meanUs : us);
+  /** Rounds the recorded average `us` up or down, so that it follows from its rounded terms. */
+  function roundAverage(name: string, terms: readonly number[], us: number): number {
+    const resultUs = calculate(name, terms);
+    return round(Math.abs(resultUs - us) <= unitUs ? resultUs : us);
   }
 
-  function average(name: string, terms: readonly number[], us: number, { showsSum = false } = {}): string {
+  function average(name: string, terms: readonly number[], us: number): string {
     // A round of an earlier release does not record its terms.
     if (terms.length === 0) return `${name} = ${signed(us)}`;
-    if (name !== 'mean') return `${name} of ${terms.map(number).join(', ')} = ${signed(us)}`;
-    const [sumUs, count] = [terms.reduce((sum, term) => sum + term, 0), terms.length];
-    const errorUs = Math.abs(sumUs / count - us);
-    const sum = showsSum ? ` = ${number(sumUs)} / ${count}` : '';
-    return `mean = (${terms.map(operand).join(' + ')}) / ${count}${sum} ${errorUs === 0 ? '=' : '≈'} ${signed(us)}`;
+    const result = `${calculate(name, terms) === us ? '=' : '≈'} ${signed(us)}`;
+    if (name !== 'mean') return `${name} of ${terms.map(number).join(', ')} ${result}`;
+    return `mean = (${terms.map(operand).join(' + ')}) / ${terms.length} = ${number(sumOf(terms))} / ${terms.length} ${result}`;
   }
-  return { round, number, operand, ms, signed, meanOf, average };
+  return { round, number, operand, ms, signed, roundAverage, average };
 }

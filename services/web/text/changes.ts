@@ -10,8 +10,7 @@ import { formatTermNumber } from './format.ts';
 export interface Change {
   readonly text: string;
   readonly tone: Tone;
-  /** The short form, which is the topic of the log entry. */
-  readonly label: string;
+  readonly kind: 'node-state' | 'no-leader' | 'new-leader';
   /** When it happened, if that is known. */
   readonly atUs?: number | undefined;
 }
@@ -32,7 +31,7 @@ export function changesBetween(before: StateView, after: StateView): readonly Ch
       ({ name, state, stateSinceUs }): Change => ({
         text: `${name} is ${state}`,
         tone: tones[state],
-        label: `${name} ${state}`,
+        kind: 'node-state',
         atUs: [state, earlier.get(name)].every((one) => one === 'starting' || one === 'down')
           ? undefined
           : stateSinceUs,
@@ -51,7 +50,7 @@ function leaderChanges(before: StateView, after: StateView): readonly Change[] {
       {
         text: 'There is no leader',
         tone: 'warn',
-        label: 'no leader',
+        kind: 'no-leader',
         atUs: former?.up ? undefined : former?.stateSinceUs,
       },
     ];
@@ -59,7 +58,7 @@ function leaderChanges(before: StateView, after: StateView): readonly Change[] {
     {
       text: `${after.leader} is the leader, term ${formatTermNumber(after.term)}`,
       tone: 'good',
-      label: `${after.leader} leads`,
+      kind: 'new-leader',
     },
   ];
 }

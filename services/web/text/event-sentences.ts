@@ -2,7 +2,7 @@
 
 import { compareTokens, type FencingToken, type NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
-import { type EventSentence, type SaidKind, sentenceOf, type Tone } from '../../../shared/runtime/sentences/events.ts';
+import { type EventSentence, sentenceOf, type Tone } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { formatSigned, formatTimeSpan } from './format.ts';
@@ -38,8 +38,8 @@ export function toWebSentence(
 }
 
 /** An event that every node emits, or that comes in every round, is routine. */
-function rankOf({ kind, node, leader, how, stale }: ConsoleEvent): 'hidden' | 'routine' | 'rare' {
-  switch (kind as SaidKind) {
+function rankOf(event: ConsoleEvent): 'hidden' | 'routine' | 'rare' {
+  switch (event.kind) {
     // The log has a node's state from `changes.ts`, and a refused switch as the result of its command.
     case 'node.silent':
     case 'node.heard':
@@ -51,14 +51,14 @@ function rankOf({ kind, node, leader, how, stale }: ConsoleEvent): 'hidden' | 'r
     case 'transaction.committed':
       return 'hidden';
     case 'ledger.accepted':
-      return stale === true ? 'rare' : 'hidden';
+      return event.stale ? 'rare' : 'hidden';
     case 'berkeley.adjusted':
-      return how === 'step' ? 'rare' : 'hidden';
+      return event.how === 'step' ? 'rare' : 'hidden';
     case 'cristian.read':
     case 'marzullo.selected':
-      return how === 'step' ? 'rare' : 'routine';
+      return event.how === 'step' ? 'rare' : 'routine';
     case 'election.elected':
-      return leader === node ? 'rare' : 'routine';
+      return event.leader === event.node ? 'rare' : 'routine';
     case 'election.started':
     case 'election.stale':
     case 'election.skipped':
@@ -85,8 +85,9 @@ function rankOf({ kind, node, leader, how, stale }: ConsoleEvent): 'hidden' | 'r
 
 /** The ledger compares more than the two numbers of a token, so a rejected token can look like the newer one. */
 function explainTokenOrder(event: ConsoleEvent): string {
+  if (event.kind !== 'mutex.fenced') return '';
   const [token, highest] = [event.token, event.highest] as readonly (FencingToken | null | undefined)[];
-  if (event.kind !== 'mutex.fenced' || !token?.term || !highest?.term) return '';
+  if (!token?.term || !highest?.term) return '';
   if (compareTokens(token, highest) >= 0) return ' (newer: from a restarted or switched lock)';
   return token.term.number === highest.term.number && token.count >= highest.count
     ? ' (newer: from a later leader)'

@@ -4,6 +4,7 @@
  */
 
 import { toOffset } from '../../../shared/core/offset.ts';
+import { formatLongSpan } from '../../../shared/core/text/amounts.ts';
 import { formatDuration, formatWholeSpan } from '../../../shared/core/time.ts';
 import type { LimitsView } from '../../console/protocol/live-frames.ts';
 
@@ -15,10 +16,15 @@ export const unbroken = (text: string): string => text.replace(' ', gap);
 /** Larger numbers get fewer decimals, so that they have the same width. Microseconds do not matter at half a second. */
 const decimalsOf = (ms: number): number => (ms >= 99.95 ? 1 : 2);
 
+const minuteUs = 60e6;
+const inMinutes = (us: number): string => formatLongSpan(us).replaceAll(' ', gap);
+
 const magnitude = (us: number): string =>
-  Math.abs(us) >= 9_999_950
-    ? unbroken(formatDuration(Math.abs(us), 's', 2))
-    : unbroken(formatDuration(Math.abs(us), 'ms', decimalsOf(Math.abs(us) / 1_000)));
+  Math.abs(us) >= minuteUs
+    ? inMinutes(us)
+    : Math.abs(us) >= 9_999_950
+      ? unbroken(formatDuration(Math.abs(us), 's', 2))
+      : unbroken(formatDuration(Math.abs(us), 'ms', decimalsOf(Math.abs(us) / 1_000)));
 
 /** `+3.42 ms`, `−350.0 ms`, `+12.00 s`. A value that rounds to zero has no sign. */
 export const formatSigned = (us: number | null | undefined): string =>
@@ -71,6 +77,7 @@ export const formatRoughDuration = (us: number): string =>
 
 /** A duration for a sentence or a label, without needless digits: `0.3 ms`, `980 ms`, `1.5 s`. */
 export function formatShortDuration(us: number): string {
+  if (us >= minuteUs) return inMinutes(us);
   if (us >= 999_500) return `${+(us / 1e6).toFixed(us < 1e7 ? 2 : 0)}${gap}s`;
   return `${+(us / 1_000).toFixed(us < 100 ? 2 : us < 10_000 ? 1 : 0)}${gap}ms`;
 }

@@ -9,7 +9,7 @@ interface InvariantDescription {
 
 export const invariantDescriptions: Readonly<Record<string, InvariantDescription>> = {
   'clock.bound': {
-    statement: 'Clock accuracy: a node’s offset estimate is never wrong by more than its error bound.',
+    statement: 'Clock accuracy: a node’s offset estimate is never off by more than its error bound.',
     source: 'Cristian 1989',
   },
   'clock.steady': {

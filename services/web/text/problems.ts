@@ -1,25 +1,36 @@
 /** Parts of the sentences about violations. */
 import type { Problem } from '../../../shared/checkers/standing.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { rewordFinding } from './algorithms.ts';
+import { violationTitleOf } from './violation-titles.ts';
 
-export const subjectOf = (problems: readonly Problem[], singular: string, plural: string): string =>
+const subjectOf = (problems: readonly Problem[], singular: string, plural: string): string =>
   problems.length === 1 ? `${problems[0]?.of.rule} ${singular}` : `${problems.length} invariants ${plural}`;
 
-/** The problems are over, and have the same verdict. */
+/** Names the most serious violation that lasted at the last check. The state is newer than that, so it never says "now". */
+export function describeOngoing(
+  problems: readonly Problem[],
+  { checkDelayUs }: Pick<StateView, 'checkDelayUs'>,
+): string {
+  const worst = problems.find(({ severity }) => severity === 'bad') ?? problems[0];
+  if (worst === undefined) return '';
+  const kind =
+    worst.verdict === 'bug' ? 'A bug' : worst.verdict === 'inconclusive' ? 'Possibly a bug' : 'Expected after a fault';
+  const age = checkDelayUs > 0 ? `, ${checkDelayUs / 1e6} s ago` : '';
+  const title = violationTitleOf(worst.of.rule);
+  return `${kind}${age}: ${title.charAt(0).toLowerCase()}${title.slice(1)}.`;
+}
+
+/** The problems are over, have the same verdict, and no fault explains them. */
 export function describePast(problems: readonly Problem[]): string {
-  const verdict = problems[0]?.verdict;
-  const how =
-    verdict === 'bug'
-      ? ' by a bug'
-      : verdict === 'inconclusive'
-        ? ', possibly by a bug'
-        : ', as expected after a fault';
+  const how = problems[0]?.verdict === 'bug' ? ' by a bug' : ', possibly by a bug';
   return `Earlier, ${subjectOf(problems, 'was', 'were')} violated${how}`;
 }
 
 /** A sentence on the worst violation that is over and that no fault explains, or else on the undecided invariants. It is empty if there is none. */
 export function describeUnexplained(problems: readonly Problem[]): string {
   const past = problems.find(({ when, severity }) => when === 'earlier' && severity !== 'good');
-  if (past !== undefined) return `${describePast([past])}: ${past.finding}.`;
+  if (past !== undefined) return `${describePast([past])}: ${rewordFinding(past.finding)}.`;
   const undecided = problems.filter(({ when }) => when === 'undecided');
   return undecided.length === 0 ? '' : `But ${subjectOf(undecided, 'cannot', 'cannot')} be decided.`;
 }

@@ -19,8 +19,8 @@ export interface Step {
 const broadcastUs = 1_000;
 /** In pixels. */
 const stepWidths = { min: 14, max: 150 };
-/** Steps and headings shrink to this part of their size if the diagram then needs no scrolling. */
-const minScale = 0.8;
+/** Steps and headings shrink to this font size if the diagram then needs no scrolling. A large ring has many steps. */
+const minHeadingSizeOf = ({ lanes }: StepDiagram): number => (lanes.length > 7 ? 8.8 : 12);
 
 type Item = Pick<Step, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node: number; readonly atUs: number };
 
@@ -140,7 +140,7 @@ export function layOutInGroups(
   count = steps.length,
 ): Layout {
   const needed = minWidthsOf(steps, diagram, fontSize);
-  const scale = sum(needed) * minScale > width ? 1 : Math.min(1, width / sum(needed));
+  const scale = sum(needed) * minHeadingSizeOf(diagram) > width * fontSize ? 1 : Math.min(1, width / sum(needed));
   const minWidths = needed.map((one) => one * scale);
   const widthsFor = (even: number): readonly number[] =>
     minWidths.map((min, i) => (steps[i]?.kind === 'send' ? Math.max(min, even * scale) : min));

@@ -33,7 +33,9 @@ import { createScenarioSimulator } from '../../../shared/simulation/simulator/ru
 export const tickMs = 100;
 
 /** Differences from the cluster of `npm start`. */
-export type ClusterOverrides = Partial<Pick<Scenario, 'clock' | 'election' | 'mutex' | 'timeline' | 'seed'>> & {
+export type ClusterOverrides = Partial<
+  Pick<Scenario, 'clock' | 'election' | 'mutex' | 'timeline' | 'seed' | 'tuning'>
+> & {
   readonly members?: number;
 };
 

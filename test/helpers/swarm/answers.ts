@@ -8,6 +8,7 @@ import { describeFaults } from '../../../services/web/views/part-view/part-statu
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import { headerOf, inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
+import { compareRounds } from './page.ts';
 
 function eventsOf({ history }) {
   const events = [];
@@ -43,16 +44,16 @@ function electionIn({ elections: { last } }) {
   return last && { leader: last.leader, term: last.term, durationUs: last.durationUs, late: last.late, counts };
 }
 
-function compareViews({ snapshot: { state }, highlights: { election }, nodes }, context) {
+function compareViews({ snapshot: { state }, nodes }, store, context) {
+  const shown = store.snapshots.last.state;
+  const election = store.highlights.elections.at(Infinity);
   const status = formatStatus(state, { rows: 200, columns: 2_000, paint: plain }).join('\n');
   expect(status.split('\n')[0], context).toContain(state.leader === null ? 'leader none' : `${state.leader} (term`);
   for (const { name } of state.nodes.filter(({ up }) => !up)) {
     const [, word] = new RegExp(`^  ${name} +(\\w+)`, 'm').exec(status);
-    expect(describeFaults(state), context).toMatch(new RegExp(`${name}[^.]* (is|are) ${word}\\.`));
+    expect(describeFaults(shown), context).toMatch(new RegExp(`${name}[^.]* (is|are) ${word}\\.`));
   }
-  expect(/not hold now|(is|are) violated/.test(verdictLineOf(state).text), context).toBe(
-    status.includes('Does not hold now'),
-  );
+  expect(/^(Expected|Possibly|A bug)/.test(verdictLineOf(shown).text), context).toBe(status.includes('Does not hold'));
 
   const { last, next } = state.elections;
   for (const { attempted, delivered } of Object.values(last?.messages ?? {}))
@@ -66,8 +67,10 @@ function compareViews({ snapshot: { state }, highlights: { election }, nodes }, 
   expect([inTable, arrows], context).toEqual([Number(delivered), Number(delivered)]);
 }
 
-export function compareAnswers(monitor, context) {
-  compareViews(monitor, context);
+export function compareAnswers(cluster, store, context) {
+  const { monitor } = cluster;
+  compareViews(monitor, store, context);
+  compareRounds(cluster, store, context);
   const { atUs, state } = monitor.snapshot;
   const saved = replay(monitor, atUs);
   expect(nodesIn(saved.state), context).toEqual(nodesIn(state));

@@ -97,18 +97,15 @@ describe('on a live cluster', () => {
 
   // The other lessons need another cluster, and open a simulation.
   const liveLessons = lessons.filter(
-    ({ name }) => !['holdover', 'asymmetry', 'logical-time', 'bully', 'ring', 'token', 'lease'].includes(name),
+    ({ name }) =>
+      !['holdover', 'asymmetry', 'jump', 'frozen', 'logical-time', 'bully', 'ring', 'token', 'lease'].includes(name),
   );
-  // The lessons on clocks come last. They need settled clocks, and a frozen clock takes minutes to catch up.
-  it.each(liveLessons.toSorted((a, b) => Number(a.topic === 'clock') - Number(b.topic === 'clock')))(
-    '$name',
-    async (lesson) => {
-      const { page, errors } = observed;
-      await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-      // Until the cluster has recovered from the last lesson, the link with this title opens a simulation in a new tab.
-      await page.locator(`a[href="#lesson=${lesson.name}"]`, { hasText: lesson.title }).click();
-      await checkLesson(page, lesson, 'live');
-      expect(errors.splice(0).join('\n')).toBe('');
-    },
-  );
+  it.each(liveLessons)('$name', async (lesson) => {
+    const { page, errors } = observed;
+    await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+    // Until the cluster has recovered from the last lesson, the link with this title opens a simulation in a new tab.
+    await page.locator(`a[href="#lesson=${lesson.name}"]`, { hasText: lesson.title }).click();
+    await checkLesson(page, lesson, 'live');
+    expect(errors.splice(0).join('\n')).toBe('');
+  });
 });

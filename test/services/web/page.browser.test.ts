@@ -80,7 +80,7 @@ describe('the web UI', () => {
       .toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
     await clocksAgree(page);
-    await page.getByText('Nothing is wrong with the clocks now.').waitFor();
+    await page.getByText('No problem with the clocks.').waitFor();
   });
 
   it('shows the initial convergence in a page that is opened later', async () => {

@@ -191,9 +191,9 @@ describe('the site', () => {
       edits: ['3s partition kmc,mit,tapmi/sols,master 8s'],
     });
     const page = await open(`#run=${run}&view=verdicts&at=10000000`, { reducedMotion: 'reduce' });
-    await page.getByRole('heading', { name: / (does|do) not hold now, as expected after a fault\.$/ }).waitFor();
+    await page.getByRole('heading', { name: 'Expected after a fault: more than one leader.' }).waitFor();
     await page.getByText('The network was partitioned: kmc, mit and tapmi were cut off from sols and master').waitFor();
-    await page.getByRole('region', { name: 'Wrong now' }).getByText('More than one leader').click();
+    await page.getByRole('region', { name: 'Violated at the last check' }).getByText('More than one leader').click();
     await page.getByText(/other invariants hold/).click();
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme });
@@ -208,9 +208,14 @@ describe('the site', () => {
     await page.goto(`${site.url}#run=${run}&view=verdicts&at=10000000`);
     await page.getByRole('button', { name: 'Resume', exact: true }).click();
     await page.getByRole('toolbar', { name: 'Playback' }).waitFor({ state: 'detached' });
-    await page.getByRole('region', { name: 'Wrong earlier' }).getByText('More than one leader').waitFor();
+    const earlier = page.getByRole('region', { name: 'Expected, and over' });
+    await earlier
+      .locator('> details', { hasText: 'More than one leader' })
+      .getByText(/^The network was partitioned/)
+      .click();
+    await earlier.getByText('More than one leader').waitFor();
     await page.getByText('The partition ended').waitFor();
-    await page.getByRole('heading', { name: /^All \d+ invariants hold now\. Earlier/ }).waitFor();
+    await page.getByRole('heading', { name: /^All \d+ invariants hold\.$/ }).waitFor();
     await page.close();
   });
 

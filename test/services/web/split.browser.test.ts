@@ -52,7 +52,7 @@ it('shows both leaders in the Clocks view', async () => {
 
 it('gives the reason if an election used more or fewer messages than theory allows', async () => {
   await show('Elections');
-  await page.getByText('Wrong now: tapmi and master lead at the same time.').waitFor();
+  await page.locator('.part-status.bad').getByText('tapmi and master lead at the same time.').waitFor();
   await page
     .getByText(/The formula does not apply, because [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
     .waitFor();
@@ -60,7 +60,10 @@ it('gives the reason if an election used more or fewer messages than theory allo
 
 it('shows two nodes in the critical section, and says why', async () => {
   await show('Lock');
-  await page.getByText(/^Wrong now: tapmi and master each grant the lock/).waitFor();
+  await page
+    .locator('.part-status.bad')
+    .getByText(/^tapmi and master each grant the lock/)
+    .waitFor();
   await page.getByRole('heading', { name: /held the lock at the same time$/ }).waitFor();
   await page.locator('.queue .inside.bad li').nth(1).waitFor();
 });

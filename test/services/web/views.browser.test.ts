@@ -23,7 +23,10 @@ afterAll(() => visit?.end());
 it('reports a deadlock and says whom each node waits for', async () => {
   await page.locator('.now .sentence.bad', { hasText: /wait for each other, which is a deadlock/ }).waitFor();
   await show('Lock');
-  await page.getByText(/^Wrong now: .* wait for each other, which is a deadlock/).waitFor();
+  await page
+    .locator('.part-status.bad')
+    .getByText(/ wait for each other, which is a deadlock/)
+    .waitFor();
   await page.getByRole('heading', { name: /asked for the lock .* ago, and still waits$/ }).waitFor();
   expect(await page.locator('.queue li', { hasText: 'waits for' }).count()).toBeGreaterThan(2);
 });

@@ -1,6 +1,7 @@
 /** A verdict gives a measured time, and its time and its cause belong to the same violation. */
 import { expect, it } from 'vitest';
 import { compareAnswers } from '../../helpers/swarm/answers.ts';
+import { connectStore } from '../../helpers/swarm/page.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
 function startCluster() {
@@ -43,9 +44,10 @@ it('names the later of two jumps, with its own time', () => {
 
 it('gives the same verdicts in a history that is saved during a pause of the leader', () => {
   const cluster = startCluster();
+  const store = connectStore(cluster);
   cluster.after(3, () => cluster.pause(5));
   expect(verdictOn(cluster.run(11), 'election.one-leader').ongoing).toBeDefined();
-  compareAnswers(cluster.monitor);
+  compareAnswers(cluster, store);
 });
 
 it('counts the messages that a paused leader gets afterwards as late', () => {

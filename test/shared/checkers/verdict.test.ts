@@ -346,7 +346,7 @@ it('verdicts are split by what is true now, and a bug that is over is still list
   ).toEqual([
     'both earlier bad',
     'old earlier bad',
-    'both now bad',
+    'both now warn',
     'unproved earlier warn',
     'over earlier good',
     'a undecided plain',

@@ -9,10 +9,10 @@ import { Menu } from '../widgets/menu.tsx';
 import { SendButton } from '../widgets/send-button.tsx';
 
 /** Returns the command that undoes a fault, or `undefined` if the console cannot run that command. */
-const undoCommandOf = ({ undo }: FaultView): OperatorCommand | undefined =>
+const undoCommandOf = ({ undo, ...fault }: FaultView): OperatorCommand | undefined =>
   undo.verb === 'resume' && operatorCapabilities.peek()?.resume === 'line'
     ? undefined
-    : { ...undo, summary: `${undo.verb} ${undo.args.join(' ')}: done` };
+    : { ...undo, summary: `Fault undone (${describeFault(fault)})` };
 
 export const undoAllCommands = (): readonly OperatorCommand[] =>
   (store.shown.peek()?.faults ?? []).flatMap((fault) => undoCommandOf(fault) ?? []);

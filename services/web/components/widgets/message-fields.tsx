@@ -10,7 +10,9 @@ import { selectedMessage } from '../input/message-selection.ts';
  * `undefined` if the message has none, is a built-in one, or is not among `events`.
  */
 function programFieldsOf({ id }: Pick<Message, 'id'>, events: readonly ConsoleEvent[]): string | undefined {
-  const { body } = (events.find(({ seq }) => seq === id)?.message ?? {}) as { readonly body?: string };
+  const event = events.find(({ seq }) => seq === id);
+  const message = event !== undefined && 'message' in event ? event.message : undefined;
+  const body = typeof message === 'object' && 'body' in message ? message.body : undefined;
   return body === undefined || body === '{}' ? undefined : printable(body);
 }
 

@@ -1,10 +1,10 @@
-/** The icon, the colour and the words of each kind of verdict. Every violation is red, whether or not it was expected. */
+/** The icon, the colour and the words of each kind of verdict. */
 import { statusIcons } from './icons.tsx';
 
 export const verdictStyles = {
   bug: { shape: statusIcons.bad, tone: 'bad', text: 'bug' },
   inconclusive: { shape: statusIcons.plain, tone: 'plain', text: 'inconclusive' },
-  'expected-violation': { shape: statusIcons.bad, tone: 'bad', text: 'violated, as expected' },
+  'expected-violation': { shape: statusIcons.warn, tone: 'warn', text: 'violated, as expected' },
   'at-risk': { shape: statusIcons.warn, tone: 'warn', text: 'at risk' },
   holds: { shape: statusIcons.good, tone: 'good', text: 'holds' },
 } as const;

@@ -6,23 +6,9 @@
  * node fits a straight line to these bounds over time, and the line's slope is the difference between the clocks'
  * rates.
  */
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf } from '../../../console/protocol/live-frames.ts';
 
-interface Exchange {
-  readonly at: number;
-  readonly high: number;
-  readonly low: number;
-}
-
-interface FitEvent extends ConsoleEvent {
-  readonly of: number;
-  readonly at: number;
-  readonly ahead: number;
-  readonly rate: number;
-  readonly margin: number;
-  readonly exchanges: number;
-  readonly heard: readonly Exchange[];
-}
+type FitEvent = ConsoleEventOf<'clock.fitted'>;
 
 /** A point of a chart: seconds ago, and microseconds above or below the fitted line. */
 export type Dot = readonly [agoS: number, us: number];

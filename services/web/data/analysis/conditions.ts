@@ -5,9 +5,11 @@
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { spreadOf } from '../../../console/protocol/highlights.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { formatRoughDuration } from '../../text/format.ts';
+import { formatRoughDuration, formatShortDuration } from '../../text/format.ts';
 import { deadlockedNodes } from './waits.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
@@ -21,10 +23,22 @@ export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly st
     ([state, group]) => `${formatAll(group.map(({ name }) => name))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
   );
 
+/** Whether a clock is on its way to a large adjustment that it has received. */
+export const isSlewing = ({ nodes }: Pick<StateView, 'nodes'>): boolean =>
+  nodes.some(
+    ({ clock }) => clock.slewing && (clock.status === 'catching-up' || Math.abs(clock.offsetUs ?? 0) > maxInSyncUs / 2),
+  );
+
+export function findClockProblem(state: Pick<StateView, 'nodes'>): string | undefined {
+  const spreadUs = spreadOf(state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)));
+  if (spreadUs <= maxInSyncUs) return undefined;
+  return `The clocks are ${isSlewing(state) ? 'coming together: ' : ''}${formatShortDuration(spreadUs)} apart`;
+}
+
 export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {
   const leaders = leadersOf(state).map(({ name }) => name);
   if (leaders.length === 1) return undefined;
-  return leaders.length === 0 ? 'there is no leader' : `${formatAll(leaders)} lead at the same time`;
+  return leaders.length === 0 ? 'There is no leader' : `${formatAll(leaders)} lead at the same time`;
 }
 
 /** A running node's own state is newer than the list of holders, but a silent node has none. */

@@ -8,7 +8,7 @@
  */
 
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
-import type { ConsoleEvent, SetupView } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../console/protocol/live-frames.ts';
 import { findAlgorithm, messageNameOf } from '../../text/algorithms.ts';
 import { averageNameOf } from '../../text/arithmetic.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
@@ -22,7 +22,7 @@ export interface EventContext {
   readonly setup: SetupView | null;
 }
 
-type Explainer = (event: ConsoleEvent, nameOf: EventContext['nameOf']) => string;
+type Explainer<Event = ConsoleEvent> = (event: Event, nameOf: EventContext['nameOf']) => string;
 
 const withoutHyphens = (value: unknown): string =>
   typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '';
@@ -33,13 +33,12 @@ const withReason =
   (text: string): Explainer =>
   (event, nameOf) =>
     `${text}: ${toWebSentence(event, nameOf)?.reason}.`;
-const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 const fixed =
   (text: string): Explainer =>
   () =>
     text;
 
-export const reasons: Readonly<Record<string, Explainer | null>> = {
+export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleEventOf<K>> | null } = {
   'node.started': fixed('A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.'),
   'node.stopped': (e) =>
     e.how === 'left'
@@ -84,30 +83,30 @@ export const reasons: Readonly<Record<string, Explainer | null>> = {
     'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
   ),
   'cristian.read': (e) =>
-    `The node combined ${pluralise(Number(e.samples), 'reply', 'replies')} into one reading that fits them all. Its error is at most ${formatTimeSpan(toNumber(e.error))}.`,
+    `The node combined ${pluralise(e.samples, 'reply', 'replies')} into one reading that fits them all. Its error is at most ${formatTimeSpan(e.error)}.`,
   'cristian.compared': fixed(
     'For comparison, the node estimates its correction from one reply, from the fastest reply, and from all replies.',
   ),
   'cristian.failed': withReason('The node could not read the remote clock'),
   'cristian.ignored': (e) =>
-    `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give a wrong time.`,
+    `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give an incorrect time.`,
   'cristian.disproved': (e) =>
-    `The node assumed a delay of at least ${formatTimeSpan(toNumber(e.leastDelay))} each way. A reply arrived faster, so it no longer assumes that.`,
+    `The node assumed a delay of at least ${formatTimeSpan(e.leastDelay)} each way. A reply arrived faster, so it no longer assumes that.`,
   'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
   'berkeley.sampled': (e) =>
-    `The round trip took ${formatTimeSpan(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
+    `The round trip took ${formatTimeSpan(e.roundTrip)}. A member’s fastest reply gives the most accurate reading.`,
   'berkeley.round-finished': (e) =>
     `${e.rule === 'gamma' ? `A majority of ${e.agreeing} clocks agree. The leader averages them` : `The leader takes the ${averageNameOf(e.rule)} of the clocks that count`} and sends each member its adjustment.`,
   'berkeley.round-refused': withReason('The leader will read the clocks again'),
   'berkeley.adjusted': (e) =>
     e.how === 'step'
-      ? `A correction of ${formatSigned(toNumber(e.by))} is too large to slew, so the node stepped its clock.`
-      : `The clock slews: it runs slightly fast or slow until it has moved by ${formatSigned(toNumber(e.by))}, so it never goes backwards.`,
+      ? `A correction of ${formatSigned(e.by)} is too large to slew, so the node stepped its clock.`
+      : `The clock slews: it runs slightly fast or slow until it has moved by ${formatSigned(e.by)}, so it never goes backwards.`,
   'berkeley.ignored': (e) => `The node ignored an adjustment (${withoutHyphens(e.reason)}).`,
   'berkeley.excluded': (e) =>
     e.why === 'frozen'
-      ? `The member’s clock showed the same time again. Its offset is ${formatSigned(toNumber(e.offset))}.`
-      : `The member’s clock was outside the tolerance (gamma) in three rounds in a row. Its offset is ${formatSigned(toNumber(e.offset))}.`,
+      ? `The member’s clock showed the same time again. Its offset is ${formatSigned(e.offset)}.`
+      : `The member’s clock was outside the tolerance (gamma) in three rounds in a row. Its offset is ${formatSigned(e.offset)}.`,
   'berkeley.readmitted': fixed('The member’s clock is close to the others again.'),
   'marzullo.sampled': fixed('Each reply gives an interval that contains the true time, if the server is correct.'),
   'marzullo.selected': (e, nameOf) => {
@@ -120,7 +119,7 @@ export const reasons: Readonly<Record<string, Explainer | null>> = {
   'heartbeat.suspected': (e, nameOf) =>
     e.why === 'unreachable'
       ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
-      : `Nothing arrived from ${nameOf(e.peer)} for ${formatTimeSpan(toNumber(e.silent))}, longer than its heartbeats usually take.`,
+      : `Nothing arrived from ${nameOf(e.peer)} for ${formatTimeSpan(e.silent)}, longer than its heartbeats usually take.`,
   'heartbeat.stalled': withReason('The node noticed that its timers fired late'),
   'election.started': fixed(
     'A node starts an election when it knows no running leader, on a command, or on another node’s election message.',
@@ -141,9 +140,9 @@ export const reasons: Readonly<Record<string, Explainer | null>> = {
   'election.refused': withReason('The node may not vote'),
   'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
   'mutex.requested': fixed('The node wants to write to the ledger, so it requests the critical section.'),
-  'mutex.entered': (e) => `After ${formatTimeSpan(toNumber(e.waited))} the node had every permission that it needed.`,
+  'mutex.entered': (e) => `After ${formatTimeSpan(e.waited)} the node had every permission that it needed.`,
   'mutex.exited': (e) =>
-    `The node was in the critical section for ${formatTimeSpan(toNumber(e.held))}. Now the next node can enter.`,
+    `The node was in the critical section for ${formatTimeSpan(e.held)}. Now the next node can enter.`,
   'mutex.blocked': (e, nameOf) =>
     joinNames(e.on, nameOf) === ''
       ? 'All nodes whose permission it needs are up again.'
@@ -179,7 +178,9 @@ const papers: Readonly<Record<string, string>> = {
 
 /** Returns the explanation in a few sentences, or `undefined` if the event has none. */
 export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: EventContext): string | undefined {
-  const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
+  const reason = Object.hasOwn(reasons, event.kind)
+    ? (reasons[event.kind] as Explainer | null)?.(event, nameOf)
+    : undefined;
   if (reason === undefined) return undefined;
   const trigger =
     cause === undefined

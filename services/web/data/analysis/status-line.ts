@@ -13,9 +13,10 @@ import {
 } from '../../../../shared/checkers/standing.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { rewordFinding } from '../../text/algorithms.ts';
 import { describeFault } from '../../text/faults.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { describeUnexplained } from '../../text/problems.ts';
+import { describeOngoing, describeUnexplained } from '../../text/problems.ts';
 import type { LogEntry } from '../history/log.ts';
 import {
   describeAbsent,
@@ -49,7 +50,10 @@ function describePresent(
   showsClocks: boolean,
 ): StatusLine {
   if (wrong?.verdict === 'bug')
-    return { text: `The invariant ${wrong.of.rule} is violated: ${wrong.finding}.`, tone: wrong.severity };
+    return {
+      text: `The invariant ${wrong.of.rule} is violated by a bug: ${rewordFinding(wrong.finding)}.`,
+      tone: wrong.severity,
+    };
   const overlap = findOverlap(state);
   // The other condition is often the cause of the overlap.
   if (overlap !== undefined) return { text: `${overlap}. ${condition ?? ''}`.trimEnd(), tone: 'bad' };
@@ -57,10 +61,10 @@ function describePresent(
   const { leader, spreadUs } = state;
   // The finding is left out: it may be a second older than the rest of the state, and could contradict it.
   if (wrong !== undefined)
-    return { text: `${leader} is the leader, but ${wrong.of.rule} does not hold now.`, tone: wrong.severity };
+    return { text: `${leader} is the leader. ${describeOngoing([wrong], state)}`, tone: wrong.severity };
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
   if (convergenceOf(state) !== 'calm')
-    return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
+    return { text: `${leader} is the leader, and the clocks are coming together.`, tone: 'plain' };
   const spread = formatTimeSpan(spreadUs);
   // Slow links give error bounds so wide that clocks can stay far apart within them.
   if ((spreadUs ?? 0) > maxInSyncUs)
@@ -93,12 +97,20 @@ function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number
 }
 
 /**
- * Log topics that the list of recent changes omits, because they occur at every start, with every new leader and on any
+ * The entries that the list of recent changes omits, because they occur at every start, with every new leader and on any
  * busy machine. A new leader is logged twice: from the leader's own event, and from a snapshot of the cluster. Only the
  * event is listed, because its time is exact.
  */
-const commonTopics =
-  /^change\..* leads$|\.(?:clock\.status|cristian\.read|berkeley\.adjusted|marzullo\.selected|node\.started|command\.result|mutex\.blocked|heartbeat\.stalled)$/;
-/** Returns the log entries that are not marked as routine and do not match `commonTopics`. */
+const commonKinds: ReadonlySet<LogEntry['kind']> = new Set([
+  'new-leader',
+  'clock.status',
+  'cristian.read',
+  'berkeley.adjusted',
+  'marzullo.selected',
+  'node.started',
+  'command.result',
+  'mutex.blocked',
+  'heartbeat.stalled',
+]);
 export const notableEntries = (log: readonly LogEntry[]): readonly LogEntry[] =>
-  log.filter(({ routine, topic }) => !routine && !commonTopics.test(topic));
+  log.filter(({ routine, kind }) => !routine && !commonKinds.has(kind));

@@ -4,6 +4,8 @@
  *
  * This file has no view code and sends nothing.
  */
+
+import { withReadableAmounts } from '../../../../shared/core/text/amounts.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 
@@ -105,7 +107,10 @@ export function linkFaultCommand(
 export const stepCommand = (node: string, ms: number, state?: StateView): OperatorCommand => ({
   verb: 'step',
   args: [node, `${ms}ms`],
-  summary: [`The raw clock of ${node} jumped by ${ms} ms`, state && describeRepair(state, node, 1_000 * ms)]
+  summary: [
+    withReadableAmounts(`The raw clock of ${node} jumped by ${ms} ms`),
+    state && describeRepair(state, node, 1_000 * ms),
+  ]
     .filter(Boolean)
     .join('. '),
   undo: {
@@ -117,7 +122,7 @@ export const stepCommand = (node: string, ms: number, state?: StateView): Operat
 export const scrambleCommand: OperatorCommand = {
   verb: 'scramble',
   args: [],
-  summary: 'The clocks now disagree. This is a clock fault, so clock.bound shows expected-violation.',
+  summary: 'The clocks were scrambled',
 };
 
 export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCommand => ({

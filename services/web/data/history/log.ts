@@ -5,6 +5,8 @@
  * the existing entry, and counts it. After a non-routine entry, the routine event gets a new entry.
  */
 
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { Change } from '../../text/changes.ts';
 import type { Sentence } from '../../text/event-sentences.ts';
 import { retentionUs, Series } from './series.ts';
 
@@ -12,6 +14,7 @@ export interface LogEntry extends Sentence {
   readonly id: number;
   /** The time of the event, in microseconds of true time. */
   readonly atUs: number;
+  readonly kind: ConsoleEvent['kind'] | Change['kind'];
   /** Entries of the same node and kind have the same topic. */
   readonly topic: string;
   readonly times: number;

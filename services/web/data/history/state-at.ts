@@ -10,7 +10,13 @@ import { type NodeState, notedState } from '../../../../shared/core/node-state.t
 import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
 import { unknownClock } from '../../../console/monitor/snapshot.ts';
 import { newestLeaderOf } from '../../../console/protocol/leaders.ts';
-import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import type {
+  ConsoleEventOf,
+  FaultView,
+  NodeView,
+  StateView,
+  VerdictView,
+} from '../../../console/protocol/live-frames.ts';
 import { type BarSource, drawnBarAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
 import type { TimedState } from './snapshots.ts';
@@ -22,18 +28,31 @@ export interface StateSource extends BarSource {
 /** Returns the snapshot's own state object if it needs no correction. */
 export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedState, atUs: number): StateView {
   if (source.lanes.isCatchingUp) return state;
-  const elected = source.events.between(snapshotUs + 1, atUs).filter(({ kind }) => kind === 'election.elected');
+  const elected = source.events.between(snapshotUs + 1, atUs).filter((event) => event.kind === 'election.elected');
   const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
   const highest = newestLeaderOf({ nodes });
   const [leader, term] = [highest?.name ?? null, highest?.term ?? null];
   const faults = faultsAt(source, state.faults, atUs);
   const hasSameNodes = nodes.every((node, i) => node === state.nodes[i]);
-  if (hasSameNodes && leader === state.leader && faults === state.faults) return state;
-  return { ...state, nodes, leader, term, faults };
+  const outdated = state.verdicts.find((verdict) => isOutdated(source, verdict, atUs));
+  if (hasSameNodes && leader === state.leader && faults === state.faults && outdated === undefined) return state;
+  const verdicts = outdated === undefined ? state.verdicts : state.verdicts.filter((verdict) => verdict !== outdated);
+  return { ...state, nodes, leader, term, faults, verdicts };
 }
 
+/** Whether the nodes disagreed on the leader at the last check, and one of them has accepted a leader since. */
+const isOutdated = ({ events }: StateSource, { rule, verdict, ongoing, lastUs }: VerdictView, atUs: number): boolean =>
+  rule === 'election.agreement' &&
+  verdict === 'expected-violation' &&
+  ongoing !== undefined &&
+  events.between((lastUs ?? atUs) + 1, atUs).some(({ kind }) => kind === 'election.elected');
+
 /** Applies the last election result that the node accepted after the snapshot. */
-function withNewLeader(node: NodeView, elected: readonly ConsoleEvent[], { nodes }: StateView): NodeView {
+function withNewLeader(
+  node: NodeView,
+  elected: readonly ConsoleEventOf<'election.elected'>[],
+  { nodes }: StateView,
+): NodeView {
   const event = elected.findLast((one) => one.node === node.id);
   if (event === undefined) return node;
   return {

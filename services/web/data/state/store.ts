@@ -173,8 +173,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       updateDisplay(nowMs);
   }
 
-  function reportChange({ text, tone, label, atUs }: Change, seenUs: number): void {
-    logHistory.add({ atUs: atUs ?? seenUs, topic: `change.${label}`, text, tone });
+  function reportChange({ text, tone, kind, atUs }: Change, seenUs: number): void {
+    logHistory.add({ atUs: atUs ?? seenUs, topic: `change.${kind}`, kind, text, tone });
     // A simulated run is computed ahead, so its changes are announced only when they are shown.
     if (!isSimulatedRun()) announcement.value = text;
   }
@@ -189,7 +189,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     events.add(event);
     const sentence = toLogSentence(event, nameOf);
     if (sentence === undefined) return;
-    logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
+    logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}`, kind });
   }
 
   /** Rare changes and playhead jumps are shown at once. Other numbers change only after there was time to read them. */

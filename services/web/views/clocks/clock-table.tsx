@@ -14,7 +14,7 @@ const tones = {
   synchronized: 'good',
   'catching-up': 'warn',
   'free-running': 'warn',
-  disrupted: 'bad',
+  disrupted: 'warn',
   unknown: 'plain',
   starting: 'plain',
   paused: 'bad',

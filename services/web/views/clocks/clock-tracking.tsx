@@ -254,7 +254,7 @@ function HistogramFigure({
     boundUs === null
       ? ''
       : ` The error bound is ${format.formatErrorBound(boundUs)}, ${Math.max(1, Math.round(boundUs / -fromUs))} times as wide.`;
-  const caption = `The offset estimate was wrong by up to ${format.formatTimeSpan(-fromUs)} in either direction.${boundText}`;
+  const caption = `The offset estimate was off by up to ${format.formatTimeSpan(-fromUs)} in either direction.${boundText}`;
   return (
     <figure>
       <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>

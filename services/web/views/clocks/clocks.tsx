@@ -1,15 +1,14 @@
 /** The Clocks view: the clocks' errors over time, beside a round or an exchange with its arithmetic. */
 import { useSignal } from '@preact/signals';
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
-import { spreadOf } from '../../../console/protocol/highlights.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
+import { findClockProblem, isSlewing } from '../../data/analysis/conditions.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
-import { formatShortDuration } from '../../text/format.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
 import { formatAge, Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
@@ -17,25 +16,18 @@ import { PartView } from '../part-view/part-view.tsx';
 import { useSteady } from '../part-view/use-steady.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
-import { type Correction, findCorrection, isLarge, isRefusal, lastApartUs } from './corrections.ts';
+import { type Correction, findCorrection, isLarge, lastApartUs, leaderErrorAt } from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
 import './clocks.css';
 
-/** Whether a clock is on its way to a large adjustment that it has received. */
-const isSlewing = ({ nodes }: StateView): boolean =>
-  nodes.some(
-    ({ clock }) => clock.slewing && (clock.status === 'catching-up' || Math.abs(clock.offsetUs ?? 0) > maxInSyncUs / 2),
-  );
-
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;
-  const spreadUs = spreadOf(state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)));
-  if (spreadUs > maxInSyncUs)
-    return `the clocks are ${formatShortDuration(spreadUs)} apart${isSlewing(state) ? ', but they are being corrected' : ''}`;
+  const apart = findClockProblem(state);
+  if (apart !== undefined) return apart;
   const { length } = leadersOf(state);
   if (length === 1) return undefined;
   return length === 0
-    ? 'there is no leader, so nobody corrects the clocks'
+    ? 'There is no leader, so nobody corrects the clocks'
     : `${length} leaders each correct their own followers, so the groups can drift apart`;
 }
 
@@ -64,17 +56,16 @@ export function Clocks() {
 
 /** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
 function describeContext(correction: Correction, state: StateView, apartUs: number): string {
-  if (isRefusal(correction)) return '';
+  if (correction.kind === 'refusal') return '';
   if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
-  if (isLarge(correction))
-    return `No later correction was as large.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`;
-  const then = store.snapshots.at(correction.event.trueUs)?.state ?? state;
-  if (isSlewing(then))
-    return 'A clock was still slewing. A node counts its unfinished slew as done, so little was left to correct.';
-  if ([then, state].some(({ spreadUs }) => (spreadUs ?? 0) > maxInSyncUs)) return '';
-  return 'The clocks are in sync, so there is almost nothing to correct. Scramble the clocks to see a large correction.';
+  const then = store.snapshots.at(correction.event.trueUs - 1)?.state ?? state;
+  if (isSlewing(then)) return 'A clock was still slewing, and the adjustment counts that slew as done.';
+  if (isLarge(correction) || [then, state].some(({ spreadUs }) => (spreadUs ?? 0) > maxInSyncUs)) return '';
+  return 'The clocks are in sync, so there is almost nothing to correct.';
 }
 
+/** With more clocks the page scrolls, because their labels would cover each other. */
+const maxRowsOnScreen = 10;
 /** Several periods of every algorithm. */
 const recentUs = 15_000_000;
 
@@ -106,23 +97,26 @@ function LastCorrection({ state }: { readonly state: StateView }) {
       next.choice !== shown.choice ||
       shown.correction === undefined ||
       shown.correction.event.trueUs < apartUs ||
-      isRefusal(shown.correction) ||
-      (next.correction !== undefined && isRefusal(next.correction)) ||
+      shown.correction.kind === 'refusal' ||
+      next.correction?.kind === 'refusal' ||
       (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
   );
   const all = clocks.value.flatMap(({ id, hue }) =>
     state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
   );
-  const { subject, outcome, picture, working, key } =
-    (correction && explainCorrection(correction, all)) ??
+  const isCurrentRound = correction?.kind === 'round' && correction.event.trueUs >= apartUs;
+  const leaderErrorUs = isCurrentRound ? leaderErrorAt(store, correction.event) : undefined;
+  const { subject, outcome, sentence, picture, working, key } =
+    (correction && explainCorrection(correction, all, leaderErrorUs)) ??
     explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
+  const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
   const title =
     correction === undefined ? outcome : `${subject}, ${formatAge(atUs - correction.event.trueUs)}: ${outcome}`;
   return (
     <Picture
       name="round"
       title={title}
-      sentence={correction && describeContext(correction, state, apartUs)}
+      sentence={sentence ?? (correction && describeContext(correction, state, apartUs))}
       button={
         other !== algorithm && (
           <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>
@@ -131,18 +125,18 @@ function LastCorrection({ state }: { readonly state: StateView }) {
         )
       }
     >
-      <div class="drawing" ref={box}>
+      <div class={`drawing ${rows > maxRowsOnScreen ? 'is-tall' : ''}`} style={{ '--rows': rows }} ref={box}>
         {picture.kind === 'diagram' ? (
           <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} />
         ) : (
           <LessonPicture picture={picture} label={title} />
         )}
       </div>
-      <p class={`arithmetic of-${picture.kind}`}>
+      <ul class={`arithmetic of-${picture.kind}`}>
         {working.map((line) => (
-          <span key={line}>{line}</span>
+          <li key={line}>{line}</li>
         ))}
-      </p>
+      </ul>
       <p class="key">{key}</p>
     </Picture>
   );

@@ -1,72 +1,65 @@
 /** Finds the correction of clocks that the Clocks view explains. Times are in microseconds. */
 import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
-import type { ConsoleEvent, StateView } from '../../../console/protocol/live-frames.ts';
+import { spreadOf } from '../../../console/protocol/highlights.ts';
+import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../console/protocol/live-frames.ts';
+import { type RecordedRound, roundsIn } from '../../data/analysis/rounds.ts';
 import type { Store } from '../../data/state/store.ts';
 
-/** A Berkeley round, or one node's adjustment of its own clock. */
-export interface Correction {
-  readonly event: ConsoleEvent;
-  /** The clock readings on which it is based. */
-  readonly samples: readonly ConsoleEvent[];
-  /** For Cristian's algorithm: the event that says what the last sample alone would have given. */
-  readonly compared?: ConsoleEvent | undefined;
-  /** For a Berkeley round: the leader's adjustment of its own clock. */
-  readonly adjusted?: ConsoleEvent | undefined;
-  /** The largest amount by which it moves a clock. */
-  readonly sizeUs: number;
-}
+type Adjustment = ConsoleEventOf<'cristian.read' | 'marzullo.selected' | 'program.adjusted'>;
+type Refusal = ConsoleEventOf<'berkeley.round-refused' | 'marzullo.refused'>;
+export type Sample = ConsoleEventOf<'cristian.sampled' | 'marzullo.sampled'>;
 
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-
-/** The events of each algorithm. `countOf` is the number of samples that belong to a result. */
-const eventKinds: Readonly<Record<string, { result: string; refusal?: string; countOf(event: ConsoleEvent): number }>> =
-  {
-    berkeley: {
-      result: 'berkeley.round-finished',
-      refusal: 'berkeley.round-refused',
-      countOf: ({ heard }) => Number(heard) - 1,
-    },
-    cristian: { result: 'cristian.read', countOf: ({ samples }) => Number(samples) },
-    marzullo: {
-      result: 'marzullo.selected',
-      refusal: 'marzullo.refused',
-      countOf: ({ truechimers, falsetickers }) => listOf(truechimers).length + listOf(falsetickers).length,
-    },
-    program: { result: 'program.adjusted', countOf: () => 0 },
-  };
+/** `sizeUs` is the largest amount by which it moves a clock. */
+export type Correction = { readonly sizeUs: number } & (
+  | ({ readonly kind: 'round' } & RecordedRound)
+  | { readonly kind: 'adjustment'; readonly event: Adjustment; readonly samples: readonly Sample[] }
+  | { readonly kind: 'refusal'; readonly event: Refusal }
+);
 
 /** A large correction is shown for this long, and for longer while the clocks are still apart. */
 const lookBackUs = { inSync: 30_000_000, apart: 120_000_000 };
 
 export const isLarge = (correction: Correction | undefined): boolean => (correction?.sizeUs ?? 0) > maxInSyncUs;
-export const isRefusal = ({ event }: Correction): boolean =>
-  Object.values(eventKinds).some(({ refusal }) => refusal === event.kind);
 
-/** Events of other nodes can lie between two events of one step. */
-const maxEventsBetween = 10;
+function countSamples(event: Adjustment): number {
+  if (event.kind === 'marzullo.selected') return event.truechimers.length + event.falsetickers.length;
+  return event.kind === 'cristian.read' ? event.samples : 0;
+}
 
-/** The corrections and refusals of the running nodes, oldest first. */
-function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): readonly Correction[] {
-  const kinds = eventKinds[algorithm];
-  const sampled = new Map<number, ConsoleEvent[]>();
-  return events.flatMap((event, i): readonly Correction[] => {
+/** The corrections and refusals of one algorithm, oldest first. */
+function correctionsIn(all: readonly ConsoleEvent[], algorithm: string): readonly Correction[] {
+  const events = all.filter(({ kind }) => kind.startsWith(`${algorithm}.`));
+  const rounds = new Map(roundsIn(events).map((round) => [round.event, round]));
+  const sampled = new Map<number, readonly Sample[]>();
+  return events.flatMap((event): readonly Correction[] => {
     const own = sampled.get(event.node) ?? [];
-    if (event.kind === `${algorithm}.sampled`) sampled.set(event.node, [...own, event]);
-    if (kinds === undefined || (event.kind !== kinds.result && event.kind !== kinds.refusal)) return [];
-    sampled.delete(event.node);
-    if (event.kind === kinds.refusal) return [{ event, samples: [], sizeUs: 0 }];
-    const count = kinds.countOf(event);
-    // The first samples may be older than the events.
-    if (own.length < count) return [];
-    const samples = own.slice(own.length - count);
-    const moves =
-      algorithm === 'berkeley'
-        ? [0, ...samples.map(({ offset }) => Number(offset))].map((us) => Number(event.average) - us)
-        : [Number(event.by)];
-    const [compared, adjusted] = ['cristian.compared', 'berkeley.adjusted'].map((wanted) =>
-      events.slice(i, i + maxEventsBetween).find(({ kind, node }) => kind === wanted && node === event.node),
-    );
-    return [{ event, samples, compared, adjusted, sizeUs: Math.max(...moves.map(Math.abs)) }];
+    switch (event.kind) {
+      case 'berkeley.round-finished': {
+        const { clocks } = rounds.get(event) ?? {};
+        if (clocks === undefined) return [];
+        return [
+          { kind: 'round', event, clocks, sizeUs: Math.max(...clocks.map(({ us }) => Math.abs(event.average - us))) },
+        ];
+      }
+      case 'berkeley.round-refused':
+      case 'marzullo.refused':
+        sampled.delete(event.node);
+        return [{ kind: 'refusal', event, sizeUs: 0 }];
+      case 'cristian.sampled':
+      case 'marzullo.sampled':
+        sampled.set(event.node, [...own, event]);
+        return [];
+      case 'cristian.read':
+      case 'marzullo.selected':
+      case 'program.adjusted': {
+        sampled.delete(event.node);
+        // The first samples may be older than the events.
+        const first = own.length - countSamples(event);
+        return first < 0 ? [] : [{ kind: 'adjustment', event, samples: own.slice(first), sizeUs: Math.abs(event.by) }];
+      }
+      default:
+        return [];
+    }
   });
 }
 
@@ -101,7 +94,7 @@ export function findCorrection(
     nodes.some(({ id, up }) => id === event.node && up),
   );
   const last = all.at(-1);
-  if (last === undefined || (isRefusal(last) && algorithm === 'berkeley')) return last;
+  if (last === undefined || last.event.kind === 'berkeley.round-refused') return last;
   // A large correction from before the clocks last moved apart, or before a switch, does not explain the present.
   const large = isLast ? [] : all.filter((one) => isLarge(one) && one.event.trueUs >= fromUs);
   // The corrections that follow one fault come within a few periods.
@@ -112,4 +105,26 @@ export function findCorrection(
     all.findLast(({ event }) => event.node === preferred && event.trueUs > last.event.trueUs - 5_000_000) ??
     last
   );
+}
+
+/** A leader can put off a fast slew until the next round. */
+const maxSlewDelayUs = 5_000_000;
+
+/**
+ * The error of the leader's clock just before a round. It is `undefined` if the page has no such value, or if that clock
+ * had a slew to finish: the offsets then refer to the end of the slew.
+ */
+export function leaderErrorAt(
+  { events, curves, hello }: Pick<Store, 'events' | 'curves' | 'hello'>,
+  { node, trueUs }: RecordedRound['event'],
+): number | undefined {
+  const own = events.between(trueUs - maxSlewDelayUs, trueUs - 1).filter((event) => event.node === node);
+  if (own.some((e) => e.kind === 'berkeley.adjusted' && e.how === 'slew' && Math.abs(e.by) > maxInSyncUs))
+    return undefined;
+  const jumpUs = own.findLast(({ kind }) => kind === 'clock.fault')?.trueUs ?? 0;
+  const column = hello.peek()?.cluster.findIndex(({ id }) => id === node) ?? -1;
+  const errorsUs = curves
+    .between(Math.max(jumpUs + 1, trueUs - 1_000_000), trueUs - 1)
+    .flatMap(({ points }) => points[column]?.errorUs ?? []);
+  return errorsUs.length > 1 && spreadOf(errorsUs) < 1_000 ? errorsUs.at(-1) : undefined;
 }

@@ -9,7 +9,7 @@ import { findLeaderProblem } from '../../data/analysis/conditions.ts';
 import { killCommand } from '../../data/control/commands.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
-import { messageNameOf, withMessageNames } from '../../text/algorithms.ts';
+import { messageNameOf, rewordFinding } from '../../text/algorithms.ts';
 import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
@@ -41,7 +41,7 @@ export function Elections() {
       <Picture
         name="leaders"
         title={`${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`}
-        sentence="A bar shows who led. It is red while two nodes led at once; a short time is no violation. A paused or unreachable leader still believes that it leads."
+        sentence="A bar shows who led."
         button={
           <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
             Kill the leader
@@ -68,18 +68,20 @@ function Counts({ state }: { readonly state: StateView }) {
     );
   const { cause, isViolated } = last.verdict;
   const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
-  const sentences = [
-    `Started by ${formatAll(last.initiators)}.`,
-    last.late > 0 && `Not counted: ${pluralise(last.late, 'late message')} of an earlier election.`,
-    isViolated && cause && `The formula does not apply, because ${withMessageNames(cause.description)}.`,
-  ];
+  const starters = last.initiators.length > 4 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
+  const sentence =
+    isViolated && cause
+      ? `The formula does not apply, because ${rewordFinding(cause.description)}.`
+      : `Started by ${starters}.`;
+  // The textbook's formula is the upper limit. The lower limit matters only if the count is below it.
+  const { least, most } = last.expected;
+  const theory =
+    most !== null && least < most && last.delivered >= least
+      ? `at most ${formatCount(most)}`
+      : formatLimits(last.expected);
   const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message was' : 'messages were'} delivered`;
   return (
-    <Picture
-      name="counts"
-      title={hasTheory ? `${delivered}; theory says ${formatLimits(last.expected)}` : delivered}
-      sentence={sentences.filter(Boolean).join(' ')}
-    >
+    <Picture name="counts" title={hasTheory ? `${delivered}; theory says ${theory}` : delivered} sentence={sentence}>
       <div class="drawing messages">
         <table>
           <thead>
@@ -103,6 +105,7 @@ function Counts({ state }: { readonly state: StateView }) {
           </tbody>
         </table>
       </div>
+      {last.late > 0 && <p class="key">Not counted: {pluralise(last.late, 'late message')} of an earlier election.</p>}
     </Picture>
   );
 }
@@ -112,7 +115,8 @@ function RecentElections() {
   const wallUs = store.hello.value?.wallUs ?? 0;
   const wins = store.events
     .between(0, useInstant())
-    .filter(({ kind, leader, node }) => kind === 'election.elected' && leader === node);
+    .filter((event) => event.kind === 'election.elected')
+    .filter(({ leader, node }) => leader === node);
   return (
     <section class="panel" aria-labelledby="held-title">
       <h2 id="held-title">Recent elections</h2>
@@ -124,7 +128,7 @@ function RecentElections() {
             <li key={event.seq}>
               <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes())}</time>
               <span class="text">
-                {nameOf(event.node)} won, <Term name="term" /> {(event.term as { readonly number: number }).number}
+                {nameOf(event.node)} won, <Term name="term" /> {event.term.number}
               </span>
               <button
                 type="button"

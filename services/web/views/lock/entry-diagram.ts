@@ -94,7 +94,7 @@ function describeMessages(messages: readonly Message[]): string {
     : `${pluralise(delivered.length, 'message')}: ${formatAll(names)}`;
 }
 
-const eventTexts: Readonly<Record<string, string>> = {
+const eventTexts: Readonly<Partial<Record<ConsoleEvent['kind'], string>>> = {
   'mutex.regenerated': 'creates a token',
   'mutex.reclaimed': 'takes the lock back',
   'mutex.lapsed': 'lease expires',
@@ -190,12 +190,12 @@ export function describeEntry(
   return `${entered}. ${isOwn ? 'Its entry took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
 }
 
-/** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. `age` is a text such as `3 s ago`. */
-export function describeRecovery(event: ConsoleEvent, nameOf: (id: unknown) => string, age: string): string {
-  const { kind, node, instead } = event;
+/** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. */
+export function describeRecovery(event: ConsoleEvent, nameOf: (id: unknown) => string): string {
+  const { kind, node } = event;
   const { brief, reason } = toWebSentence(event, nameOf) ?? {};
-  if (kind === 'mutex.reclaimed') return `${brief} ${age}: ${reason}.`;
-  return instead === null
-    ? `The lock began without a token, so ${nameOf(node)} created the first one ${age}.`
-    : `No node that answered had the token, so ${nameOf(node)} created a new one ${age}.`;
+  if (kind !== 'mutex.regenerated') return `${brief}: ${reason}.`;
+  return event.instead === null
+    ? `The lock began without a token, so ${nameOf(node)} created the first one.`
+    : `No node that answered had the token, so ${nameOf(node)} created a new one.`;
 }

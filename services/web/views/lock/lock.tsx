@@ -8,8 +8,9 @@ import { Explained, Term } from '../../components/widgets/term.tsx';
 import { enterCommand } from '../../data/control/commands.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
-import { describeRule, findAlgorithm } from '../../text/algorithms.ts';
+import { describeRule } from '../../text/algorithms.ts';
 import { formatCount } from '../../text/format.ts';
+import { KeyItem } from '../overview/key.tsx';
 import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
@@ -89,8 +90,14 @@ function LockPictures({
   const entries = allEntries.filter(({ endUs }) => endUs > switchUs);
   // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
   const changeUs = Math.max(switchUs, store.highlights.changes.at(nowUs)?.fromUs ?? 0);
-  const hasMessages = (entry: Entry): boolean =>
-    entry.requestUs > switchUs && messagesOf(store, entry, { entries }, nowUs).length > 0;
+  const isCoordinator = (id: number, atUs: number): boolean =>
+    hasCoordinator(algorithm) && store.lanes.at(id, 'leads', atUs) !== undefined;
+  // When the view has just opened, the messages have not reached the page yet.
+  const hasMessages = (entry: Entry | undefined): boolean =>
+    entry !== undefined &&
+    entry.requestUs > switchUs &&
+    !isCoordinator(entry.node, entry.enterUs) &&
+    (!knowsMessagesOf(store, entry) || messagesOf(store, entry, { entries }, nowUs).length > 0);
   const scene = useSteady(
     nowUs,
     (isExact) =>
@@ -98,23 +105,20 @@ function LockPictures({
         ? undefined
         : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
       presentScene(entries, nowUs, isByTimestamp),
-    (next, shown) => shown.atUs < changeUs || isWorthInterrupting(next, shown),
+    (next, shown) =>
+      shown.atUs < changeUs ||
+      isWorthInterrupting(next, shown) ||
+      (shown.inside.length < 2 && !hasMessages(shown.subject) && hasMessages(next.subject)),
   );
   const members = state.nodes.filter(({ role }) => role === 'member');
-  const coordinators = members
-    .map(({ id }) => id)
-    .filter((id) => hasCoordinator(algorithm) && store.lanes.at(id, 'leads', scene.atUs) !== undefined);
+  const coordinators = members.map(({ id }) => id).filter((id) => isCoordinator(id, scene.atUs));
   const title = describeScene(scene, nameOf);
   return (
     <>
       <Picture
         name="queue"
         title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
-        sentence={
-          nowUs - switchUs < maxNewsAgeUs
-            ? `Now the cluster runs ${describeRule(algorithm)} Press “Let all ask at once” to see it.`
-            : describeRule(algorithm)
-        }
+        sentence={describeRule(algorithm)}
         button={
           <CommandButton
             commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}
@@ -125,12 +129,6 @@ function LockPictures({
         }
       >
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
-        {!isByTimestamp && scene.entries.some(({ token }) => token !== '') && (
-          <p class="key">
-            A fencing token with lower numbers can be the newer one: after a change of leader, a switch or a restart of
-            the lock.
-          </p>
-        )}
       </Picture>
       {scene.subject === undefined || scene.subject.requestUs < switchUs ? (
         <Picture
@@ -155,17 +153,8 @@ function LockPictures({
   );
 }
 
-/** A switch and a recovery are mentioned for this long. */
+/** A switch is mentioned for this long. */
 const maxNewsAgeUs = 60_000_000;
-
-/** Where the token came from, or how the lock recovered from a crash, is rarely part of the entry that is drawn. */
-function describeLastRecovery(nowUs: number): string | undefined {
-  const algorithm = store.shown.value?.mutex?.algorithm;
-  const hasToken = Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');
-  const kind = hasToken ? 'mutex.regenerated' : hasCoordinator(algorithm) ? 'mutex.reclaimed' : undefined;
-  const last = store.events.between(nowUs - maxNewsAgeUs, nowUs).findLast((event) => event.kind === kind);
-  return last && describeRecovery(last, nameOf, formatAge(nowUs - last.trueUs));
-}
 
 interface EntryProps {
   readonly scene: Scene;
@@ -183,25 +172,23 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
   const diagram = useMemo(() => current, [JSON.stringify(current)]);
   const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
   const title = describeEntry(subject, nameOf(subject.node), messages, nowUs);
+  const recovery = store.events
+    .between(subject.requestUs, Math.min(subject.endUs, nowUs))
+    .findLast(({ kind }) => kind === 'mutex.regenerated' || kind === 'mutex.reclaimed');
+  const sentence =
+    recovery === undefined
+      ? coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'
+      : describeRecovery(recovery, nameOf);
   return (
-    <Picture
-      name="entry"
-      title={title}
-      sentence={
-        [
-          describeLastRecovery(nowUs),
-          coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.',
-        ]
-          .filter(Boolean)
-          .join(' ') || undefined
-      }
-    >
+    <Picture name="entry" title={title} sentence={sentence}>
       <div class="drawing" style={{ '--lanes': lanes.length }}>
-        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} showsEnd={false} />
+        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 12 : 14} showsEnd={false} />
       </div>
       <p class="key">
-        Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
-        is not part of this entry; not all of those are drawn. A dashed arrow did not arrive, and is not counted.
+        <span>time → (not to scale)</span>
+        {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waits" />}
+        {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="for another entry" />}
+        {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
       </p>
     </Picture>
   );

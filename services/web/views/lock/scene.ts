@@ -61,14 +61,15 @@ export function entriesUpTo(
     const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
       const request = events
         .between(requestUs, requestUs)
-        .find(({ node, kind }) => node === id && kind === 'mutex.requested');
+        .filter((event) => event.kind === 'mutex.requested')
+        .find(({ node }) => node === id);
       return {
         node: id,
         requestUs,
         enterUs,
         endUs: known(endUs),
         isCutShort: endUs <= nowUs && wentDown(lanes, id, endUs),
-        timestamp: request && Number(request.timestamp),
+        timestamp: request?.timestamp,
         token,
       };
     };

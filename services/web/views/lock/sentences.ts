@@ -45,7 +45,7 @@ export function lockProblemOf(
   const overlaps = (a: Entry): boolean =>
     entries.some((b) => b.node !== a.node && b.enterUs < a.enterUs && a.enterUs < b.endUs);
   if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
-    return 'both sides of the partition enter, and two nodes have been inside at once';
+    return 'Both sides of the partition enter, and two nodes have been inside at once';
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
   if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
     return `${namesOf(inside, nameOf)} has not left the critical section`;
@@ -55,7 +55,7 @@ export function lockProblemOf(
       ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
     );
     if (needed.length > 0)
-      return `nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
+      return `Nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
     const deadlock = findDeadlock(state, sinceUs, nowUs);
     if (deadlock !== undefined) return deadlock;
     const lastUs = Math.max(
@@ -65,7 +65,7 @@ export function lockProblemOf(
         .filter(hasEnded)
         .map(({ endUs }) => endUs),
     );
-    return `nodes wait, but nobody has entered for ${formatRoughDuration(nowUs - lastUs)}`;
+    return `Nodes wait, but nobody has entered for ${formatRoughDuration(nowUs - lastUs)}`;
   }
   return findLongWait(state, sinceUs, nowUs);
 }

@@ -77,15 +77,6 @@ export function clockCurvesOf(
 export const firstErrorsOf = (samples: readonly ClockSample[]): ClockSample['errorsUs'] =>
   (samples[0]?.errorsUs ?? []).map((_, i) => samples.find(({ errorsUs }) => errorsUs[i] != null)?.errorsUs[i] ?? null);
 
-/** Whether the clocks in these columns have met away from their average, as they can after a slow start. */
-export function missesAverage({ samples, togetherUs }: ConvergenceView, columns: readonly number[]): boolean {
-  const [beforeUs = 0, afterUs = 0] = [firstErrorsOf(samples), firstErrorsOf(samples.toReversed())].map((errorsUs) => {
-    const known = columns.flatMap((i) => errorsUs[i] ?? []);
-    return known.reduce((sum, us) => sum + us, 0) / known.length;
-  });
-  return togetherUs !== null && Math.abs(afterUs - beforeUs) > maxInSyncUs / 2;
-}
-
 /** Moves sorted positions apart until neighbours are `distance` apart, and keeps them between `min` and `max`. */
 export function spreadOut(positions: readonly number[], distance: number, min: number, max: number): readonly number[] {
   const moved: number[] = [];

@@ -8,18 +8,12 @@ import { describeChange } from '../../../console/protocol/changes.ts';
 import { type ChangeView, type ConvergenceView, isScramble, spreadOf } from '../../../console/protocol/highlights.ts';
 import { niceStep } from '../../components/spacetime/scale.ts';
 import { type Size, useSize } from '../../components/widgets/use-size.ts';
+import { findClockProblem } from '../../data/analysis/conditions.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatRoughDuration, formatShortDuration, formatShortOffset } from '../../text/format.ts';
-import {
-  type ClockCurves,
-  clockCurvesOf,
-  firstErrorsOf,
-  missesAverage,
-  recentSamples,
-  spreadOut,
-} from './clock-curves.ts';
+import { type ClockCurves, clockCurvesOf, firstErrorsOf, recentSamples, spreadOut } from './clock-curves.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 /** The difference of the chart's rounded labels. */
@@ -38,24 +32,12 @@ function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: n
   return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
 }
 
-/** Says why Berkeley's clocks do not meet at the average of the chart's labels. */
-function qualifyAverage(convergence: ConvergenceView): string {
-  if (convergence.nodes.length === 1)
-    return 'It can leave out a clock that is far from the others. A device follows the leader’s clock.';
-  const members = store.hello.value?.cluster.flatMap(({ role }, i) => (role === 'member' ? i : [])) ?? [];
-  return missesAverage(convergence, members)
-    ? 'Here they missed it: the leader read some clocks inexactly or too late, or left them out.'
-    : '';
-}
-
 /** The chart can show the work of an algorithm that no longer runs. */
 function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
   const drawn = store.setups.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
-  if (name === 'berkeley' && drawn === name && convergence !== undefined)
-    return `${describeRule(name)} ${qualifyAverage(convergence)}`.trimEnd();
   if (name === undefined || name === 'program' || drawn === name) return describeRule(name);
-  const past = drawn === undefined ? '' : `That was with ${titleOf(drawn)}. `;
-  return `${past}Now the cluster runs ${describeRule(name)} Scramble the clocks to see it.`;
+  const past = drawn === undefined ? '' : `That was ${titleOf(drawn)}. `;
+  return `${past}Scramble the clocks to see ${titleOf(name)}.`;
 }
 
 export function ClockPicture() {
@@ -69,13 +51,10 @@ export function ClockPicture() {
   };
   const curves = convergence && clockCurvesOf(convergence, now, (fromUs, toUs) => recentSamples(store, fromUs, toUs));
   const spreadUs = spreadOf(now.errorsUs);
-  const spread = formatShortDuration(spreadUs);
   const title =
     now.errorsUs.filter((us) => us !== null).length < 2
       ? 'Fewer than two clocks are running'
-      : spreadUs > maxInSyncUs
-        ? `The clocks disagree: they are ${spread} apart`
-        : `The clocks agree within ${spread}`;
+      : ((state && findClockProblem(state)) ?? `The clocks agree within ${formatShortDuration(spreadUs)}`);
   const isScrambled = isScramble(convergence) && spreadUs > maxInSyncUs;
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
@@ -84,7 +63,7 @@ export function ClockPicture() {
     <Picture
       name="clocks"
       title={title}
-      sentence={`${convergence && curves ? describePast(convergence, curves, atUs) : ''} ${rule}`}
+      sentence={convergence && curves && describePast(convergence, curves, atUs)}
       button={
         <CommandButton
           commands={state?.leader && !isScrambled ? [scrambleCommand] : []}
@@ -109,6 +88,7 @@ export function ClockPicture() {
           />
         )}
       </div>
+      <p class="key">{rule}</p>
     </Picture>
   );
 }
@@ -168,7 +148,7 @@ function Chart({
       lines.map(({ label }) => label),
       fontSize,
     ) + 16;
-  const right = width - widthOf(ticks.map(formatShortOffset), 11) - 8;
+  const right = width - widthOf(ticks.map(formatShortOffset), 12) - 8;
   const xOf = (position: number): number => Math.round(left + position * (right - left));
   const yOf = (us: number): number => Math.round(2 * (bottom - ((us - low) / (high - low)) * (bottom - top))) / 2;
 

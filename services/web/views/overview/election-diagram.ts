@@ -79,7 +79,7 @@ export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string
 
 function causeOf({ reason: { kind }, suspicion }: ElectionStart): string {
   if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
-  return kind === 'no-leader' ? 'no leader' : kind === 'lower-leader' ? 'lower leader' : 'begins';
+  return kind === 'no-leader' ? 'no leader' : kind === 'lower-leader' ? 'higher id than leader' : 'calls election';
 }
 
 /** A node that sends or wins without a cause at that instant has waited for a timer. */
@@ -137,7 +137,7 @@ export function electionDiagramOf(
     ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: state } as const]),
     ...(toUs === null
       ? []
-      : [{ node, atUs: toUs, kind: 'step', text: isSilent(state) ? 'resumes' : 'starts' } as const]),
+      : [{ node, atUs: toUs, kind: 'step', text: isSilent(state) ? 'resumes' : 'starts up' } as const]),
   ]);
   const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
   const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
@@ -212,32 +212,14 @@ const markPhrases: Readonly<Record<string, readonly [one: string, several: strin
   paused: ['is paused', 'are paused'],
   unreachable: ['becomes unreachable', 'become unreachable'],
   'late message': ['gets a message of an earlier election', 'get a message of an earlier election'],
-  starts: ['is switched on', 'are switched on'],
+  'starts up': ['is switched on', 'are switched on'],
   resumes: ['answers again', 'answer again'],
   'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
   'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
   'no leader': ['knows no leader', 'know no leader'],
-  'lower leader': ['has a higher id than the leader', 'have a higher id than the leader'],
-  begins: ['begins an election', 'begin an election'],
+  'higher id than leader': ['has a higher id than the leader', 'have a higher id than the leader'],
+  'calls election': ['begins an election', 'begin an election'],
 };
-
-/** The marks whose text is too short for a new reader. */
-const explainedMarks = [
-  'no heartbeat',
-  'no connection',
-  'no leader',
-  'lower leader',
-  'begins',
-  'late message',
-  'starts',
-];
-
-/** Explains the marks that a diagram has, such as `“no leader”: the node knows no leader.` */
-export const keyOf = ({ marks }: StepDiagram): string =>
-  explainedMarks
-    .filter((label) => marks.some(({ text }) => text === label))
-    .map((label) => `“${label}”: the node ${markPhrases[label]?.[0]}.`)
-    .join(' ');
 
 /** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
 export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): string {

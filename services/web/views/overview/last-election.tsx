@@ -16,10 +16,10 @@ import {
   electionDiagramOf,
   electionUpTo,
   isStartUp,
-  keyOf,
   selectMessages,
   winsOf,
 } from './election-diagram.ts';
+import { KeyItem } from './key.tsx';
 import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 /** Long enough to read the sentence of a step. */
@@ -56,9 +56,6 @@ export function LastElection() {
       >
         <p class="waiting">
           <strong>Kill the leader, and the election is drawn here.</strong>
-          <br />
-          {election.starts.length > 1 &&
-            'At the start, several nodes held an election at once, so their messages are hard to follow.'}
         </p>
       </Picture>
     );
@@ -80,7 +77,7 @@ function describeAlgorithm({ algorithm, mode }: ElectionSteps): string {
   const { election: now = algorithm, mode: modeNow = mode } = store.shown.value?.setup ?? {};
   if (now === algorithm && modeNow === mode) return describeRule(algorithm, mode);
   const name = (one: string, itsMode: string): string => `${titleOf(one)}${itsMode === 'safe' ? ' in safe mode' : ''}`;
-  return `This election used ${name(algorithm, mode)}. Now: ${name(now, modeNow)}. Kill the leader to see it.`;
+  return `That was ${name(algorithm, mode)}. Kill the leader to see ${name(now, modeNow)}.`;
 }
 
 function headingOf(election: ElectionSteps, atUs: number): string {
@@ -95,7 +92,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   /** The number of steps shown during slow playback. */
   const played = useSignal<number | undefined>(undefined);
   const members = clocks.value.filter(({ role }) => role === 'member');
-  const fontSize = members.length > 7 ? 11 : 13;
+  const fontSize = members.length > 7 ? 12 : 13;
   const { diagram, steps, note, scrolls } = useMemo(() => {
     const lanes = members.map(({ id, name, hue }) => ({ id, label: `${id} ${name}`, hue }));
     const freeWidth = width - namesWidthOf(lanes, fontSize);
@@ -131,7 +128,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
       sentence={
         <span role="status">
           {step === undefined ? (
-            `${describeAlgorithm(election)} ${note}`
+            describeAlgorithm(election)
           ) : (
             <strong>{`Step ${count} of ${steps.length}: ${describeStep(step, nameOf)}`}</strong>
           )}
@@ -158,9 +155,10 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
         </div>
       </div>
       <p class="key">
-        {scrolls && <strong>Scroll to the right for the later steps. </strong>}
-        Time runs to the right, not to scale; messages that crossed are drawn in turn. An arrow has its sender’s colour.
-        A dashed arrow did not arrive in time. {keyOf(diagram)}
+        <span>time → (not to scale)</span>
+        {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
+        {note && <span>{note}</span>}
+        {scrolls && <strong>Scroll right for more.</strong>}
       </p>
     </Picture>
   );

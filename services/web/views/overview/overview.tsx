@@ -1,6 +1,5 @@
 /** The Overview: three pictures, and one line each for the lock and the verdicts. */
 import type { ComponentChildren } from 'preact';
-import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
 import { Notices } from '../../components/operate/notices.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { simulatorApi } from '../../data/connection/api.ts';
@@ -103,7 +102,7 @@ function Summary() {
       <p class={verdicts.tone}>
         <Icon />
         <button type="button" onClick={() => openView('verdicts')}>
-          {`${verdicts.text} ${describeCheckDelay(state)}`.trimEnd()}
+          {verdicts.text}
         </button>
       </p>
     </div>

@@ -4,7 +4,7 @@ import { type Problem, problemsOf, type Severity, worstOf } from '../../../../sh
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { findOverlap, holdersOf } from '../../data/analysis/conditions.ts';
-import { describePast, subjectOf } from '../../text/problems.ts';
+import { describeOngoing, describePast } from '../../text/problems.ts';
 
 export interface SummaryLine {
   readonly text: string;
@@ -23,31 +23,22 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }
 
-/** Says first what is true now, and then what went wrong earlier. It is also the title of the Verdicts view. */
-export function verdictLineOf({ verdicts }: Pick<StateView, 'verdicts'>): SummaryLine {
+/** The result of the last check, and any earlier violation that no fault explains. It is also the title of the Verdicts view. */
+export function verdictLineOf({ verdicts, checkDelayUs }: Pick<StateView, 'verdicts' | 'checkDelayUs'>): SummaryLine {
   if (verdicts.length === 0) return { text: 'No invariant has been checked yet.', tone: 'plain' };
   const problems = problemsOf(verdicts);
   const having = (time: Problem['when']): readonly Problem[] => problems.filter(({ when }) => when === time);
   const [now, earlier, undecided] = [having('now'), having('earlier'), having('undecided')];
-  // A violation that is over and explained is left out while another goes on.
-  const past = earlier.filter(
-    ({ verdict, severity }) => verdict === earlier[0]?.verdict && (now.length === 0 || severity !== 'good'),
-  );
+  const hold = checkDelayUs > 0 ? `held ${checkDelayUs / 1e6} s ago` : 'hold';
+  const past = earlier.filter(({ verdict, severity }) => verdict === earlier[0]?.verdict && severity !== 'good');
   const present =
     now.length > 0
-      ? describePresent(now)
+      ? describeOngoing(now, { checkDelayUs })
       : undecided.length > 0
-        ? `${undecided.length} of ${verdicts.length} invariants cannot be decided, and the rest hold now.`
-        : `All ${verdicts.length} invariants hold now.`;
+        ? `${undecided.length} of ${verdicts.length} invariants cannot be decided, and the rest ${hold}.`
+        : `All ${verdicts.length} invariants ${hold}.`;
   return {
     text: past.length === 0 ? present : `${present} ${describePast(past)}.`,
     tone: worstOf(problems.map(({ severity }) => severity)),
   };
-}
-
-function describePresent(problems: readonly Problem[]): string {
-  const bugs = problems.filter(({ verdict }) => verdict === 'bug');
-  if (bugs.length > 0) return `${subjectOf(bugs, 'is', 'are')} violated by a bug.`;
-  const reason = problems[0]?.verdict === 'inconclusive' ? 'and this may be a bug' : 'as expected after a fault';
-  return `${subjectOf(problems, 'does', 'do')} not hold now, ${reason}.`;
 }

@@ -22,20 +22,20 @@ export function timeLeft(
   const { timeoutUs, overdue } = store.highlights;
   if (timeoutUs === null || !follower.up || follower.id === leader.id) return undefined;
   const near = store.events.between(atUs - maxTimeouts * timeoutUs, atUs + maxTimeouts * timeoutUs);
-  const own = near.filter(({ node, peer }) => node === follower.id && peer === leader.id);
-  const suspicion = own.find(
-    ({ kind, trueUs, silent }) => kind === 'heartbeat.suspected' && trueUs > atUs && trueUs - Number(silent) <= atUs,
-  );
+  const own = near.filter((event) => event.node === follower.id && 'peer' in event && event.peer === leader.id);
+  const suspicion = own
+    .filter((event) => event.kind === 'heartbeat.suspected')
+    .find(({ trueUs, silent }) => trueUs > atUs && trueUs - silent <= atUs);
   if (suspicion !== undefined) {
-    const silentUs = Number(suspicion.silent);
+    const silentUs = suspicion.silent;
     return (
       1 - (atUs - suspicion.trueUs + silentUs) / (suspicion.why === 'missed' ? silentUs : Math.max(silentUs, timeoutUs))
     );
   }
-  const link = near.findLast(
-    ({ kind, node, trueUs }) => kind === 'link.shaped' && node === leader.id && trueUs <= atUs,
-  );
-  const receivers = link?.verb === 'partition' || link?.verb === 'cut' ? (link.to as readonly number[]) : undefined;
+  const link = near
+    .filter((event) => event.kind === 'link.shaped')
+    .findLast(({ node, trueUs }) => node === leader.id && trueUs <= atUs);
+  const receivers = link?.verb === 'partition' ? link.to : undefined;
   const isCut =
     receivers !== undefined && (receivers.length === 0 || receivers.includes(follower.id)) && link?.how === '';
   const stoppedUs = leader.up

@@ -1,5 +1,5 @@
 /**
- * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections. Overlaps are red.
+ * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections.
  */
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
@@ -9,8 +9,11 @@ import type { Bar, BarKind } from '../../data/history/lanes.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
+import { KeyItem } from '../overview/key.tsx';
 
 const windowUs = 60_000_000;
+/** About one pixel, in percent. */
+const minWidth = 0.12;
 
 interface BarTimelineProps {
   readonly kinds: readonly BarKind[];
@@ -36,13 +39,17 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   const rectOf = (bar: { readonly fromUs: number; readonly toUs: number }) => ({
     x: toPercent(bar.fromUs),
     y: 1,
-    width: Math.max(0.12, toPercent(bar.toUs) - toPercent(bar.fromUs)),
+    width: Math.max(minWidth, toPercent(bar.toUs) - toPercent(bar.fromUs)),
     height: 8,
   });
   const wallUs = store.hello.value?.wallUs ?? 0;
   const members = allNodes.value.filter(({ role }) => role === 'member');
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => barsOf(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
+  // Two nodes lead for a moment whenever one takes over from the other. That moment is not enlarged.
+  const drawnOverlapsOf = (bar: Bar) =>
+    overlapsOf(bar, exclusiveBars).filter((one) => exclusive !== 'leads' || rectOf(one).width > minWidth);
+  const hasTwoLeaders = exclusive === 'leads' && exclusiveBars.some((bar) => drawnOverlapsOf(bar).length > 0);
   return (
     <figure class="ribbons" aria-label="The last minute">
       {members.map(
@@ -64,7 +71,7 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
                       <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
                     </rect>
                     {bar.kind === exclusive &&
-                      overlapsOf(bar, exclusiveBars).map((overlap) => (
+                      drawnOverlapsOf(bar).map((overlap) => (
                         <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />
                       ))}
                   </g>
@@ -75,7 +82,13 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
       )}
       <figcaption>
         <span>60 s ago</span>
-        <span>30 s ago</span>
+        {hasTwoLeaders ? (
+          <span class="key">
+            <KeyItem sample="overlap" text="two leaders" />
+          </span>
+        ) : (
+          <span>30 s ago</span>
+        )}
         <span>now</span>
       </figcaption>
     </figure>

@@ -1,44 +1,52 @@
-/** Says whether anything is wrong now with one part of the cluster: its clocks, its elections or its lock. */
+/** Says whether one part of the cluster needs attention: its clocks, its elections or its lock. */
 
-import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
+import { problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import type { Part } from '../../data/history/log.ts';
-import { withMessageNames } from '../../text/algorithms.ts';
 import { describeFault } from '../../text/faults.ts';
-import { describeUnexplained } from '../../text/problems.ts';
+import { describeOngoing, describeUnexplained } from '../../text/problems.ts';
 import { sidesOf } from '../overview/leader-layout.ts';
 
 const parts: Readonly<Record<Part, { readonly name: string; readonly rules: RegExp }>> = {
   clock: { name: 'the clocks', rules: /^(?:clock|berkeley)\./ },
-  election: { name: 'the leadership', rules: /^(?:election|ring|detector)\./ },
+  election: { name: 'the elections', rules: /^(?:election|ring|detector)\./ },
   lock: { name: 'the lock', rules: /^(?:mutex|ledger)\./ },
 };
 
 export interface PartStatus {
   readonly tone: Severity;
   readonly text: string;
-  /** The part's invariants that are violated now. `earlier` are those that were, with the latest first. */
-  readonly violated: readonly Problem[];
-  readonly earlier: readonly Problem[];
+  /** Whether the Verdicts view says more. */
+  readonly hasVerdicts: boolean;
 }
 
 /**
  * `problem` is a clause for what the view itself sees. It comes first, because a checker tolerates much that a fault
  * causes, and its verdicts arrive only once a second.
  */
-export function partStatusOf({ verdicts }: Pick<StateView, 'verdicts'>, part: Part, problem?: string): PartStatus {
+export function partStatusOf(
+  state: Pick<StateView, 'verdicts' | 'checkDelayUs'>,
+  part: Part,
+  problem?: string,
+): PartStatus {
   const { name, rules } = parts[part];
-  const problems = problemsOf(verdicts.filter(({ rule }) => rules.test(rule)));
-  const violated = problems.filter(({ when }) => when === 'now');
-  const wrong = problem ?? violated[0]?.finding;
-  const present = wrong === undefined ? `Nothing is wrong with ${name} now.` : `Wrong now: ${wrong}.`;
-  return {
-    tone: worstOf([problem === undefined ? 'good' : 'bad', ...problems.map(({ severity }) => severity)]),
-    text: withMessageNames(`${present} ${describeUnexplained(problems)}`.trimEnd()),
-    violated,
-    earlier: problems.filter(({ when }) => when === 'earlier').sort((a, b) => (b.of.lastUs ?? 0) - (a.of.lastUs ?? 0)),
-  };
+  // Every view shows a bug. Two leaders are the cause of what a view sees in its own part.
+  const problems = problemsOf(state.verdicts).filter(
+    ({ verdict, severity, of: { rule } }) =>
+      severity !== 'good' &&
+      (verdict === 'bug' || rules.test(rule) || (rule === 'election.one-leader' && problem !== undefined)),
+  );
+  const ongoing = problems.filter(
+    ({ when, verdict }) => when === 'now' && (problem === undefined || verdict === 'bug'),
+  );
+  const tone = worstOf([problem === undefined ? 'good' : 'warn', ...problems.map(({ severity }) => severity)]);
+  const sentences = [
+    tone === 'good' || tone === 'plain' ? `No problem with ${name}.` : problem && `${problem}.`,
+    describeOngoing(ongoing, state),
+    ongoing[0]?.verdict !== 'bug' && describeUnexplained(problems),
+  ];
+  return { tone, text: sentences.filter(Boolean).join(' '), hasVerdicts: problems.length > 0 };
 }
 
 /** The nodes that do not run and the active faults, as sentences. */

@@ -1,19 +1,16 @@
 /**
- * The form that Clocks, Elections and Lock share: a line that says whether anything is wrong now, pictures that fill
+ * The form that Clocks, Elections and Lock share: a line that says whether anything needs attention, pictures that fill
  * the window, and details that open below them.
  */
 
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { splitByStanding } from '../../../../shared/checkers/standing.ts';
-import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import type { Part } from '../../data/history/log.ts';
 import { openView, store } from '../../data/state/model.ts';
-import { formatAge, useCoarseInstant } from '../overview/picture.tsx';
 import { EventLog } from './event-log.tsx';
-import { describeFaults, type PartStatus, partStatusOf } from './part-status.ts';
+import { describeFaults, partStatusOf } from './part-status.ts';
 import './part-view.css';
 
 interface Props {
@@ -58,34 +55,20 @@ export function PartView({ part, problem, summary, details, children }: Props) {
   );
 }
 
-function describeVerdicts({ violated, earlier }: PartStatus, atUs: number): string | undefined {
-  const [first, ...others] = violated.length > 0 ? violated : earlier;
-  if (first === undefined) return undefined;
-  const rules = others.length === 0 ? first.of.rule : `${first.of.rule} and ${others.length} more`;
-  if (violated.length > 0) return `Violated now: ${rules}`;
-  return `Last violated ${first.of.lastUs === undefined ? 'earlier' : formatAge(atUs - first.of.lastUs)}: ${first.of.rule}`;
-}
-
 function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
-  const atUs = useCoarseInstant();
   const state = store.shown.value;
   if (state === undefined) return null;
-  const status = partStatusOf(state, part, problem);
-  const { tone } = status;
+  const { tone, text, hasVerdicts } = partStatusOf(state, part, problem);
   const Icon = statusIcons[tone];
-  const verdicts = describeVerdicts(status, atUs);
-  // The checkers give clocks and elections time to recover. An overlap in the critical section is a violation at once.
-  const isTolerated = problem !== undefined && part !== 'lock' && splitByStanding(state.verdicts).wrongNow.length === 0;
   return (
     <div class={`part-status ${tone}`}>
       <p>
-        <Icon /> <strong>{status.text}</strong> {describeFaults(state)}
-        {isTolerated && ' The invariants allow time for this.'}
-        {status.violated.length > 0 && ` ${describeCheckDelay(state)}`}
+        <Icon /> <strong>{text}</strong>{' '}
+        <span class={state.nodes.every(({ up }) => up) ? '' : 'has-absent'}>{describeFaults(state)}</span>
       </p>
-      {verdicts !== undefined && (
+      {hasVerdicts && (
         <button type="button" onClick={() => openView('verdicts')}>
-          {verdicts}
+          Show the verdicts
         </button>
       )}
     </div>

@@ -19,7 +19,7 @@ import {
 import { comparison, experiment, openRun, runResult } from '../../data/simulation/source.ts';
 import { currentUrlState, runText } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
-import { violationTitleOf } from '../verdicts/titles.ts';
+import { violationTitleOf } from '../../text/violation-titles.ts';
 import { Cause, toSentence } from '../verdicts/verdict-item.tsx';
 import { CompareMenu, compareWith } from './compare.tsx';
 
@@ -39,8 +39,8 @@ export function RunResultPanel() {
           </li>
         ))}
         {violations.map(({ rule, verdict, finding, cause }) => (
-          <li key={rule} class="bad">
-            <statusIcons.bad />
+          <li key={rule} class={verdict === 'bug' ? 'bad' : 'warn'}>
+            {verdict === 'bug' ? <statusIcons.bad /> : <statusIcons.warn />}
             <span>
               <strong>{violationTitleOf(rule)}</strong> <code class="soft">{rule}</code> {verdictStyles[verdict].text}:{' '}
               {toSentence(finding)} <Cause verdict={verdict} finding={finding} cause={cause} />

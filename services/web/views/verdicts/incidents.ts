@@ -3,28 +3,29 @@
  * here: it has a line for each node, and during a partition the lock's events push the partition itself out of it.
  */
 import { notedState } from '../../../../shared/core/node-state.ts';
-import type { Term } from '../../../../shared/core/protocol.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { type Choice, isLockRestart, isSameChoice } from '../../../../shared/runtime/node/setup.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
-import type { Switch } from '../../../../shared/simulation/formats/run-record.ts';
-import type { ConsoleEvent, SetupView } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../console/protocol/live-frames.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
 
 export interface Incident {
   readonly atUs: number;
   readonly text: string;
   readonly tone: Tone;
+  readonly events: Group;
 }
 
-type SwitchEvent = ConsoleEvent & Switch;
+type SwitchEvent = ConsoleEventOf<'node.switched'>;
+type LinkEvent = ConsoleEventOf<'link.shaped'> & { readonly hasExpired?: true };
+type Description = Pick<Incident, 'text' | 'tone'>;
 type NameOf = (id: unknown) => string;
 /** Events that tell the same news about several nodes. */
 type Group = readonly [ConsoleEvent, ...ConsoleEvent[]];
 
 /** The events of one command reach their nodes within this time. */
 const groupSpanUs = 500_000;
-const incidentKinds: ReadonlySet<string> = new Set([
+const incidentKinds: ReadonlySet<ConsoleEvent['kind']> = new Set([
   'node.started',
   'node.stopped',
   'node.silent',
@@ -35,8 +36,8 @@ const incidentKinds: ReadonlySet<string> = new Set([
   'link.shaped',
 ]);
 const isSwitchEvent = (event: ConsoleEvent): event is SwitchEvent => event.kind === 'node.switched';
-const isIncident = ({ kind, leader, node }: ConsoleEvent): boolean =>
-  incidentKinds.has(kind) || (kind === 'election.elected' && leader === node);
+const isIncident = (event: ConsoleEvent): boolean =>
+  incidentKinds.has(event.kind) || (event.kind === 'election.elected' && event.leader === event.node);
 
 /** Whether a note of the console only repeats the stop or the start that the node has recorded itself. */
 function isImplied(note: ConsoleEvent, events: readonly ConsoleEvent[]): boolean {
@@ -50,22 +51,39 @@ function isImplied(note: ConsoleEvent, events: readonly ConsoleEvent[]): boolean
 }
 
 /** A link fault with a duration ends without an event. Returns one, unless the node's links were healed before. */
-function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonly ConsoleEvent[] {
+function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonly LinkEvent[] {
   if (fault.kind !== 'link.shaped' || typeof fault.lasts !== 'number') return [];
   const endUs = fault.trueUs + fault.lasts;
-  const isHealed = events.some(
-    ({ node, verb, trueUs }) => node === fault.node && verb === 'heal' && trueUs > fault.trueUs && trueUs <= endUs,
-  );
+  const isHealed = events
+    .filter((event) => event.kind === 'link.shaped')
+    .some(
+      ({ node, verb, trueUs }) => node === fault.node && verb === 'heal' && trueUs > fault.trueUs && trueUs <= endUs,
+    );
   return isHealed ? [] : [{ ...fault, trueUs: endUs, hasExpired: true }];
 }
 
-const topicOf = (event: ConsoleEvent): string =>
-  JSON.stringify([
-    ...['kind', 'verb', 'fault', 'how', 'hasExpired', 'state', 'term', 'number', ...switchedParts].map(
-      (key) => event[key],
-    ),
-    event.kind === 'node.lies' && event.node,
-  ]);
+/** The fields that are equal in events with the same news. */
+function newsOf(event: ConsoleEvent): unknown {
+  switch (event.kind) {
+    case 'link.shaped':
+      return [event.verb, event.how, 'hasExpired' in event];
+    case 'clock.fault':
+      return event.fault;
+    case 'node.stopped':
+      return event.how;
+    case 'node.silent':
+      return event.state;
+    case 'node.lies':
+      return event.node;
+    case 'node.switched':
+      return [event.number, ...switchedParts.map((part) => event[part])];
+    case 'election.elected':
+      return event.term;
+    default:
+      return undefined;
+  }
+}
+const topicOf = (event: ConsoleEvent): string => JSON.stringify([event.kind, newsOf(event)]);
 
 /** Only a link fault can leave several events on one node. Otherwise a node's second event is a second incident. */
 const belongsTo = (group: Group, event: ConsoleEvent): boolean =>
@@ -109,13 +127,19 @@ export function incidentsOf(
   }
   return groups.map((group) => {
     const { text, tone } = describe(group, nameOf);
-    return { atUs: group[0].trueUs, text: `${text}${explainEqualNumber(group[0], found, nameOf)}`, tone };
+    return {
+      atUs: group[0].trueUs,
+      text: `${text}${explainEqualNumber(group[0], found, nameOf)}`,
+      tone,
+      events: group,
+    };
   });
 }
 
 /** Two terms can have one number, which would look like two leaders in one term. */
 function explainEqualNumber(event: ConsoleEvent, incidents: readonly ConsoleEvent[], nameOf: NameOf): string {
-  const numberOf = ({ term }: ConsoleEvent): number | undefined => (term as Term | undefined)?.number;
+  const numberOf = (one: ConsoleEvent): number | undefined =>
+    one.kind === 'election.elected' ? one.term.number : undefined;
   const number = numberOf(event);
   const first = number === undefined ? undefined : incidents.find((other) => numberOf(other) === number);
   if (first === undefined || first.node === event.node) return '';
@@ -130,12 +154,12 @@ function withoutUnchanged(event: SwitchEvent, before: Choice | undefined): Conso
   return { ...event, ...Object.fromEntries(unchanged.map((part) => [part, undefined])) };
 }
 
-function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
+function describe(group: Group, nameOf: NameOf): Description {
   const [first] = group;
   const nodes = [...new Set(group.map(({ node }) => node))].sort((a, b) => a - b);
   const names = formatAll(nodes.map(nameOf));
-  if (first.kind === 'link.shaped') return describeLinks(group, names, nameOf);
-  if (first.kind === 'node.switched') return describeSwitch(group, nameOf);
+  if (first.kind === 'link.shaped') return describeLinks(first, group, names, nameOf);
+  if (first.kind === 'node.switched') return describeSwitch(first, group, nameOf);
   const { brief = '', tone = 'plain' } = toWebSentence(first, nameOf, nodes) ?? {};
   if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
   return {
@@ -144,8 +168,7 @@ function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
   };
 }
 
-function describeSwitch(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
-  const [first] = group;
+function describeSwitch(first: SwitchEvent, group: Group, nameOf: NameOf): Description {
   // Often one side of a partition restarts the lock, and the other learns of it much later.
   const nodes = group.filter(({ trueUs }) => trueUs - first.trueUs <= groupSpanUs).map(({ node }) => node);
   const sentence = switchedParts.every((part) => first[part] === undefined)
@@ -159,16 +182,22 @@ function describeSwitch(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
   return { text: `${sentence?.brief} (change ${first.number})`, tone: 'plain' };
 }
 
-function describeLinks(group: Group, senders: string, nameOf: NameOf): Omit<Incident, 'atUs'> {
-  const [{ verb, how, to, hasExpired }] = group;
+function describeLinks(
+  { verb, how, to, hasExpired }: LinkEvent,
+  group: Group,
+  senders: string,
+  nameOf: NameOf,
+): Description {
   if (verb === 'heal') return { text: 'The links were restored', tone: 'good' };
   if (hasExpired)
     return { text: verb === 'partition' ? 'The partition ended' : `The link fault ended: ${verb}`, tone: 'good' };
   if (verb !== 'partition')
     return { text: `A fault began on the links from ${senders}: ${verb} ${how}`.trimEnd(), tone: 'bad' };
   // In a partition, each node cuts its links to the other side.
-  const side = group.filter((event) => `${event.to}` === `${to}`).map(({ node }) => nameOf(node));
-  const others = Array.isArray(to) && to.length > 0 ? formatAll(to.map(nameOf)) : 'all other nodes';
+  const side = group
+    .filter((event) => event.kind === 'link.shaped' && `${event.to}` === `${to}`)
+    .map(({ node }) => nameOf(node));
+  const others = to.length > 0 ? formatAll(to.map(nameOf)) : 'all other nodes';
   return side.length === group.length
     ? { text: `The links from ${senders} to ${others} were cut`, tone: 'bad' }
     : {

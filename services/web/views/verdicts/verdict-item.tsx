@@ -3,17 +3,18 @@ import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../shared/checkers/standing.ts';
 import type { Evidence, Judgement, Verdict } from '../../../../shared/checkers/verdict.ts';
 import { assumptions } from '../../../../shared/core/assumptions.ts';
+import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
-import { titleOf, withMessageNames } from '../../text/algorithms.ts';
+import { rewordFinding, titleOf } from '../../text/algorithms.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
+import { violationTitleOf } from '../../text/violation-titles.ts';
 import { formatAge } from '../overview/picture.tsx';
-import { violationTitleOf } from './titles.ts';
 
 /** A checker's clause as a sentence. It gets no capital letter, because it often starts with the name of a node. */
-export const toSentence = (clause: string): string => `${withMessageNames(clause)}.`;
+export const toSentence = (clause: string): string => `${rewordFinding(clause)}.`;
 
 export const ageOf = (atUs: number): string => formatAge(store.shownUs() - atUs);
 
@@ -28,13 +29,15 @@ export function showInstant(atUs: number, node?: number): void {
 export function Violation({ problem }: { readonly problem: Problem }) {
   const { verdict, finding, atUs, severity, when, of } = problem;
   const { rule, under, summary } = of;
-  const { shape: Icon, text } = verdictStyles[verdict];
+  const { text } = verdictStyles[verdict];
+  const tone = severity === 'bad' ? 'bad' : 'warn';
+  const Icon = statusIcons[tone];
   const isPast = when === 'earlier';
   return (
     <Item
       verdict={of}
       judgement={problem}
-      className={`violation ${severity === 'good' ? '' : 'is-urgent'}`}
+      className={`violation ${tone} ${severity === 'good' ? '' : 'is-urgent'}`}
       summary={
         <>
           <span class="line-1">
@@ -62,12 +65,12 @@ export function Violation({ problem }: { readonly problem: Problem }) {
 
 /** An invariant for which no violation was seen. */
 export function Invariant({ verdict }: { readonly verdict: Verdict }) {
-  const { shape: Icon } = verdictStyles[verdict.verdict];
+  const { shape: Icon, tone } = verdictStyles[verdict.verdict];
   return (
     <Item
       verdict={verdict}
       judgement={verdict}
-      className="invariant"
+      className={`invariant ${tone}`}
       summary={
         <span class="line-1">
           <Icon />
@@ -112,16 +115,10 @@ interface ItemProps {
   readonly children: ComponentChildren;
 }
 
-function Item({
-  verdict: { rule, evidence = [] },
-  judgement: { verdict, cause },
-  className,
-  summary,
-  children,
-}: ItemProps) {
+function Item({ verdict: { rule, evidence = [] }, judgement: { cause }, className, summary, children }: ItemProps) {
   const source = invariantDescriptions[rule]?.source;
   return (
-    <details class={`${className} ${verdictStyles[verdict].tone}`}>
+    <details class={className}>
       <summary>{summary}</summary>
       <div>
         {children}

@@ -1,36 +1,33 @@
-/** The Verdicts view: what is wrong now, what went wrong earlier and what holds, beside the faults that led to it. */
+/** The Verdicts view: what is violated, what was violated earlier and what holds, beside the faults that led to it. */
 
-import { recurrenceGap } from '../../../../shared/checkers/limits.ts';
 import { type Problem, problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
-import { isSilent } from '../../../../shared/core/node-state.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
-import { isScramble } from '../../../console/protocol/highlights.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
-import { withMessageNames } from '../../text/algorithms.ts';
+import { rewordFinding } from '../../text/algorithms.ts';
 import type { Tone } from '../../text/event-sentences.ts';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { verdictLineOf } from '../overview/summary-lines.ts';
-import { incidentsOf } from './incidents.ts';
+import { type Effects, groupByCause } from './effects.ts';
+import { type Incident, incidentsOf } from './incidents.ts';
 import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
-const recurrenceNote = `These findings are updated once a second. A violation that repeats counts as “now” until ${recurrenceGap / 1e6} s have passed without it. An overlap in the critical section also counts while its cause lasts.`;
-
-const silenceNote =
-  'A paused or unreachable node does not count as crashed: it can still believe that it leads, or holds the lock.';
-
 export function Verdicts() {
-  const { nodes = [], verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
+  // This hook also keeps the displayed state up to date, which no playback control does in this view.
+  const atUs = useCoarseInstant();
+  const events = store.events.between(0, atUs);
+  const incidents = incidentsOf(events, atUs, nameOf, store.setups.setupAt(events[0]?.trueUs ?? 0));
+  const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
   const { undecided, atRisk, held } = splitByStanding(verdicts);
   const problems = problemsOf(verdicts);
-  const { text, tone } = verdictLineOf({ verdicts });
+  const { text, tone } = verdictLineOf({ verdicts, checkDelayUs });
   const Icon = statusIcons[tone];
   const risks = atRisk.map(({ cause }) => cause?.description);
-  const isScrambled = isScramble(store.highlights.convergences.at(store.shownUs()));
+  const earlier = problems.filter(({ when }) => when === 'earlier');
+  const expected = earlier.filter(({ verdict }) => verdict === 'expected-violation');
   const other = held.length < verdicts.length ? 'other ' : '';
   return (
     <div class="verdicts-view">
@@ -38,27 +35,10 @@ export function Verdicts() {
         <h2 id="verdicts-title" class={tone}>
           <Icon /> {text}
         </h2>
-        <p class="soft">
-          An invariant is a promise of an algorithm. It depends on assumptions, which a fault or a busy machine can
-          break. It is listed once there is something to check, so the list can grow.{' '}
-          {describeCheckDelay({ checkDelayUs })}
-        </p>
-        <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
-        {problems.some(({ when }) => when === 'now') && (
-          <p class="soft">
-            {nodes.some(({ state }) => isSilent(state)) && silenceNote} {recurrenceNote}
-          </p>
-        )}
-        <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
-        {problems.some(({ when, of }) => when === 'earlier' && of.rule.startsWith('election.')) && (
-          <p class="soft">Every election interrupts election.agreement, so it does not count as “wrong earlier”.</p>
-        )}
-        {isScrambled && problems.some(({ of }) => of.rule === 'clock.bound') && (
-          <p class="soft">
-            The clocks jumped one after another. So a “true offset” above can be from just before the leader’s clock
-            jumped.
-          </p>
-        )}
+        <p class="soft">An invariant is a promise that an algorithm keeps while its assumptions are true.</p>
+        <Violations title="Violated at the last check" problems={problems.filter(({ when }) => when === 'now')} />
+        <Violations title="Violated earlier" problems={earlier.filter((problem) => !expected.includes(problem))} />
+        <EarlierEffects groups={groupByCause(expected, incidents)} />
         <Invariants
           tone="plain"
           verdicts={undecided}
@@ -67,7 +47,7 @@ export function Verdicts() {
         <Invariants
           tone="warn"
           verdicts={atRisk}
-          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${withMessageNames(risks[0] ?? 'an assumption is broken')}`}
+          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${rewordFinding(risks[0] ?? 'an assumption is broken')}`}
         />
         <Invariants
           tone="good"
@@ -76,7 +56,7 @@ export function Verdicts() {
           text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>
-      <Incidents />
+      <Incidents incidents={incidents.slice(-maxIncidents)} />
     </div>
   );
 }
@@ -87,6 +67,32 @@ const Violations = ({ title, problems }: { readonly title: string; readonly prob
       <h3>{title}</h3>
       {problems.map((problem) => (
         <Violation key={problem.of.rule} problem={problem} />
+      ))}
+    </section>
+  );
+
+const EarlierEffects = ({ groups }: { readonly groups: readonly Effects[] }) =>
+  groups.length === 0 ? null : (
+    <section aria-label="Expected, and over">
+      <h3>Expected, and over</h3>
+      {groups.map(({ cause, atUs, problems }) => (
+        <details key={`${atUs} ${cause}`} class="violation warn">
+          <summary>
+            <span class="line-1">
+              <statusIcons.warn />
+              <strong>{cause}</strong>{' '}
+              <span class="when">
+                {pluralise(problems.length, 'effect')}
+                {atUs !== undefined && `, ${ageOf(atUs)}`}
+              </span>
+            </span>
+          </summary>
+          <div>
+            {problems.map((problem) => (
+              <Violation key={problem.of.rule} problem={problem} />
+            ))}
+          </div>
+        </details>
       ))}
     </section>
   );
@@ -118,21 +124,15 @@ function Invariants({ tone, text, verdicts, isOpen = false }: InvariantsProps) {
 
 const maxIncidents = 10;
 
-function Incidents() {
+function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
   const status = currentStatusSentence();
-  // This hook also keeps the displayed state up to date, which no playback control does in this view.
-  const atUs = useCoarseInstant();
-  const events = store.events.between(0, atUs);
-  const incidents = incidentsOf(events, atUs, nameOf, store.setups.setupAt(events[0]?.trueUs ?? 0)).slice(
-    -maxIncidents,
-  );
   return (
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>
       {incidents.length === 0 && <p class="soft">This page has seen no fault and no change of leader lately.</p>}
       <ol>
         {incidents.map(({ atUs, text, tone }) => (
-          <li key={`${atUs} ${text}`} class={tone}>
+          <li key={`${atUs} ${text}`} class={tone === 'bad' ? 'fault' : ''}>
             <button type="button" title="Show this instant in the Cluster view" onClick={() => showInstant(atUs)}>
               {ageOf(atUs)}
             </button>

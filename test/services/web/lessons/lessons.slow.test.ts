@@ -58,11 +58,13 @@ it('leaves a question out of the sheet if its answer was skipped, and escapes th
   expect(sheet).not.toMatch(/Skipped|<b>/);
 });
 
-it('needs a simulation for only seven lessons, if the default cluster is running', () => {
+it('needs a simulation for only nine lessons, if the default cluster is running', () => {
   const { state } = live().store.snapshots.last;
   expect(lessons.filter((lesson) => obstacleOf(lesson, state) !== undefined).map(({ name }) => name)).toEqual([
     'asymmetry',
     'holdover',
+    'jump',
+    'frozen',
     'logical-time',
     'bully',
     'ring',

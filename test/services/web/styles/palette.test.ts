@@ -1,4 +1,4 @@
-/** A colour has one meaning: a hue is a node, red is a fault, and green with a tick is success. */
+/** A colour has one meaning: a hue is a node, red needs attention, orange is expected, and green with a tick is success. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
@@ -33,7 +33,7 @@ describe.each(Object.entries({ dark, light }))('the %s theme', (_, css) => {
   const hues = Array.from({ length: 12 }, (_, i) => `hue-${i + 1}`);
 
   it('is neutral except for nodes, faults and success', () =>
-    expect(namesOf((rgb) => chromaOf(rgb) > 0.15)).toEqual(['bad', 'good', ...hues]));
+    expect(namesOf((rgb) => chromaOf(rgb) > 0.15)).toEqual(['bad', 'orange', 'good', ...hues]));
 
   it('gives no node a colour near red', () =>
     expect(namesOf((rgb) => chromaOf(rgb) > 0.15 && degreesFromRed(rgb) < 30)).toEqual(['bad']));

@@ -6,8 +6,8 @@ it('dates a pause and the loss of the leader by their beginning, so that they co
   const before = stateView({ leader: 'kmc', nodes: [nodeView('kmc')] });
   const paused = nodeView('kmc', {}, { up: false, state: 'paused', stateSinceUs: 700 });
   expect(changesBetween(before, stateView({ leader: null, nodes: [paused] }))).toMatchObject([
-    { label: 'kmc paused', atUs: 700 },
-    { label: 'no leader', atUs: 700 },
+    { text: 'kmc is paused', atUs: 700 },
+    { kind: 'no-leader', atUs: 700 },
   ]);
 });
 

@@ -1,11 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import {
-  describeSetup,
-  messageNameOf,
-  setCatalogue,
-  withMessageNames,
-} from '../../../../services/web/text/algorithms.ts';
+import { describeSetup, messageNameOf, rewordFinding, setCatalogue } from '../../../../services/web/text/algorithms.ts';
 import { nameWithId } from '../../../../services/web/text/nodes.ts';
 import { stateWords } from '../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../services/web/text/terms.ts';
@@ -35,9 +30,7 @@ it('gives messages their textbook names, and leaves the names of invariants alon
     'OK',
     'myVote',
   ]);
-  expect(withMessageNames('election.counts: central-lease.grant was dropped')).toBe(
-    'election.counts: GRANT was dropped',
-  );
+  expect(rewordFinding('election.counts: central-lease.grant was dropped')).toBe('election.counts: GRANT was dropped');
 });
 
 it('adds the id to a name, unless the name contains it', () => {

@@ -10,13 +10,12 @@ import { prepareExperiment } from '../../../../services/web/data/simulation/expe
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
-import { clockCurvesOf, missesAverage, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
+import { clockCurvesOf, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
 import {
   describeOutcome,
   describeStep,
   electionDiagramOf,
   isStartUp,
-  keyOf,
   selectMessages,
 } from '../../../../services/web/views/overview/election-diagram.ts';
 import { layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
@@ -52,18 +51,6 @@ describe('the clocks', () => {
     const samples = [null, 31_000, 0, 0].map((errorUs, i) => ({ atUs: i * 100_000, points: [{ errorUs }] }));
     const store = { hello: { peek: () => undefined }, curves: { between: () => samples } };
     expect(recentSamples(store, 0, 1e6).flatMap(({ errorsUs }) => errorsUs)).toEqual([null, 31_000]);
-  });
-
-  it.each([
-    [100_000, false],
-    [0, true],
-  ])('that meet at %i us from 0 and 200 ms miss their average: %s', (us, misses) => {
-    const samples = [
-      [0, null, 9e6],
-      [0, 200_000, 9e6],
-      [us, us, us],
-    ].map((errorsUs) => ({ errorsUs }));
-    expect(missesAverage({ samples, togetherUs: 1 }, [0, 1])).toBe(misses);
   });
 
   it('begin apart on the home page, and meet at the mean of the five members', () => {
@@ -171,7 +158,7 @@ describe('the last election', () => {
 
       const lanes = Array.from({ length: nodes }, (_, i) => ({ id: i + 1, label: '' }));
       const diagram = electionDiagramOf(election, lanes, nameOf);
-      const fontSize = nodes === 10 ? 11 : 13;
+      const fontSize = nodes === 10 ? 12 : 13;
       const steps = stepsFor(diagram, 1_210, fontSize);
       const { arrows, width, headings } = layOutInGroups(diagram, steps, 1_210, fontSize);
       expect(width).toBe(1_210);
@@ -227,22 +214,22 @@ describe('the last election', () => {
 
   it.each([
     ['1s pause master 8s', 'resumes'],
-    ['1s kill master 8s', 'starts'],
+    ['1s kill master 8s', 'starts up'],
   ])('after %s, marks that the node %s', (edit, text) => {
     const { store, nameOf } = storeAfter(11, [edit]);
     const election = store.highlights.elections.at(11e6);
     const { marks } = electionDiagramOf(election, [], nameOf);
-    expect(marks.filter((mark) => ['starts', 'resumes'].includes(mark.text))).toMatchObject([{ node: 5, text }]);
+    expect(marks.filter((mark) => ['starts up', 'resumes'].includes(mark.text))).toMatchObject([{ node: 5, text }]);
   });
 
-  it('counts the sent and the delivered messages as the checker does, and explains its marks', () => {
+  it('counts the sent and the delivered messages as the checker does, and marks its cause', () => {
     const { store, nameOf, state } = storeAfter(10, ['6s kill master']);
     const election = store.highlights.elections.at(10e6);
     const { delivered } = state.elections.last;
     expect(describeOutcome(election, nameOf)).toMatch(
       new RegExp(`^sols won in \\d+.ms; ${election.messageCount} messages sent, ${delivered} delivered$`),
     );
-    expect(keyOf(electionDiagramOf(election, [], nameOf))).toContain('“no heartbeat”: the node gets no heartbeat');
+    expect(electionDiagramOf(election, [], nameOf).marks.map(({ text }) => text)).toContain('no heartbeat');
   });
 
   it('has no duration if its winner waited longer before it began', () => {
@@ -357,7 +344,7 @@ describe('the leader', () => {
     expect(places.filter(({ y }) => y < 140).map(({ node }) => node.name)).toEqual(['tapmi', 'master']);
     expect(verdictLineOf(state)).toMatchObject({
       tone: 'bad',
-      text: expect.stringContaining('not hold now, as expected after a fault'),
+      text: expect.stringContaining('two nodes in the critical section'),
     });
   });
 

@@ -1,5 +1,6 @@
-/** The Overview's line about the verdicts follows the present, and never takes back a claim about the past. */
+/** The Overview's line about the verdicts follows the present. */
 import { expect, it } from 'vitest';
+import { stateAt } from '../../../../services/web/data/history/state-at.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
@@ -14,24 +15,26 @@ function linesOf(edits, untilS) {
   const lines = [];
   while (cluster.uptoUs < untilS * 1e6) {
     for (const frame of cluster.tick()) store.apply(frame, 0);
-    lines.push(verdictLineOf(store.snapshots.last.state));
+    const state = stateAt(store, store.snapshots.last, store.snapshots.last.atUs);
+    lines.push({ ...verdictLineOf(state), leader: state.leader });
   }
   return lines;
 }
 
-it('says that all is well again after the clocks have jumped, and keeps the violations apart', () => {
+it('is orange after the clocks have jumped, and then green again', () => {
   const lines = linesOf(['6s step kmc 400ms', '6s step mit -300ms'], 20);
-  const claimsPast = lines.map(({ text }) => text.includes('Earlier'));
-  expect(claimsPast.lastIndexOf(false)).toBeLessThan(lines.length - 10);
-  expect(lines.some(({ tone }) => tone === 'bad')).toBe(true);
-  expect(lines.at(-1)).toEqual({
-    tone: 'good',
-    text: expect.stringMatching(/^All \d+ invariants hold now\. Earlier, .* as expected after a fault\.$/),
-  });
+  expect(lines.map(({ tone }) => tone)).toContain('warn');
+  expect(lines.map(({ tone }) => tone)).not.toContain('bad');
+  expect(lines.at(-1)).toMatchObject({ tone: 'good', text: expect.stringMatching(/^All \d+ invariants hold\.$/) });
 });
 
 it('claims no past violation while a crashed leader is replaced', () => {
   const texts = linesOf(['6s kill master'], 10).map(({ text }) => text);
   expect(texts.filter((text) => /violated/.test(text))).toEqual([]);
-  expect(texts.at(-1)).toMatch(/^All \d+ invariants hold now\.$/);
+  expect(texts.at(-1)).toMatch(/^All \d+ invariants hold\.$/);
+});
+
+it('does not report the disagreement after a crash beside the new leader', () => {
+  const lines = linesOf(['5.7s kill master'], 8).filter(({ text }) => text.includes('no agreement'));
+  expect(new Set(lines.map(({ leader }) => leader))).toEqual(new Set([null]));
 });

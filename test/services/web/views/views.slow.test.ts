@@ -1,10 +1,11 @@
 /** What the Clocks and Lock views show of simulated runs. */
 import { describe, expect, it } from 'vitest';
+import { roundsIn } from '../../../../services/web/data/analysis/rounds.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
-import { findCorrection } from '../../../../services/web/views/clocks/corrections.ts';
+import { findCorrection, leaderErrorAt } from '../../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';
 import {
   describeEntry,
@@ -69,8 +70,11 @@ describe('the Clocks view', () => {
   it('shows the terms that a round recorded, and none for a round of an earlier release', () => {
     const { store, state } = runUntil(12, ['9s step kmc 500ms']);
     const correction = findCorrection(store, state, 'berkeley', 12e6);
-    const explain = (counted) =>
-      explainCorrection({ ...correction, event: { ...correction.event, average: 5_000, counted } }, state.nodes);
+    const step = store.events.between(correction.event.trueUs, correction.event.trueUs);
+    const explain = (counted) => {
+      const [round] = roundsIn(step.map((event) => ({ ...event, average: 5_000, counted })));
+      return explainCorrection({ ...correction, ...round }, state.nodes);
+    };
     const leftOutOf = ({ picture }) =>
       picture.rows.filter(({ text }) => text.includes('left out')).map(({ label }) => label);
     const recorded = explain([
@@ -101,16 +105,23 @@ describe('the Clocks view', () => {
     for (const line of working.slice(3)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
   });
 
-  it('comes within half a round trip of the combined adjustment, also while a clock slews', () => {
+  it('ends with the recorded adjustment, also while a clock slews', () => {
     const run = runUntil(20, ['9s step kmc 500ms', '13s step kmc -800ms'], { clock: 'cristian' });
-    const workings = [8, 12, 15, 17, 20].map(
-      (atS) => explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 }).working,
-    );
-    expect(workings.join()).toContain('unfinished slew');
-    for (const working of workings) {
-      const [roundTrip, , , alone, combined] = working.map((line) => evaluate(line.split(' ').at(-2)));
-      expect(Math.abs(alone - combined), working.join('\n')).toBeLessThan(roundTrip / 2);
+    for (const atS of [8, 12, 15, 17, 20]) {
+      const { working } = explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 });
+      const { by } = run.store.events.between(0, atS * 1e6).findLast((e) => e.kind === 'cristian.read' && e.node === 1);
+      expect(evaluate(working.at(-1).split(' ').at(-2))).toBeCloseTo(by / 1_000, 1);
     }
+  });
+
+  it('says where the clocks will meet after a scramble, but not from the error of a leader that slews', () => {
+    const { store, state } = runUntil(30, ['12s scramble']);
+    const correction = findCorrection(store, state, 'berkeley', 16e6);
+    const { sentence } = explainCorrection(correction, state.nodes, leaderErrorAt(store, correction.event));
+    const meetingMs = evaluate(plain(sentence).split(' ').at(-2));
+    expect(Math.abs(meetingMs - state.nodes[0].clock.errorUs / 1_000)).toBeLessThan(3);
+    const next = findCorrection(store, state, 'berkeley', correction.event.trueUs + 3e6, { isLast: true });
+    expect(leaderErrorAt(store, next.event)).toBeUndefined();
   });
 
   it('finds a correction that comes before the snapshot that shows its jump', () => {
@@ -197,13 +208,13 @@ describe('the Lock view', () => {
     expect(store.setups.lastUs('clock', nowUs)).toBe(-Infinity);
     expect(store.setups.setupAt(0).mutex).toBe('central-lease');
     const created = store.events.between(5e6, nowUs).find(({ kind }) => kind === 'mutex.regenerated');
-    expect(describeRecovery(created, nameOf, 'just now')).toContain('master created the first one');
+    expect(describeRecovery(created, nameOf)).toContain('master created the first one');
   });
 
   it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
-    expect(problem).toBe('nobody can enter without an answer from master');
+    expect(problem).toBe('Nobody can enter without an answer from master');
     const scene = presentScene(entries, run.nowUs, true);
     const timestamps = scene.waiting.map(({ timestamp }) => timestamp);
     expect(timestamps).toHaveLength(4);
@@ -213,7 +224,7 @@ describe('the Lock view', () => {
 
   it('finds nothing wrong once a central lock has a new coordinator', () => {
     const run = runUntil(14, ['6s kill master']);
-    expect(partStatusOf(run.state, 'lock', lockOf(run).problem).text).toBe('Nothing is wrong with the lock now.');
+    expect(partStatusOf(run.state, 'lock', lockOf(run).problem).text).toBe('No problem with the lock.');
     expect(describeFaults(run.state)).toBe('master is down.');
   });
 

@@ -92,50 +92,28 @@ const violated = (verdict, ongoing) => ({
 /** The facts of a line, in their order: the invariant, its findings, when it was violated, and what is blamed. */
 const factsOf = ({ tone, text }) => [
   tone,
-  text
-    .match(
-      /All is well|All \d|leader, but|\w\.rule|not hold now|hold now|Earlier|expected|possibly|may be|bug|: \w+\./g,
-    )
-    .join(' | '),
+  text.match(/All is well|All \d|\w\.rule|Earlier|Expected|[Pp]ossibly|bug|: \w+\./g).join(' | '),
 ];
 
 it.each([
-  ['expected-violation', undefined, 'good', 'All is well', 'All 2 | hold now | Earlier | a.rule | expected'],
+  ['expected-violation', undefined, 'good', 'All is well', 'All 2'],
   [
     'inconclusive',
     undefined,
     'warn',
     'All is well | Earlier | a.rule | possibly | bug | : first.',
-    'All 2 | hold now | Earlier | a.rule | possibly | bug',
+    'All 2 | Earlier | a.rule | possibly | bug',
   ],
-  [
-    'bug',
-    undefined,
-    'bad',
-    'All is well | Earlier | a.rule | bug | : first.',
-    'All 2 | hold now | Earlier | a.rule | bug',
-  ],
-  [
-    'expected-violation',
-    'expected-violation',
-    'bad',
-    'leader, but | a.rule | not hold now',
-    'a.rule | not hold now | expected',
-  ],
-  [
-    'inconclusive',
-    'inconclusive',
-    'bad',
-    'leader, but | a.rule | not hold now',
-    'a.rule | not hold now | may be | bug',
-  ],
-  ['bug', 'bug', 'bad', 'a.rule | : now.', 'a.rule | bug'],
+  ['bug', undefined, 'bad', 'All is well | Earlier | a.rule | bug | : first.', 'All 2 | Earlier | a.rule | bug'],
+  ['expected-violation', 'expected-violation', 'warn', 'Expected', 'Expected'],
+  ['inconclusive', 'inconclusive', 'warn', 'Possibly | bug', 'Possibly | bug'],
+  ['bug', 'bug', 'bad', 'a.rule | bug | : now.', 'bug'],
   [
     'bug',
     'expected-violation',
     'bad',
-    'leader, but | a.rule | not hold now | Earlier | a.rule | bug | : first.',
-    'a.rule | not hold now | expected | Earlier | a.rule | bug',
+    'Expected | Earlier | a.rule | bug | : first.',
+    'Expected | Earlier | a.rule | bug',
   ],
 ])('reports %s, with the ongoing violation %s, like the Overview', (verdict, ongoing, tone, status, overview) => {
   const state = stateView(violated(verdict, ongoing));

@@ -98,3 +98,9 @@ describe('a stroke over the topology', () => {
     expect(drawn(-20, -20, 120, -20)).toBeUndefined();
   });
 });
+
+it('reports a large step in minutes', () =>
+  expect(commands.stepCommand('kmc', 600_000)).toMatchObject({
+    args: ['kmc', '600000ms'],
+    summary: expect.stringContaining('10 min'),
+  }));

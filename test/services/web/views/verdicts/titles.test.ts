@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
 import { invariantDescriptions } from '../../../../../services/web/text/invariants.ts';
+import { violationTitles } from '../../../../../services/web/text/violation-titles.ts';
 import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
-import { violationTitles } from '../../../../../services/web/views/verdicts/titles.ts';
 import { stateView } from '../../../../helpers/unit/frames.ts';
 
 const [held, atRisk, undecided] = [{ verdict: 'holds' }, { verdict: 'at-risk' }, { verdict: 'inconclusive' }];
@@ -14,23 +14,26 @@ const bug = { verdict: 'bug', isViolated: true };
 
 it.each([
   [[], 'plain', 'No invariant has been checked yet.'],
-  [[held, atRisk], 'good', 'All 2 invariants hold now.'],
-  [[held, undecided], 'plain', '1 of 2 invariants cannot be decided, and the rest hold now.'],
-  [[held, earlier], 'good', 'All 2 invariants hold now. Earlier, mutex.b was violated, as expected after a fault.'],
+  [[held, atRisk], 'good', 'All 2 invariants hold.'],
+  [[held, undecided], 'plain', '1 of 2 invariants cannot be decided, and the rest hold.'],
+  [[held, earlier], 'good', 'All 2 invariants hold.'],
   [
     [held, { ...undecided, isViolated: true }],
     'warn',
-    'All 2 invariants hold now. Earlier, mutex.b was violated, possibly by a bug.',
+    'All 2 invariants hold. Earlier, mutex.b was violated, possibly by a bug.',
   ],
-  [[held, bug], 'bad', 'All 2 invariants hold now. Earlier, mutex.b was violated by a bug.'],
-  [[now, earlier, held], 'bad', 'mutex.a does not hold now, as expected after a fault.'],
+  [[held, bug], 'bad', 'All 2 invariants hold. Earlier, mutex.b was violated by a bug.'],
+  [[now, earlier, held], 'warn', 'Expected after a fault: a violation.'],
   [
-    [now, now, bug, bug],
+    [now, { ...now, rule: 'mutex.exclusion' }],
     'bad',
-    '2 invariants do not hold now, as expected after a fault. Earlier, 2 invariants were violated by a bug.',
+    'Expected after a fault: two nodes in the critical section at the same time.',
   ],
+  [[now, now, bug, bug], 'bad', 'Expected after a fault: a violation. Earlier, 2 invariants were violated by a bug.'],
 ])('sums up case %#, as seriously as the other views', (kinds, tone, text) => {
-  const state = stateView({ verdicts: kinds.map((kind, i) => ({ ...kind, rule: `mutex.${'abcd'[i]}` })) });
+  const state = stateView({
+    verdicts: kinds.map((kind, i) => ({ rule: `mutex.${'abcd'[i]}`, finding: 'x', ...kind })),
+  });
   expect(verdictLineOf(state)).toEqual({ tone, text });
   if (kinds.length > 0)
     expect([partStatusOf(state, 'lock').tone, statusLineOf(state, () => undefined, 0).tone]).toEqual([tone, tone]);
@@ -38,3 +41,12 @@ it.each([
 
 it('has a title for the violation of each invariant', () =>
   expect(Object.keys(violationTitles).sort()).toEqual(Object.keys(invariantDescriptions).sort()));
+
+it.each([held, now])('gives the age of a late check (%#)', (kind) =>
+  expect(verdictLineOf({ verdicts: [{ ...kind, rule: 'mutex.a' }], checkDelayUs: 2e6 }).text).toContain('2 s ago'),
+);
+
+it('shows an earlier bug in the views of the other parts too, with its amount in minutes', () => {
+  const state = stateView({ verdicts: [{ ...bug, rule: 'clock.bound', finding: 'off by 600000.0 ms' }] });
+  expect(partStatusOf(state, 'lock')).toMatchObject({ tone: 'bad', text: expect.stringMatching(/bug.* 10 min/) });
+});

@@ -1,5 +1,3 @@
-/** The titles of the violations in the Verdicts view. */
-
 /** What a violation of each invariant looks like. The titles have no tense, so they fit the present and the past. */
 export const violationTitles: Readonly<Record<string, string>> = {
   'clock.bound': 'A clock outside its error bound',
@@ -8,7 +6,7 @@ export const violationTitles: Readonly<Record<string, string>> = {
   'clock.progress': 'A clock without corrections',
   'clock.convergence': 'Clocks that stay apart',
   'berkeley.average': 'An average outside the range of the correct clocks',
-  'detector.suspicions': 'A wrong belief about which nodes have crashed',
+  'detector.suspicions': 'A false belief about which nodes have crashed',
   'election.one-leader': 'More than one leader',
   'election.one-lease': 'Two leaders with a lease at the same time',
   'election.one-per-term': 'Two leaders in one term',
@@ -17,7 +15,7 @@ export const violationTitles: Readonly<Record<string, string>> = {
   'election.agreement': 'No agreement on the right leader',
   'election.calm': 'One election after another',
   'election.counts': 'An election with an unexpected number of messages',
-  'ring.winner': 'The wrong winner of a ring election',
+  'ring.winner': 'A ring election that the highest id did not win',
   'ring.hops': 'A message that keeps going round the ring',
   'switch.agreement': 'Members that run different algorithms',
   'mutex.exclusion': 'Two nodes in the critical section at the same time',

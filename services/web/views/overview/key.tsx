@@ -1,0 +1,22 @@
+/** The parts of a picture's key: a sample of a line, beside its meaning. */
+
+const samples = {
+  lost: (
+    <>
+      <path d="M0 6H19" stroke-dasharray="4 3" />
+      <circle cx={22} cy={6} r={3} />
+    </>
+  ),
+  faint: <path d="M0 6H20V3l6 3-6 3V6" fill="currentColor" opacity={0.5} />,
+  wait: <path d="M0 6H26" stroke-width={9} opacity={0.25} />,
+  overlap: <path d="M0 6H26" stroke-width={9} stroke="var(--orange)" />,
+} as const;
+
+export const KeyItem = ({ sample, text }: { readonly sample: keyof typeof samples; readonly text: string }) => (
+  <span>
+    <svg width={27} height={12} aria-hidden="true">
+      {samples[sample]}
+    </svg>{' '}
+    {text}
+  </span>
+);
