@@ -142,8 +142,10 @@ export function layOutInGroups(
   const needed = minWidthsOf(steps, diagram, fontSize);
   const scale = sum(needed) * minHeadingSizeOf(diagram) > width * fontSize ? 1 : Math.min(1, width / sum(needed));
   const minWidths = needed.map((one) => one * scale);
+  // Spare width also goes between the headings, so that two of them do not read as one phrase.
+  const gapFor = (even: number): number => Math.min(2 * fontSize, (even - stepWidths.min) / 2);
   const widthsFor = (even: number): readonly number[] =>
-    minWidths.map((min, i) => (steps[i]?.kind === 'send' ? Math.max(min, even * scale) : min));
+    minWidths.map((min, i) => (steps[i]?.kind === 'send' ? Math.max(min, even * scale) : min + gapFor(even)));
   let even = stepWidths.max;
   while (even > stepWidths.min && sum(widthsFor(even)) > width) even -= 1;
   const widths = widthsFor(even);

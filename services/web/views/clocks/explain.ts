@@ -28,6 +28,7 @@ const maxRoundingUs = 20;
 
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 
+const leftOutKey = 'A distant or newly started clock can be left out.';
 const signKey = 'A clock that is ahead has a positive offset.';
 
 function explainRound(
@@ -62,7 +63,7 @@ function explainRound(
     sentence:
       leaderErrorUs === undefined || !isLarge(correction)
         ? undefined
-        : `The error of ${leader.name} was ${signed(leaderErrorUs)}, so the clocks move to ${number(leaderErrorUs)} + ${operand(averageUs)} = ${signed(round(leaderErrorUs) + averageUs)}.`,
+        : `The error of ${leader.name} was ${signed(leaderErrorUs)}, so it moves to ${number(leaderErrorUs)} + ${operand(averageUs)} = ${signed(round(leaderErrorUs) + averageUs)}.`,
     picture: {
       kind: 'offsets',
       reference: `the clock of ${leader.name}`,
@@ -79,7 +80,7 @@ function explainRound(
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. ${exception || signKey}`,
+    key: `Adjustment = ${rule} − offset. ${exception || (agreeing < read.length ? leftOutKey : signKey)}`,
   };
 }
 
