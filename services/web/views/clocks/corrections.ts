@@ -21,6 +21,13 @@ const lookBackUs = { inSync: 30_000_000, apart: 120_000_000 };
 
 export const isLarge = (correction: Correction | undefined): boolean => (correction?.sizeUs ?? 0) > maxInSyncUs;
 
+const eventKinds: Readonly<Record<string, readonly ConsoleEvent['kind'][]>> = {
+  berkeley: ['berkeley.sampled', 'berkeley.round-finished', 'berkeley.round-refused'],
+  cristian: ['cristian.sampled', 'cristian.read'],
+  marzullo: ['marzullo.sampled', 'marzullo.selected', 'marzullo.refused'],
+  program: ['program.adjusted'],
+};
+
 function countSamples(event: Adjustment): number {
   if (event.kind === 'marzullo.selected') return event.truechimers.length + event.falsetickers.length;
   return event.kind === 'cristian.read' ? event.samples : 0;
@@ -28,7 +35,7 @@ function countSamples(event: Adjustment): number {
 
 /** The corrections and refusals of one algorithm, oldest first. */
 function correctionsIn(all: readonly ConsoleEvent[], algorithm: string): readonly Correction[] {
-  const events = all.filter(({ kind }) => kind.startsWith(`${algorithm}.`));
+  const events = all.filter(({ kind }) => eventKinds[algorithm]?.includes(kind));
   const rounds = new Map(roundsIn(events).map((round) => [round.event, round]));
   const sampled = new Map<number, readonly Sample[]>();
   return events.flatMap((event): readonly Correction[] => {
