@@ -111,7 +111,7 @@ function LastCorrection({ state }: { readonly state: StateView }) {
     explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
   const title =
-    correction === undefined ? outcome : `${subject}, ${formatAge(atUs - correction.event.trueUs)}: ${outcome}`;
+    correction === undefined ? outcome : `${subject} (${formatAge(atUs - correction.event.trueUs)}): ${outcome}`;
   return (
     <Picture
       name="round"

@@ -108,15 +108,15 @@ function explainExchange(
       arrows: [arrow(client, server, 0, 'REQUEST'), arrow(server, client, 1, 'REPLY')],
       marks: [
         markAt(client.id, 0, `T0 = ${ms(t0)}`),
-        markAt(server.id, 1, `T = ${ms(t)}`),
+        markAt(server.id, 1, `Ts = ${ms(t)}`),
         markAt(client.id, 2, `T1 = ${ms(t1)}`),
       ],
       bars: [],
     },
     working: [
       `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
-      `T + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(estimateUs)}`,
-      `offset = T1 − (T + RTT / 2) = ${number(t1)} − ${number(estimateUs)} = ${signed(offsetUs)}`,
+      `Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(estimateUs)}`,
+      `offset = T1 − (Ts + RTT / 2) = ${number(t1)} − ${number(estimateUs)} = ${signed(offsetUs)}`,
       Math.abs(event.by + offsetUs) <= maxRoundingUs
         ? `adjustment = −offset = ${signed(-offsetUs)}`
         : `Using its earlier exchanges too, ${client.name} adjusted by ${signed(event.by)}`,
