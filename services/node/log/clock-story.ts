@@ -5,7 +5,7 @@ import { formatLongSpan } from '../../../shared/core/text/amounts.ts';
 import { type Duration, later, seconds } from '../../../shared/core/time.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { pendingAt } from '../../../shared/runtime/oracle.ts';
-import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
+import { isFar } from '../../../shared/runtime/sentences/sync-status.ts';
 import { formatMilliseconds } from '../../common/log-text.ts';
 import { debug, info, isCorrection, type LogLine } from './log-lines.ts';
 
@@ -19,8 +19,6 @@ const shortDisruption = seconds(10);
 
 /** A frozen or fast clock needs a large correction in every round. Only the first ones are announced. */
 const maxMovesInARow = 2;
-
-const isFar = (us: number | null): boolean => Math.abs(us ?? 0) > maxInSyncUs;
 
 export class ClockStory {
   #largeInARow = 0;
