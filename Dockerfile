@@ -1,6 +1,6 @@
 # One image for every container that we build: node, console, key and the command line differ only in their command.
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
-ARG NODE_IMAGE=node:24.18.1-trixie-slim
+ARG NODE_IMAGE=node:24.22.3-trixie-slim
 
 # Builds the web UI and the programs; the build tools stay in this stage. A checkout may be readable by its owner alone (umask 077), so this
 # stage also makes its files readable for the user `node`. The last stage copies only from this one, which keeps these modes.

@@ -1,6 +1,6 @@
 /**
  * Runs `npm ci` unless node_modules matches the lockfile, so that `npm start` and `npm test` work in a fresh clone and
- * after `git pull`. If the user's Node is too old, it first puts a newer one into node_modules/.bin, where npm's scripts
+ * after `git pull`. If the user's Node is not suitable, it first puts another into node_modules/.bin, where npm's scripts
  * and npx find it. A user's `npm ci` runs only that step, with `--node-only`.
  *
  * It runs before anything is installed, so it uses no package and no recent syntax.
@@ -10,8 +10,8 @@ const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const path = require('node:path');
 const { downloadNode, nodeVersion, programName, runNpm } = require('./download-node.cjs');
+const { findFolderProblem, findNodeBug, findNodeProblem } = require('./requirements.cjs');
 
-const minNodeVersion = 24;
 const cannotStart = 78;
 
 const isNodeOnly = process.argv.includes('--node-only');
@@ -20,15 +20,26 @@ const modules = path.join(root, 'node_modules');
 const ownNode = path.join(modules, '.bin', programName);
 const oldPrograms = path.join(root, 'dist', 'old-node');
 
-/** Returns an empty string if the program is missing or does not run. */
-const askVersion = (node) => String(spawnSync(node, ['--version']).stdout || '').replace(/^v|\s+$/g, '');
-const isNewEnough = (version) => Number.parseInt(version, 10) >= minNodeVersion;
+/** The version is empty if the program is missing or does not run. */
+function inspectNode(node) {
+  const { stdout } = spawnSync(node, ['-p', 'process.version + " " + process.features.typescript']);
+  const [version, typescript] = String(stdout || '')
+    .trim()
+    .slice(1)
+    .split(' ');
+  return {
+    version,
+    problem: findNodeProblem(version, typescript === 'false'),
+    bug: findNodeBug(version, process.platform),
+  };
+}
 
 /** The user's Node is the one that runs npm, unless node_modules/.bin was on the PATH, as it is inside an npm script. */
-function isUsersNodeNewEnough() {
+function inspectUsersNode() {
   const node = process.env.npm_node_execpath || process.execPath;
-  if (!isNewEnough(askVersion(node))) return false;
-  return !fs.existsSync(modules) || !fs.realpathSync(node).startsWith(fs.realpathSync(modules) + path.sep);
+  const isOwn =
+    [node, modules].every(fs.existsSync) && fs.realpathSync(node).startsWith(fs.realpathSync(modules) + path.sep);
+  return isOwn ? { problem: "Lockstep's own Node needs an update." } : inspectNode(node);
 }
 
 /** Returns an empty object if the file is missing or incomplete. */
@@ -61,9 +72,20 @@ function findProblem() {
   return stale === undefined ? undefined : `${stale[0]} is missing or has another version`;
 }
 
+/** This script must also run on the versions of Node whose `rmSync` is broken (requirements.cjs). */
+function remove(file) {
+  try {
+    if (!fs.lstatSync(file).isDirectory()) return fs.unlinkSync(file);
+    for (const name of fs.readdirSync(file)) remove(path.join(file, name));
+    fs.rmdirSync(file);
+  } catch (error) {
+    if (error.code !== 'ENOENT') throw error;
+  }
+}
+
 function removeOldPrograms() {
   try {
-    fs.rmSync(oldPrograms, { recursive: true, force: true });
+    remove(oldPrograms);
   } catch (_) {
     // One of them is still running. A later start removes it.
   }
@@ -93,15 +115,16 @@ function moveFile(from, to) {
 
 /** Earlier releases installed Node in node_modules/node, and links or scripts that start it in node_modules/.bin. */
 function removeOwnNode() {
-  for (const name of ['node', 'node.cmd', 'node.ps1']) fs.rmSync(path.join(modules, '.bin', name), { force: true });
+  for (const name of ['node', 'node.cmd', 'node.ps1']) remove(path.join(modules, '.bin', name));
   ['.bin', 'node/bin', `node/node_modules/node-win-${process.arch}/bin`]
     .map((folder) => path.join(modules, folder, 'node.exe'))
     .filter((program) => fs.existsSync(program))
     .forEach(moveAway);
 }
 
-/** Returns an empty string for the link of an earlier release, which would not survive `npm ci`. */
-const askOwnVersion = () => (fs.existsSync(ownNode) && fs.lstatSync(ownNode).isFile() ? askVersion(ownNode) : '');
+/** The version is empty for the link of an earlier release, which would not survive `npm ci`. */
+const inspectOwnNode = () =>
+  fs.existsSync(ownNode) && fs.lstatSync(ownNode).isFile() ? inspectNode(ownNode) : { version: '' };
 
 /** On Windows, npx and Git Bash look for a file without an extension. */
 function writeShellScript() {
@@ -114,17 +137,19 @@ function fail(message) {
   process.exit(cannotStart);
 }
 
-function installNode() {
+function installNode({ version, problem, bug }) {
   try {
-    downloadNode(ownNode, removeOwnNode);
+    downloadNode(ownNode, problem || bug, removeOwnNode);
   } catch (error) {
     console.error(error.message);
-    const oldVersion = askOwnVersion();
-    if (isNewEnough(oldVersion)) return console.error(`Lockstep keeps Node ${oldVersion}, which it installed earlier.`);
-    fail(`Lockstep needs Node ${minNodeVersion} or newer. Correct this, install Node from nodejs.org, or use Docker.`);
+    const old = inspectOwnNode();
+    if (old.version && !old.problem)
+      return console.error(`Lockstep keeps Node ${old.version}, which it installed earlier.`);
+    if (!problem) return console.error(`Lockstep continues with your Node ${version}.`);
+    fail(`${problem} Correct the error above, install Node from nodejs.org, or use Docker.`);
   }
   writeShellScript();
-  if (isNodeOnly) console.error(`You can ignore the warnings EBADENGINE: Lockstep has installed Node ${nodeVersion}.`);
+  if (isNodeOnly) console.error(`You can ignore any warning EBADENGINE: Lockstep has installed Node ${nodeVersion}.`);
 }
 
 function installPackages(reason) {
@@ -144,10 +169,14 @@ function installPackages(reason) {
     fail("The installation failed. npm's message above gives the cause; see also docs/troubleshooting.md.");
 }
 
+const folderProblem = isNodeOnly ? undefined : findFolderProblem(root, process.env.npm_lifecycle_event === 'test');
+if (folderProblem !== undefined) fail(`Lockstep cannot start, because ${folderProblem}.`);
+
 const reason = isNodeOnly ? undefined : findProblem();
-if (isUsersNodeNewEnough()) {
+const usersNode = inspectUsersNode();
+if (!usersNode.problem && !usersNode.bug) {
   // A Node that an earlier start installed would hide the user's.
   if (!isNodeOnly) removeOwnNode();
-} else if (askOwnVersion() !== nodeVersion) installNode();
+} else if (inspectOwnNode().version !== nodeVersion) installNode(usersNode);
 if (reason !== undefined) installPackages(reason);
 removeOldPrograms();

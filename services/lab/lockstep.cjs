@@ -1,15 +1,15 @@
 #!/usr/bin/env node
 /**
- * The entry point of `lockstep`. It checks the Node version and the installation before it loads anything that depends
- * on them. An old Node hands over to the Node that `npm ci` installed or, in the packed package, to one that npm
+ * The entry point of `lockstep`. It checks Node and the installation before it loads anything that depends on them.
+ * A Node that is not suitable hands over to the Node that `npm ci` installed or, in the packed package, to one that npm
  * downloads. If there is none, it prints what is missing. This file must therefore run on very old versions of Node: no
  * import, no const, no arrow functions.
  */
 'use strict';
 var fs = require('fs');
 var path = require('path');
+var requirements = require('./requirements.cjs');
 
-var minNodeVersion = 24;
 var cannotStart = 78;
 
 var root = path.join(__dirname, '..', '..');
@@ -17,6 +17,9 @@ var source = path.join(__dirname, 'main.ts');
 /** The packed package and the image contain bundled programs. In the image, the source's name is a link to its bundle. */
 var isPacked = !fs.existsSync(source) || fs.lstatSync(source).isSymbolicLink();
 var main = isPacked ? path.join(root, 'dist', 'program', 'services', 'lab', 'main.js') : source;
+
+var nodeProblem = requirements.findNodeProblem(process.versions.node, !isPacked && !process.features.typescript);
+var nodeBug = requirements.findNodeBug(process.versions.node, process.platform);
 
 /** The compile cache cuts the start-up time of a command by a third. Commands still work if it is not writable. */
 var compileCache = process.env.NODE_COMPILE_CACHE || path.join(root, 'node_modules', '.cache', 'lockstep');
@@ -26,17 +29,17 @@ function exitWithError(message) {
   process.exit(cannotStart);
 }
 
-function exitWithoutNode(advice) {
-  exitWithError(
-    'Lockstep runs on Node ' + minNodeVersion + ' or newer, not on ' + process.versions.node + '. ' + advice
-  );
+/** A Node that only has a known bug is used if there is no other. */
+function reportMissingNode(advice) {
+  if (nodeProblem) exitWithError(nodeProblem + ' ' + advice);
+  process.stderr.write(nodeBug + ' ' + advice + '\n');
 }
 
-/** Returns the path of the Node that install.cjs installed. */
+/** Returns the path of the Node that install.cjs installed, if there is one. */
 function findInstalledNode() {
   var file = path.join(root, 'node_modules', '.bin', require('./download-node.cjs').programName);
-  if (!fs.existsSync(file)) exitWithoutNode('To install that Node, run npm run prepare in ' + root);
-  return file;
+  if (fs.existsSync(file)) return file;
+  return reportMissingNode('Install Node from nodejs.org, or run npm run prepare in ' + root);
 }
 
 function canCreate(file) {
@@ -56,10 +59,11 @@ function fetchNode() {
   var file = path.join(root, 'node_modules', name);
   if (!fs.existsSync(file) && !canCreate(file)) file = path.join(require('os').homedir(), name);
   try {
-    if (!fs.existsSync(file)) download.downloadNode(file);
+    if (!fs.existsSync(file)) download.downloadNode(file, nodeProblem || nodeBug);
   } catch (error) {
     // Another command may have downloaded it at the same time, and Windows cannot replace a running program.
-    if (!fs.existsSync(file)) exitWithoutNode(error.message + '\nCorrect this, or install Node from nodejs.org.');
+    if (!fs.existsSync(file))
+      return reportMissingNode(error.message + '\nCorrect this, or install Node from nodejs.org.');
   }
   return file;
 }
@@ -79,10 +83,9 @@ function onShellExit(callback) {
   timer.unref();
 }
 
-function handOver() {
-  var newerNode = isPacked ? fetchNode() : findInstalledNode();
+function handOver(otherNode) {
   var env = Object.assign({}, process.env, { NODE_COMPILE_CACHE: compileCache });
-  var child = require('child_process').spawn(newerNode, [main].concat(process.argv.slice(2)), {
+  var child = require('child_process').spawn(otherNode, [main].concat(process.argv.slice(2)), {
     stdio: 'inherit',
     env: env,
   });
@@ -97,7 +100,7 @@ function handOver() {
     child.kill('SIGTERM');
   });
   child.on('error', function (error) {
-    exitWithError('The Node at ' + newerNode + ' does not run: ' + error.message);
+    exitWithError('The Node at ' + otherNode + ' does not run: ' + error.message);
   });
   child.on('exit', function (code, signal) {
     process.exit(code === null ? 128 + require('os').constants.signals[signal] : code);
@@ -105,7 +108,8 @@ function handOver() {
 }
 
 function runProgram() {
-  if (Number(process.versions.node.split('.')[0]) < minNodeVersion) return handOver();
+  var otherNode = (nodeProblem || nodeBug) && (isPacked ? fetchNode() : findInstalledNode());
+  if (otherNode) return handOver(otherNode);
   onShellExit(function () {
     process.kill(process.pid, 'SIGTERM');
   });

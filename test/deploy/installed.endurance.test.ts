@@ -9,7 +9,7 @@ import { basename, delimiter, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
-import { nodePackage, nodeVersion } from '../../services/lab/download-node.cjs';
+import { nodePackage, pins } from '../../services/lab/download-node.cjs';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = mkdtempSync(join(tmpdir(), 'lockstep-installed-'));
@@ -182,11 +182,9 @@ it.each([
 );
 
 it('pins the checksum that the registry has for the Node of Windows, and of both kinds of Linux and Mac', async () => {
-  const source = readFileSync(join(checkout, 'services/lab/download-node.cjs'), 'utf8');
-  const pins = [...source.matchAll(/'(node-[\w-]+)':\s+'(sha512-\S+)'/g)];
-  expect(pins).toHaveLength(5);
-  for (const [, name, checksum] of pins) {
-    const { stdout } = await shellIn(scratch)('npm', 'view', `${name}@${nodeVersion}`, 'dist.integrity');
+  expect(Object.keys(pins)).toHaveLength(5);
+  for (const [name, { version, checksum }] of Object.entries(pins)) {
+    const { stdout } = await shellIn(scratch)('npm', 'view', `${name}@${version}`, 'dist.integrity');
     expect(stdout.trim(), name).toBe(checksum);
   }
 });

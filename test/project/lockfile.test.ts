@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { nodeVersion } from '../../services/lab/download-node.cjs';
+import { pins } from '../../services/lab/download-node.cjs';
 
 interface Entry {
   readonly version?: string;
@@ -44,8 +44,9 @@ describe('the lockfile', () => {
     expect(wanted.filter(({ path, name }) => resolvePackage(path, name) === undefined)).toEqual([]);
   });
 
-  it('goes with the same version of Node in the download and in the image', () => {
-    expect(readFileSync('Dockerfile', 'utf8')).toContain(`node:${nodeVersion}-`);
+  it('goes with the same major version of Node in every download and in the image', () => {
+    const [, major] = /NODE_IMAGE=node:(\d+)\.\d+\.\d+-/.exec(readFileSync('Dockerfile', 'utf8'));
+    expect(new Set(Object.values(pins).map(({ version }) => version.split('.')[0]))).toEqual(new Set([major]));
   });
 
   it('has a checksum for every package', () => {

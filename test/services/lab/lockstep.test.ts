@@ -14,7 +14,7 @@ let checkout: string;
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'lockstep-entry-'));
   mkdirSync(join(checkout, 'services/lab'), { recursive: true });
-  for (const name of ['lockstep.cjs', 'download-node.cjs'])
+  for (const name of ['lockstep.cjs', 'download-node.cjs', 'requirements.cjs'])
     copyFileSync(join(sources, name), join(checkout, 'services/lab', name));
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs");');
 });
@@ -62,7 +62,7 @@ it.runIf(hasSignals)('exits with code 130 if the Node in node_modules is interru
   expect(start('8.17.0', 'commander/x')).toEqual({ status: 130, output: '' });
 });
 
-it.each(['8.17.0', '24.0.0'])('reports missing packages on %s', (node) => {
+it.each(['8.17.0', '24.16.0'])('reports missing packages on %s', (node) => {
   expect(start(node)).toEqual({
     status: 78,
     output: expect.stringMatching(/^The dependencies .* are not installed: run npm ci in .*\n$/),
@@ -72,13 +72,13 @@ it.each(['8.17.0', '24.0.0'])('reports missing packages on %s', (node) => {
 
 it('reports a package that was installed without being built', () => {
   rmSync(join(checkout, 'services/lab/main.ts'));
-  expect(start('24.0.0')).toEqual({
+  expect(start('24.16.0')).toEqual({
     status: 78,
     output: expect.stringContaining('install it again without --ignore-scripts'),
   });
 });
 
-it.runIf(hasSignals).each(['8.17.0', '24.0.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
+it.runIf(hasSignals).each(['8.17.0', '24.16.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
   installNode();
   const trace = join(checkout, 'trace');
   const main = [
@@ -101,4 +101,31 @@ it.runIf(hasSignals).each(['8.17.0', '24.0.0'])('exits with the shell in which n
 });
 
 it('runs if everything is installed', () =>
-  expect(start('24.0.0', 'commander/x')).toEqual({ status: 0, output: 'runs' }));
+  expect(start('24.16.0', 'commander/x')).toEqual({ status: 0, output: 'runs' }));
+
+it('hands over if Node cannot run TypeScript, which the packed package does not need', () => {
+  const run = () =>
+    spawnSync(process.execPath, ['--no-experimental-strip-types', ...commandOn('24.21.0', 'commander/x')], {
+      encoding: 'utf8',
+    });
+  writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs" as string);');
+  expect(run()).toMatchObject({ status: 78, stderr: expect.stringMatching(/cannot run TypeScript.*npm run prepare/) });
+  installNode();
+  expect(run()).toMatchObject({ status: 0, stdout: 'runs' });
+  rmSync(join(checkout, 'services/lab/main.ts'));
+  rmSync(join(checkout, 'services/lab/download-node.cjs'));
+  mkdirSync(join(checkout, 'dist/program/services/lab'), { recursive: true });
+  writeFileSync(join(checkout, 'dist/program/services/lab/main.js'), 'process.stdout.write("packed");');
+  expect(run()).toMatchObject({ status: 0, stdout: 'packed' });
+});
+
+it('warns of a Node with known bugs, and runs on it if there is no other', () => {
+  const windows = join(checkout, 'windows.cjs');
+  writeFileSync(windows, "Object.defineProperty(process, 'platform', { value: 'win32' });");
+  const args = ['--require', windows, ...commandOn('24.11.0', 'commander/x')];
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stdout: 'runs',
+    stderr: expect.stringMatching(/24.11.0 has known bugs.*nodejs.org/),
+  });
+});
