@@ -12,10 +12,7 @@ import { measurePeakMegabytes } from './memory.ts';
 
 export interface CheckMeasurement {
   readonly seconds: number;
-  /**
-   * The peak of the sum of resident memory, which counts shared pages once for each process. `null` on systems other
-   * than Linux.
-   */
+  /** Pages that the processes share count once. `null` on systems other than Linux. */
   readonly peakMegabytes: number | null;
   readonly stages: readonly { readonly name: string; readonly status: string; readonly seeds: number }[];
 }
@@ -41,7 +38,7 @@ export const measureCheck = (assignment: string, command: readonly string[]): Pr
       ...command,
     ];
     const child = startChild(process.execPath, args);
-    const peakMegabytes = await measurePeakMegabytes(child.pid, 'VmRSS', child.result);
+    const peakMegabytes = await measurePeakMegabytes(child.pid, 'Pss', child.result);
     const result = await child.result;
     const { stages, error } = JSON.parse(result.stdout || '{}') as Partial<CheckMeasurement> & { error?: string };
     if (stages === undefined)

@@ -2,16 +2,21 @@
 import { readFileSync } from 'node:fs';
 import { listDescendants } from '../../common/program/process-group.ts';
 
-/** A field of /proc/PID/status: the current resident memory of a process, or its peak so far. */
-type MemoryField = 'VmRSS' | 'VmHWM';
+/**
+ * The file in /proc/PID that has each field. `Pss` is the current memory of a process, with its share of the pages that
+ * others use too. `VmHWM` is the peak of its resident memory so far.
+ */
+const files = { Pss: 'smaps_rollup', VmHWM: 'status' } as const;
+type MemoryField = keyof typeof files;
 
 const sampleEveryMs = 50;
 
 function readBytes(pid: number, field: MemoryField): number {
   try {
     return (
-      Number(new RegExp(`^${field}:\\s*(\\d+) kB`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) *
-      1_024
+      Number(
+        new RegExp(`^${field}:\\s*(\\d+) kB`, 'm').exec(readFileSync(`/proc/${pid}/${files[field]}`, 'utf8'))?.[1] ?? 0,
+      ) * 1_024
     );
   } catch {
     return 0;
