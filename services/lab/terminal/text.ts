@@ -22,7 +22,8 @@ export const outputColumns = (): number => Math.min(process.stdout.columns || 80
  * a number stays with its unit. Later lines start with `indent`, by default two spaces more than the first.
  */
 export function wrapLine(text: string, columns: number, indent = `${/^ */.exec(text)?.[0]}  `): readonly string[] {
-  const [first = '', ...words] = text.match(/ *(?:\S*\d (?:[mµ]?s|ppm)\b\S*|\S+)/g) ?? [];
+  const [first = '', ...words] =
+    text.replace(/[\r\n]+/g, ' ').match(/ *(?:[^ ]*\d (?:[mµ]?s|ppm)\b[^ ]*|[^ ]+)/g) ?? [];
   const lines = [first];
   for (const word of words) {
     const longer = `${lines.at(-1)}${word}`;
