@@ -8,7 +8,7 @@ FROM ${NODE_IMAGE} AS sources
 WORKDIR /app
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error
-COPY tsconfig.json ./
+COPY tsconfig.json LICENSE ./
 COPY shared ./shared
 COPY services ./services
 COPY docs ./docs
@@ -16,7 +16,7 @@ RUN npm run build:page && npm run build:programs
 # Compose files and manifests start a program by the name of its source, so that name becomes a link to the bundle.
 RUN for program in node/main node/key node/targets console/main lab/main; do ln -sf /app/dist/program/services/$program.js services/$program.ts; done
 COPY grafana ./grafana
-RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX package.json shared services grafana dist
+RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX LICENSE package.json shared services grafana dist
 
 FROM ${NODE_IMAGE} AS runtime
 # Debian packages for users' own programs, such as python3 (docs/deploy/own-program.md). The default image has none.
@@ -33,7 +33,7 @@ ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-
 # Nodes redial peers by name until they answer. The name of a stopped container is forwarded to the host's DNS servers, which may not
 # respond. That takes ten seconds by default, and four such lookups would block all threads, so no running peer could be resolved.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
-COPY --from=sources /app/package.json ./
+COPY --from=sources /app/LICENSE /app/package.json ./
 COPY --from=sources /app/shared ./shared
 COPY --from=sources /app/services ./services
 COPY --from=sources /app/grafana ./grafana

@@ -15,7 +15,7 @@ const root = realpathSync(fileURLToPath(new URL('../..', import.meta.url)));
 /** npm leaves package-lock.json out of a package unless it is in a subfolder. */
 const dockerFiles = [
   ...['Dockerfile', '.dockerignore', 'docker-compose.yml', 'docker-compose.program.yml', 'docker-stack.yml'],
-  ...['package.json', 'package-lock.json', 'tsconfig.json', 'shared', 'services', 'grafana'],
+  ...['LICENSE', 'package.json', 'package-lock.json', 'tsconfig.json', 'shared', 'services', 'grafana'],
 ];
 
 function run(command) {

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { scenarioTopics } from '../../shared/simulation/scenario/catalog/index.ts';
 import { calculations, exercises } from '../../shared/teaching/exercises/index.ts';
+import { collectPackages, licences } from './vite-plugins/licences.ts';
 import { manual } from './vite-plugins/manual/manual.ts';
 import { pyodideFiles } from './vite-plugins/pyodide-files.ts';
 import { browserCheck, buildTarget } from './vite-plugins/supported-browsers.ts';
@@ -119,6 +120,10 @@ export default defineConfig(({ mode }) => ({
     },
   },
   // Without `comments: false`, bundler annotations would stay in the worker's files.
-  worker: { format: 'es', plugins: () => [forbidZod()], rolldownOptions: { output: { comments: false } } },
-  plugins: [pyodideFiles, manual(), browserCheck, ...(mode === 'site' ? [site, openingFirst] : [])],
+  worker: {
+    format: 'es',
+    plugins: () => [forbidZod(), collectPackages()],
+    rolldownOptions: { output: { comments: false } },
+  },
+  plugins: [pyodideFiles, licences, manual(), browserCheck, ...(mode === 'site' ? [site, openingFirst] : [])],
 }));

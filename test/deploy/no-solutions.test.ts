@@ -26,7 +26,7 @@ const shipped = [...new Set(['README.md', ...inPackage, ...inContext])]
 
 /** The libraries, and Lockstep's own scripts that are not TypeScript. */
 const isLockstep = (path: string): boolean =>
-  /\.(?:ts|sh|cjs)$|\/(?:lockstep|python-host|build-package)\.[\w.]+$/.test(path);
+  /\.(?:ts|d\.cts|sh|cjs)$|\/(?:lockstep|python-host|build-package)\.[\w.]+$/.test(path);
 
 /**
  * A program passes no stage unless it names a leader, enters, adjusts a clock or reports a timestamp. A skeleton
@@ -68,8 +68,8 @@ it('builds the site only from files that the package has too', () => {
     [...read(path).matchAll(/'!?(\.\.\/[^']*)'/g)].map(([, target]) => posix.join(posix.dirname(path), target)),
   );
   expect(named.some((path) => path.startsWith('services/starter/'))).toBe(true);
-  // Only the manual is read from the root. The last test checks what it renders.
-  expect(named.filter((path) => !/^(?:services|shared)\//.test(path))).toEqual(['.']);
+  // Only the licence and the manual are read from the root. The last test checks what the manual renders.
+  expect(named.filter((path) => !/^(?:services|shared)\//.test(path))).toEqual(['.', '.']);
   expect(read('.github/workflows/pages.yml').match(/^ *path: .*/gm)).toEqual([expect.stringMatching(/ dist\/site$/)]);
 });
 

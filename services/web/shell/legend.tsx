@@ -98,5 +98,8 @@ export const Legend = () => (
         </li>
       )}
     </ul>
+    <a href="licences.txt" target="_blank" rel="noopener">
+      Licences
+    </a>
   </>
 );

@@ -463,3 +463,12 @@ describe('the site', () => {
     expect(first.filter((name) => onDemand.includes(name))).toEqual([]);
   });
 });
+
+it("links Help to Lockstep's licence, and to those of the packages in the page and in its workers", async () => {
+  const page = await open();
+  await page.getByRole('button', { name: 'Help' }).click();
+  const [tab] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Licences' }).click()]);
+  const text = await tab.locator('pre').textContent();
+  for (const path of ['.', ...['preact', '@codemirror/view', 'tinyqueue'].map((name) => `node_modules/${name}`)])
+    expect(text).toContain(readFileSync(join(path, 'LICENSE'), 'utf8').trim());
+});
