@@ -225,7 +225,7 @@ const notBuiltHtml = `<!doctype html>
 <meta http-equiv="refresh" content="3">
 <title>Lockstep</title>
 <h1>Lockstep is running</h1>
-<p>The web UI is not built yet. It will appear here when it is ready. Unless <code>npm start</code> is building it, run <code>npm run build:page</code>.</p>
+<p>The web UI is not built. Type <code>npm run build:page</code> in Lockstep's folder: it builds the web UI, or says why it cannot.</p>
 <p>Meanwhile, you can read <a href="/api/state">the state of the cluster</a>.</p>
 </html>
 `;

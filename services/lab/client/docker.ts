@@ -22,7 +22,11 @@ export function composeProject(
   env: Readonly<Record<string, string>>,
 ): (...args: readonly string[]) => Result {
   return (...args) => {
-    const { ok, output } = runDocker(
+    const {
+      ok,
+      output,
+      code = 'no message',
+    } = runDocker(
       [
         'compose',
         '-p',
@@ -34,8 +38,23 @@ export function composeProject(
       env,
       composeTimeoutMs,
     );
-    return ok ? { ok } : { ok, error: output.trim().split('\n').at(-1) ?? 'docker is not installed' };
+    return ok
+      ? { ok }
+      : {
+          ok,
+          error:
+            output.trim().split('\n').at(-1) ||
+            (code === 'ENOENT' ? 'docker is not installed' : `docker failed (${code})`),
+        };
   };
+}
+
+export interface DockerResult {
+  readonly ok: boolean;
+  /** The standard output after a success, and otherwise the standard error. */
+  readonly output: string;
+  /** Why `docker` did not run to its end, such as `ENOENT` or `ETIMEDOUT`. */
+  readonly code?: string | undefined;
 }
 
 /** Runs `docker` in the project's folder. If Docker is not installed, the result is a failure. */
@@ -43,19 +62,23 @@ export function runDocker(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
   timeoutMs: number = defaultTimeoutMs,
-): { readonly ok: boolean; readonly output: string } {
-  const { status, stdout, stderr } = spawnSync('docker', args, {
+): DockerResult {
+  const { status, stdout, stderr, error } = spawnSync('docker', args, {
     cwd: dockerFolder,
     encoding: 'utf8',
     timeout: timeoutMs,
     maxBuffer: maxOutputBytes,
     env: { ...process.env, ...env },
   });
-  return { ok: status === 0, output: status === 0 ? stdout : `${stderr ?? ''}` };
+  return {
+    ok: status === 0,
+    output: status === 0 ? stdout : `${stderr ?? ''}`,
+    code: (error as NodeJS.ErrnoException | undefined)?.code,
+  };
 }
 
 /** Runs `docker` without blocking, for slow commands such as the restart of a container. */
-export const runDockerAsync = (args: readonly string[]): Promise<{ readonly ok: boolean; readonly output: string }> =>
+export const runDockerAsync = (args: readonly string[]): Promise<DockerResult> =>
   new Promise((resolve) => {
     execFile('docker', args, { cwd: dockerFolder, timeout: defaultTimeoutMs }, (error, stdout, stderr) =>
       resolve({ ok: error === null, output: error === null ? stdout : stderr }),

@@ -31,7 +31,8 @@ export interface Ports {
   readonly console: number;
 }
 
-type Variable = keyof typeof composePorts | 'LOCKSTEP_PORT_BASE';
+type ComposeVariable = keyof typeof composePorts;
+type Variable = ComposeVariable | 'LOCKSTEP_PORT_BASE';
 
 /** Returns the port in the variable (0 means any free port), or `undefined` if it is unset or empty. */
 export function readPortVariable(env: NodeJS.ProcessEnv, variable: Variable): number | undefined {
@@ -41,6 +42,9 @@ export function readPortVariable(env: NodeJS.ProcessEnv, variable: Variable): nu
     throw usageFailure(`${variable}=${text.slice(0, 80)} is invalid: expected a port from 0 to ${maxPort}`);
   return Number(text);
 }
+
+export const readComposePort = (env: NodeJS.ProcessEnv, variable: ComposeVariable): number =>
+  readPortVariable(env, variable) ?? composePorts[variable].port;
 
 interface PortOwner {
   readonly id: number;
@@ -110,8 +114,8 @@ export async function findComposePortProblems(
   published: readonly number[],
 ): Promise<readonly string[]> {
   const problems: string[] = [];
-  for (const [variable, { name, port: defaultPort }] of Object.entries(composePorts)) {
-    const port = readPortVariable(env, variable as Variable) ?? defaultPort;
+  for (const [variable, { name }] of Object.entries(composePorts)) {
+    const port = readComposePort(env, variable as ComposeVariable);
     const reason = port === 0 || published.includes(port) ? undefined : await probeTcpPort(port);
     if (reason === undefined) continue;
     const setting = `${variable}=${await findFreePortAfter(port, 0, [])}`;
@@ -189,7 +193,9 @@ function probeUdpPort(port: number): Promise<string | undefined> {
 
 function describeListenError(error: NodeJS.ErrnoException): string {
   if (error.code === 'EADDRINUSE') return 'is in use';
-  return error.code === 'EACCES'
-    ? 'cannot be opened by this user (permission denied)'
-    : `cannot be opened (${reasonOf(error)})`;
+  if (error.code !== 'EACCES') return `cannot be opened (${reasonOf(error)})`;
+  // Windows has no privileged ports, but Hyper-V reserves whole blocks.
+  return process.platform === 'win32'
+    ? 'is reserved by Windows or by another program'
+    : 'cannot be opened by this user (permission denied)';
 }

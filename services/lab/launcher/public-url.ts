@@ -2,10 +2,13 @@
 import { settingOf } from '../../common/config/variables.ts';
 import { loopback } from './ports.ts';
 
-/** PUBLIC_URL takes precedence. In GitHub Codespaces, the URL follows from the port number. */
-export function publicUrl(port: number, env: NodeJS.ProcessEnv = process.env): string {
+/** The URL under which GitHub Codespaces forwards a port. It is `undefined` on other machines. */
+export function codespaceUrl(port: number, env: NodeJS.ProcessEnv): string | undefined {
   const [name, domain] = [settingOf(env, 'CODESPACE_NAME'), settingOf(env, 'GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN')];
-  const forwarded = name === undefined || domain === undefined ? undefined : `https://${name}-${port}.${domain}`;
+  return name === undefined || domain === undefined ? undefined : `https://${name}-${port}.${domain}`;
+}
+
+export function publicUrl(port: number, env: NodeJS.ProcessEnv = process.env): string {
   // Not localhost, which a client may resolve to [::1]. Another process could listen there and receive the token.
-  return settingOf(env, 'PUBLIC_URL') ?? forwarded ?? `http://${loopback}:${port}`;
+  return settingOf(env, 'PUBLIC_URL') ?? codespaceUrl(port, env) ?? `http://${loopback}:${port}`;
 }

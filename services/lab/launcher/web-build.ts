@@ -8,7 +8,9 @@ import { spawn } from 'node:child_process';
 import { globSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { packageFolder as root } from '../../common/package.ts';
+import { findFolderProblem } from '../requirements.cjs';
 
 const builtIndex = 'dist/page/index.html';
 const sources = [
@@ -35,6 +37,8 @@ export function webBuildState(): WebBuildState {
 /** Builds the web UI if it is not current. Resolves to the error message if the build fails. */
 export async function buildWebUi(): Promise<string | undefined> {
   if (webBuildState() === 'current') return undefined;
+  const folderProblem = findFolderProblem(root, false);
+  if (folderProblem !== undefined) return folderProblem;
   const vite = findVite();
   if (vite === undefined) return 'the build tools are not installed: run npm ci';
   return new Promise((resolve) => {
@@ -57,13 +61,23 @@ export async function buildWebUi(): Promise<string | undefined> {
   });
 }
 
+/** Vite prints these lines before the cause. */
+const headings = /^(?:.*Build failed (?:in|with) .*|error during build:)$/gm;
+
 /** Reduces Vite's error output to one sentence. */
 export function summariseBuildError(output: string): string | undefined {
-  if (output.includes('Cannot find native binding'))
-    return 'parts of the build tools are missing: run npm ci without --omit=optional';
+  if (output.includes('Cannot find native binding')) return explainMissingBinding(output);
   const [, path] = /\b(?:EACCES|EROFS|EPERM)\b.*'(.+)'/.exec(output) ?? [];
   if (path !== undefined) return `${path} cannot be written`;
-  return /^(?:\w*Error: )?(.*\S.*)$/m.exec(output.replace(/^error during build:\s*/m, ''))?.[1];
+  return /^(?:\w*Error: )?(.*\S.*)$/m.exec(stripVTControlCharacters(output).replace(headings, ''))?.[1];
+}
+
+/** Vite also calls a file missing that the system refuses to load. The system's reason is in the user's language. */
+function explainMissingBinding(output: string): string {
+  const [, refusal] = /cause: Error: (?!Cannot find module)(.+)/.exec(output) ?? [];
+  return refusal === undefined
+    ? 'parts of the build tools are missing: run npm ci without --omit=optional'
+    : `your system does not load the build tools ("${refusal}"): use Docker, or the package of a release`;
 }
 
 function findVite(): string | undefined {

@@ -144,6 +144,15 @@ describe('a failed build of the web UI is summarised in one sentence', () => {
       /run npm ci without --omit=optional$/,
     ],
     [`error during build:\nError: EACCES: permission denied, mkdir '/x/dist'${stack}`, /^\/x\/dist cannot be written$/],
+    [
+      `Error: Cannot find native binding.${stack}  cause: Error: Cannot find module 'wasi'${stack}    cause: Error: An Application Control policy has blocked this file.\r\nC:\\x.node`,
+      /^your system .*Application Control policy.*: use Docker, or the package of a release$/,
+    ],
+    [`Error: Cannot find native binding.${stack}  cause: Error: Cannot find module 'wasi'`, /run npm ci/],
+    [
+      '✗ Build failed in 1.14s\nerror during build:\nBuild failed with 4 errors:\n\n\u001b[31m[UNLOADABLE] \u001b[0mCould not load a.css',
+      /^\[UNLOADABLE] Could not load a.css$/,
+    ],
     [`error during build:\nError: Unexpected token${stack}`, /^Unexpected token$/],
   ])('%j', (output, sentence) => expect(summariseBuildError(output)).toMatch(sentence));
 });

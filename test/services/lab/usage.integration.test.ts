@@ -37,7 +37,7 @@ it('doctor runs every check, and works without Docker', async () => {
   expect(checks.find(({ what }) => what === 'Engine')).toEqual({
     what: 'Engine',
     is: 'warning',
-    says: 'Docker Engine does not answer: npm start does not need it',
+    says: expect.stringMatching(/^the command docker is not found: install Docker, or run .* up without it$/),
   });
   expect(ok).toBe(checks.every(({ is }) => is !== 'problem'));
   expect(code).toBe(ok ? 0 : 1);

@@ -1,34 +1,16 @@
-/**
- * `lockstep doctor`: checks each requirement of Lockstep, and prints a fix for each one that is not met.
- *
- * Missing Docker is only a warning, because Lockstep runs without it.
- */
+/** `lockstep doctor`: checks each requirement of Lockstep, and prints a fix for each one that is not met. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { parseEnv, styleText } from 'node:util';
 import type { Command } from 'commander';
-import { runDocker } from '../../client/docker.ts';
+import { packageFolder } from '../../../common/package.ts';
 import { findRuns } from '../../client/run-file.ts';
+import { check, type DoctorCheck } from '../../doctor/check.ts';
+import { checkDocker } from '../../doctor/docker.ts';
 import { exitCodes } from '../../failure.ts';
-import { adaptCommands } from '../../invocation.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
-import {
-  defaultConsolePort,
-  defaultPortBase,
-  findComposePortProblems,
-  findPortProblems,
-  readPortVariable,
-} from '../../launcher/ports.ts';
+import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
 import { webBuildState } from '../../launcher/web-build.ts';
-
-type CheckStatus = 'ok' | 'warning' | 'problem';
-
-/** Printed by `--json`: `what` is the requirement, `is` its status, and `says` the message. */
-export interface DoctorCheck {
-  readonly what: string;
-  readonly is: CheckStatus;
-  readonly says: string;
-}
+import { findFolderProblem, findNodeBug } from '../../requirements.cjs';
+import { coloured, outputColumns, wrapLine } from '../../terminal/text.ts';
 
 const examples = `
 Examples:
@@ -52,23 +34,29 @@ export function registerDoctor(program: Command): void {
         ...(await checkDocker()),
       ];
       const ok = checks.every((check) => check.is !== 'problem');
-      console.log(json === true ? JSON.stringify({ ok, checks }) : checks.map(formatCheck).join('\n'));
+      console.log(json === true ? JSON.stringify({ ok, checks }) : checks.flatMap(formatCheck).join('\n'));
       if (!ok) process.exitCode = exitCodes.failed;
     });
 }
 
 const styles = { ok: 'green', warning: 'yellow', problem: 'red' } as const;
 
-const formatCheck = ({ what: requirement, is: status, says: message }: DoctorCheck): string =>
-  `${styleText(styles[status], status.padEnd(7), { stream: process.stdout })}  ${requirement.padEnd(8)}  ${message}`;
+const indent = ' '.repeat(19);
 
-const check = (requirement: string, status: CheckStatus, message: string): DoctorCheck => ({
-  what: requirement,
-  is: status,
-  says: adaptCommands(message),
-});
+function formatCheck({ what, is, says, error }: DoctorCheck): readonly string[] {
+  const lines = [
+    `${coloured(styles[is], is.padEnd(7))}  ${what.padEnd(8)}  ${says}`,
+    ...(error === undefined ? [] : `Docker says: ${error}`.split('\n').map((line) => indent + line)),
+  ];
+  return process.stdout.isTTY ? lines.flatMap((line) => wrapLine(line, outputColumns(), indent)) : lines;
+}
 
-const checkNode = (): DoctorCheck => check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`);
+function checkNode(): DoctorCheck {
+  const bug = findNodeBug(process.versions.node, process.platform);
+  return bug === undefined
+    ? check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`)
+    : check('Node', 'warning', `${bug} Install a newer Node from nodejs.org.`);
+}
 
 function checkNpm(): DoctorCheck {
   const version =
@@ -111,54 +99,9 @@ export function checkMemory(available: number): DoctorCheck {
 
 function checkWebUi(): DoctorCheck {
   const state = webBuildState();
-  return check('page', 'ok', state === 'current' ? 'built' : `${state}: the web UI will be built at the next start`);
-}
-
-/** Compose 2.3 is the first to accept the keys `name`, `pids` and `selinux` of the Compose files. */
-const minVersions = { Engine: '20.10', Compose: '2.3' } as const;
-
-const isOlder = (version: string, other: string): boolean =>
-  version.replace(/^v/, '').localeCompare(other, 'en', { numeric: true }) < 0;
-
-async function checkDocker(): Promise<readonly DoctorCheck[]> {
-  const engine = runDocker(['version', '--format', '{{.Server.Version}}']);
-  const compose = runDocker(['compose', 'version', '--short']);
-  const hint = 'npm start does not need it';
-  return [
-    engine.ok
-      ? checkVersion('Engine', engine.output.trim())
-      : check('Engine', 'warning', `Docker Engine does not answer: ${hint}`),
-    compose.ok ? checkVersion('Compose', compose.output.trim()) : check('Compose', 'warning', `not found: ${hint}`),
-    ...(engine.ok && compose.ok
-      ? [
-          ...checkSecondUp(compose.output.trim(), runDocker(['info', '--format', '{{.DriverStatus}}']).output),
-          ...(await checkComposePorts()),
-        ]
-      : []),
-  ];
-}
-
-async function checkComposePorts(): Promise<readonly DoctorCheck[]> {
-  // For Compose too, a variable of the shell overrides the file.
-  const env = { ...(existsSync('.env') ? parseEnv(readFileSync('.env', 'utf8')) : {}), ...process.env };
-  const project = `label=com.docker.compose.project=${env.COMPOSE_PROJECT_NAME || 'lockstep'}`;
-  const { output } = runDocker(['ps', '--filter', project, '--format', '{{.Ports}}']);
-  const published = [...output.matchAll(/:(\d+)->/g)].map(([, port]) => Number(port));
-  return (await findComposePortProblems(env, published)).map((message) => check('ports', 'warning', message));
-}
-
-/** docker-compose.yml explains the cause, at `pull_policy: build`. */
-export function checkSecondUp(composeVersion: string, imageStore: string): readonly DoctorCheck[] {
-  const message =
-    'before version 5.4, a second docker compose up restarts the whole cluster: bring a node back with docker compose start NODE';
-  return isOlder(composeVersion, '5.4') && imageStore.includes('containerd')
-    ? [check('Compose', 'warning', message)]
-    : [];
-}
-
-export function checkVersion(requirement: keyof typeof minVersions, version: string): DoctorCheck {
-  const min = minVersions[requirement];
-  return isOlder(version, min)
-    ? check(requirement, 'warning', `${version} is older than ${min}, which the Compose file needs`)
-    : check(requirement, 'ok', version);
+  if (state === 'current') return check('page', 'ok', 'built');
+  const problem = findFolderProblem(packageFolder, false);
+  return problem === undefined
+    ? check('page', 'ok', `${state}: the web UI will be built at the next start`)
+    : check('page', 'problem', problem);
 }

@@ -4,7 +4,8 @@ import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../../services/console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../services/console/report.ts';
-import { checkMemory, checkSecondUp } from '../../../../services/lab/commands/cluster/doctor.ts';
+import { checkMemory } from '../../../../services/lab/commands/cluster/doctor.ts';
+import { checkSecondUp } from '../../../../services/lab/doctor/docker.ts';
 import { changesOf } from '../../../../services/lab/terminal/changes.ts';
 import { createScreen, truncateLine } from '../../../../services/lab/terminal/screen.ts';
 import { formatStatus, formatStatusTable, plain } from '../../../../services/lab/terminal/table.ts';
@@ -276,6 +277,7 @@ describe('a screen', () => {
 
   it('wraps a sentence at its spaces, but not before a unit', () => {
     expect(wrapLine('ab cd e fghijk l', 5, '')).toEqual(['ab cd', 'e', 'fghijk', 'l']);
+    expect(wrapLine('a\u00a0b c\u202fd\u3000e\tf', 3, '')).toEqual(['a\u00a0b', 'c\u202fd\u3000e\tf']);
     expect(wrapLine('  a  for 2.5 ms. b', 12)).toEqual(['  a  for', '    2.5 ms.', '    b']);
   });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
-import { checkVersion } from '../../../../services/lab/commands/cluster/doctor.ts';
+import { checkOneDrive, checkVersion } from '../../../../services/lab/doctor/docker.ts';
 import { findComposePortProblems } from '../../../../services/lab/launcher/ports.ts';
 
 it.each([
@@ -14,6 +14,17 @@ it.each([
   ['Engine', '19.03.15', 'warning'],
   ['Engine', '20.10.24+dfsg1', 'ok'],
 ])('rates %s %s as %s', (name, version, status) => expect(checkVersion(name, version).is).toBe(status));
+
+it.each([
+  ['C:\\Users\\amal\\OneDrive\\Desktop\\lockstep', 1],
+  ['C:\\Users\\amal\\OneDrive - Manipal\\lockstep', 1],
+  ['/Users/amal/Library/CloudStorage/OneDrive-Personal/lockstep', 1],
+  ['C:\\not-OneDrive\\lockstep', 0],
+])('gives %s %i warnings', (folder, count) =>
+  expect(checkOneDrive(folder).map(({ says }) => says)).toEqual(
+    Array(count).fill(expect.stringMatching(/move .* out of OneDrive/)),
+  ),
+);
 
 const variables = [...readFileSync('docker-compose.yml', 'utf8').matchAll(/ports: .*\$\{(\w+_PORT)/g)].map(
   ([, variable]) => variable,
