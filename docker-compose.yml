@@ -198,8 +198,8 @@ services:
       TOKEN_FILE: /var/lib/lockstep/token
       # The URLs at which a browser reaches the published ports: on this host, or through a proxy.
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
-      GRAFANA_URL: "http://localhost:${GRAFANA_PORT:-3000}"
-      PROMETHEUS_URL: "http://localhost:${PROMETHEUS_PORT:-9090}"
+      GRAFANA_URL: "${GRAFANA_URL:-http://localhost:${GRAFANA_PORT:-3000}}"
+      PROMETHEUS_URL: "${PROMETHEUS_URL:-http://localhost:${PROMETHEUS_PORT:-9090}}"
       # For a classroom: the access control for viewers, and the host names under which the web UI is served.
       OPERATOR_TOKEN:
       VIEWER_TOKEN:

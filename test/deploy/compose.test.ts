@@ -282,3 +282,9 @@ describe('one cluster', () => {
     for (const [, { volumes }] of nodes) expect(volumes).toContain('cluster-key:/run/lockstep:ro');
   });
 });
+
+test('.env.example sets nothing until it is edited, and Compose takes each of its settings', () => {
+  const example = readFileSync(new URL('../../.env.example', import.meta.url), 'utf8');
+  expect(example).not.toMatch(/^[^#\n]/m);
+  for (const name of example.match(/(?<=^#)\w+(?==)/gm)) expect(text).toContain(`\${${name}:-`);
+});

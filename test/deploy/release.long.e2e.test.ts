@@ -43,6 +43,13 @@ test('has the package, the site with the editor, and notes that link to the tag'
   expect(links.filter((link) => !link.startsWith(prefix))).toEqual([]);
 });
 
+test("has Lockstep's licence in the image, with those of the web UI and the programs", async () => {
+  const read = (path) => run(root, {}, 'docker', 'run', '--rm', '--network=none', image, 'cat', path);
+  expect(await read('LICENSE')).toBe(readFileSync(join(root, 'LICENSE'), 'utf8'));
+  expect(await read('dist/page/licences.txt')).toMatch(/^preact \d/m);
+  expect(await read('dist/program/licences/console.md')).toContain('## express');
+});
+
 test.for([
   ['files', { GITHUB_REF_TYPE: 'tag', GITHUB_REF_NAME: 'v0.0.1' }, `package.json has the version ${version}`],
   ['push', {}, 'only the workflow of a tag can push'],
@@ -59,6 +66,8 @@ test('the Compose file alone synchronises, elects, and brings a node back withou
     CONSOLE_PORT,
     PROMETHEUS_PORT,
     GRAFANA_PORT,
+    GRAFANA_URL: 'https://grafana.example.edu',
+    PROMETHEUS_URL: 'https://prometheus.example.edu',
   };
   const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
   writeFileSync(join(folder, '.env'), lines.join(''));
@@ -79,6 +88,7 @@ test('the Compose file alone synchronises, elects, and brings a node back withou
   test.onTestFinished(() => compose('down', '--volumes', '--timeout', '2'));
   await compose('up', '--detach');
   await until('master leads, and all are in step', (state) => state.leader === 'master' && inStep(state));
+  await expect.poll(() => compose('logs', 'console')).toMatch(/grafana\.example\.edu.*prometheus\.example\.edu/s);
   const started = await startOfKmc();
   await compose('kill', 'master');
   await until('sols leads', (state) => state.leader === 'sols');
