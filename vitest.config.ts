@@ -7,13 +7,13 @@
  * runs real processes for a long time. browser needs Chromium, engines needs Firefox and WebKit, e2e a Docker engine,
  * kubernetes a cluster, and windows needs Windows or Wine; `test/tools/run-suite.ts` checks for them first.
  *
- * A test that lacks CPU time gives unreliable results. So the pure suites share at most two workers, and suites that
+ * A test that lacks CPU time gives unreliable results. So the pure suites share at most four workers, and suites that
  * start their own processes run afterwards, one file at a time.
  */
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
-const cores = Math.min(2, availableParallelism());
+const cores = Math.min(4, availableParallelism());
 
 interface Suite {
   readonly name: string;

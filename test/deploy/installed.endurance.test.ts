@@ -2,14 +2,18 @@
  * The package as a user installs it: `npm install` in an empty folder, with dependencies from the registry. The git URL
  * installs the committed HEAD, and so do the fresh clones.
  */
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { nodePackage, pins } from '../../services/lab/download-node.cjs';
+import { openPage, startChromium } from '../helpers/browser/chromium.ts';
+import { doLabSheet } from '../helpers/browser/exercises.ts';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = mkdtempSync(join(tmpdir(), 'lockstep-installed-'));
@@ -113,6 +117,26 @@ it.each(cases)(
       (error) => error,
     );
     expect(failure).toMatchObject({ code: 1, stdout: expect.stringContaining('election.agreement') });
+  },
+);
+
+it.each(['tarball', 'git'])(
+  'from the %s source, serves the exercises and the chapters',
+  { timeout: 600_000 },
+  async (source) => {
+    const { folder } = await install(source, 24, 12);
+    const args = ['node_modules/.bin/lockstep', 'up', '--json', '--console-port', '0', '--port-base', '0'];
+    const up = spawn(process.execPath, args, { cwd: folder, env: shell, stdio: ['ignore', 'pipe', 'inherit'] });
+    onTestFinished(async () => void (up.kill() && (await once(up, 'exit'))));
+    const [line] = await once(createInterface(up.stdout), 'line');
+    const url = new URL('/', JSON.parse(line).url).href;
+    const browser = await startChromium();
+    onTestFinished(() => browser.close());
+    const { page, errors } = await openPage(browser, {});
+    await doLabSheet(page, url);
+    await page.goto(`${url}docs/2-clocks.html`);
+    expect(await page.locator('h1').textContent()).toContain('Clocks');
+    expect(errors).toEqual([]);
   },
 );
 

@@ -26,14 +26,13 @@ const webBuilds = [[], ['--mode', 'site']].map((mode) => [
   'warn',
 ]);
 
+const missingChromium = (): readonly string[] =>
+  findChromium() === undefined
+    ? ['chromium: install it (Debian: apt-get install chromium), or set CHROMIUM to its path.']
+    : [];
+
 const suites: Readonly<Record<string, Suite>> = {
-  browser: {
-    missing: () =>
-      findChromium() === undefined
-        ? ['chromium: install it (Debian: apt-get install chromium), or set CHROMIUM to its path.']
-        : [],
-    prepare: webBuilds,
-  },
+  browser: { missing: missingChromium, prepare: webBuilds },
   engines: { missing: missingPrograms, prepare: webBuilds },
   e2e: { missing: missingForContainers, prepare: [] },
   matrix: {
@@ -43,7 +42,7 @@ const suites: Readonly<Record<string, Suite>> = {
     env: { MATRIX: 'all' },
   },
   package: {
-    missing: missingForContainers,
+    missing: () => [...missingForContainers(), ...missingChromium()],
     prepare: [],
     part: ['endurance', 'test/deploy/installed.endurance.test.ts'],
   },

@@ -49,9 +49,10 @@ export function missingVariables(readConfig, environments, recorded) {
   const read = (name, value) => readConfig({ ...base, [name]: value });
   if (!readConfig(base).ok) throw new Error(`The base environment is refused: ${readConfig(base).errors.join('; ')}`);
   return Object.entries(recorded).flatMap(([name, old]) => {
-    // A variable that is read either refuses this value or puts it into the configuration.
+    // A variable that is read either refuses this value or puts it into the configuration. With the slash,
+    // STATE_DIR creates no folder.
     if (
-      environments.every((env) => isDeepStrictEqual(readConfig({ ...env, [name]: 'no such value' }), readConfig(env)))
+      environments.every((env) => isDeepStrictEqual(readConfig({ ...env, [name]: 'no such/value' }), readConfig(env)))
     )
       return [name];
     const values = old.allowed === undefined ? [] : allowedValues(old.allowed);

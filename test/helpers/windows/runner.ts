@@ -6,6 +6,7 @@ import { isWindows } from '../../../services/common/platform.ts';
 /** The words before a command, none on Windows itself. `undefined` if there is no way to run one. */
 export function findWindowsRunner(): readonly string[] | undefined {
   if (isWindows) return [];
-  const path = resolve(import.meta.dirname, '../../..', process.env.WINDOWS_RUNNER || '../shared/platforms/windows');
+  if (!process.env.WINDOWS_RUNNER) return undefined;
+  const path = resolve(process.env.WINDOWS_RUNNER);
   return existsSync(path) ? [path] : undefined;
 }

@@ -6,7 +6,7 @@ import { runScenario } from '../../../../shared/simulation/simulator/run-scenari
 
 function run(fields) {
   const read = readScenario({ lockstep: 1, name: 'test', ...fields });
-  if (!read.ok) throw new Error(read.error);
+  if (!read.ok) throw new Error(read.errors.join('\n'));
   const finished = runScenario(read.scenario);
   const { verdicts } = checkRun(finished);
   return {

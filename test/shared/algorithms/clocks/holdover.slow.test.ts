@@ -31,7 +31,7 @@ function simulate(fields, seed = 1) {
     nodes: { ...members, ...devices },
     ...fields,
   });
-  if (!read.ok) throw new Error(read.error);
+  if (!read.ok) throw new Error(read.errors.join('\n'));
   const { scenario } = read;
   const names = new Map(scenario.nodes.map(({ id, name }) => [id, name]));
   const checkers = checkerOf(scenario);

@@ -27,7 +27,7 @@ function start(fields, seed = 1) {
     nodes,
     ...fields,
   });
-  if (!read.ok) throw new Error(read.error);
+  if (!read.ok) throw new Error(read.errors.join('\n'));
   const { scenario } = read;
   const checkers = checkerOf(scenario);
   const segments = new Map();
