@@ -7,6 +7,8 @@
  * | `quiet`   | its settings can work together, no node starts, stops or pauses, and no link fault exceeds a low loss rate  |
  * | `trusted` | and the failure detectors have noticed every start and stop, and no fault makes them suspect a running node |
  * | `led`     | and all running members follow one running leader                                                           |
+ *
+ * Elections and locks need `trusted`. Clocks, and locks with a coordinator or a token, need `led`.
  */
 
 import type { Assumption } from '../core/assumptions.ts';

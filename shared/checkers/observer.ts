@@ -5,6 +5,11 @@
  * lost or late messages and clock jumps are detected from what really happened, as the simulator or the node's process
  * records it, never from an algorithm's own conclusions. Otherwise, if a lock revoked a grant too early, its own wrong
  * conclusion would count as a broken assumption and hide the bug.
+ *
+ * - An expired lease needs a fault, a slow message, a new coordinator or settings that conflict.
+ * - A skipped permission needs a false suspicion, and that needs a fault or a delay. Outside the simulator, a false
+ *   suspicion always counts, because a real machine can delay heartbeats without a trace.
+ * - In the simulator, a pause that a node reports needs a real pause, and a lost disk needs a `wipe`.
  */
 
 import type { HistoryEvent } from '../runtime/history.ts';

@@ -5,6 +5,15 @@
  * that the bounds stay narrow. A Berkeley leader that is far from the group's time announces a higher limit, and uses it
  * one round later. A follower that misses this announcement has a wrong bound. So that this is rare, a new leader starts
  * with a high limit, and lowers it as it becomes sure of the group's time.
+ *
+ * | The leader                                      | Announces                                                  |
+ * |-------------------------------------------------|------------------------------------------------------------|
+ * | has just taken over, under Berkeley             | a follower's rate, until its first round                   |
+ * | is in its first rounds or readings              | a rate that corrects the possible error of those readings  |
+ * | is far off, under Berkeley                      | a follower's rate                                          |
+ * | is slewing faster than a leader's usual rate    | the rate of that slew                                      |
+ * | at other times, under Berkeley                  | a leader's usual rate                                      |
+ * | at other times, under Cristian                  | 0, because only the followers correct their clocks         |
  */
 import type { Adjustment, Reading } from '../../core/protocol.ts';
 import { type Duration, driftOver, magnitude, none, type Ppm, ppm, sum } from '../../core/time.ts';

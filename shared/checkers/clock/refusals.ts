@@ -1,7 +1,8 @@
 /**
  * Tests the refusals of a clock algorithm against what really happened. An algorithm may refuse a round, a reading or a
  * late message. Such a refusal counts as a broken assumption only if a fault, a delay or the true state of the clocks
- * supports it. Otherwise a bug that refuses everything would not be found.
+ * supports it. Otherwise a bug that refuses everything would not be found. A wrong refusal still passes on links that
+ * are so slow that correct readings could disagree.
  */
 import { minClocksFor } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { beyondPanicLimit, panicLimit } from '../../algorithms/clocks/correction.ts';

@@ -23,7 +23,10 @@ import type { TokenTracker } from './tokens.ts';
 /** The minimum time allowed for the messages of a wait, in addition to the critical sections of the nodes ahead. */
 const minSlack: Duration = seconds(10);
 
-/** The time allowed for the messages and timers of a wait. `timers` is the time that the lock declares. */
+/**
+ * The time allowed for the messages and timers of a wait. `timers` is the time that the lock declares: its grace period,
+ * its leases, the search for a lost token, or the pauses of an idle token.
+ */
 function slackOf({ cluster, faults, limits }: Observer, heartbeat: Duration, timers?: Duration): Duration {
   const messages = messagesPerMember * cluster.members.size * faults.maxDelay;
   // Real timers and messages are a little late, so the lock's own waits get the recovery time on top.
