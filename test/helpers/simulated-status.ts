@@ -1,6 +1,5 @@
-/** What `lockstep status` prints for the default cluster, which is simulated here with the console's own monitor. */
+/** The states of the default cluster, which is simulated here with the console's own monitor. */
 
-import { formatPrintedStatus } from '../../services/lab/commands/cluster/status.ts';
 import { prepareExperiment } from '../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../services/web/data/simulation/worker/cluster.ts';
@@ -18,7 +17,3 @@ export function simulateStates(timeline: readonly string[]) {
     return store.snapshots.last.state;
   };
 }
-
-/** The lines after the first, which names the running cluster. */
-export const simulatedStatus = (seconds: number, timeline: readonly string[]): readonly string[] =>
-  formatPrintedStatus(simulateStates(timeline)(seconds), 'the default cluster').slice(1);

@@ -7,7 +7,6 @@
  * | a `yaml` block | a scenario, which is saved under its name |
  * | a `python` block | the reader's program, or methods that replace its own |
  * | `<!-- output -->` and a `text` block | the whole last output |
- * | `<!-- status: TIME; TIMELINE -->` and a `text` block | `status` of the simulated default cluster at that time |
  * | `<!-- output: PATTERN -->` and a `text` block | the parts of the last output that the regular expression matches |
  * | `<!-- live output -->` and a `text` block | lines of the last output, apart from their numbers |
  * | an SVG picture | the diagram of the last exercise, or of the last failure of `check` |
@@ -16,7 +15,6 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect } from 'vitest';
 import { lockstep } from '../run-command.ts';
-import { simulatedStatus } from '../simulated-status.ts';
 
 export const chapters = readdirSync('docs')
   .filter((name) => /^\d-.*\.md$/.test(name))
@@ -32,7 +30,7 @@ export interface Reader {
 }
 
 const stepPattern =
-  /^(?:<!-- (?<marker>(?:output|status): [^\n]*|output|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+|npm start(?=` \|))`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
+  /^(?:<!-- (?<marker>output: [^\n]*|output|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+|npm start(?=` \|))`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
 
 /** The arguments of a command that starts with `npx lockstep`. */
 export const argumentsOf = (command: string): string[] =>
@@ -110,14 +108,6 @@ export async function followChapter(path: string, reader: Reader): Promise<void>
       updated += `${page.slice(position, index)}<!-- ${marker} -->\n\`\`\`text\n${shown}\n\`\`\``;
       position = index + text.length;
     };
-    if (marker?.startsWith('status: ')) {
-      const [time, ...timeline] = marker.replace('status: ', '').split('; ');
-      const lines = simulatedStatus(Number.parseFloat(time), timeline);
-      show(lines.join('\n'));
-      // A live cluster has the same leaders and columns, but its clocks and verdicts vary.
-      if (output !== undefined) await reader.expectLiveOutput?.(command, lines.slice(0, 3));
-      continue;
-    }
     if (output === undefined) continue;
     if (marker === 'live output') await reader.expectLiveOutput?.(command, code.trimEnd().split('\n'));
     else if (marker === 'output') show(output.trimEnd());
