@@ -68,6 +68,17 @@ const faults = program.commands.filter(isFault);
 const ownOptionsOf = ({ options }) =>
   options.filter(({ long }) => !['--json', '--project', '--kubernetes'].includes(long));
 
+/** The page explains these options once, so a command names them only in its synopsis. */
+const isCommon = ({ long, description }) =>
+  ['--project', '--kubernetes'].includes(long) || /^print one JSON object(, and nothing else)?$/.test(description);
+
+const isOptionOfCheck = (option) =>
+  program.commands
+    .find((command) => command.name() === 'check')
+    .options.some(
+      (each) => each.flags === option.flags && help.optionDescription(each) === help.optionDescription(option),
+    );
+
 function commandSection(command, prefix = '') {
   const name = `${prefix}${command.name()}`;
   const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
@@ -80,22 +91,23 @@ function commandSection(command, prefix = '') {
     .replace('[options]', '')
     .trim()
     .split(/ *(?=\[-- |(?<!\[)-- )/);
-  const words = [usage, ...(isShort ? options.map(({ flags }) => `[${flags}]`) : ['[options]']), ...program];
-  // The page explains `--project`, `--kubernetes` and the usual `--json` once, so a short synopsis needs no row for
-  // them.
-  const isCommon = ({ long, description }) =>
-    ['--project', '--kubernetes'].includes(long) || description === 'print one JSON object';
+  const named = (isShort ? options : options.filter(isCommon)).map(({ flags }) => `[${flags}]`);
+  const words = [usage, ...(isShort ? [] : ['[options]']), ...named, ...program];
+  const shared = name === 'grade' ? options.filter((each) => !isCommon(each) && isOptionOfCheck(each)) : [];
   const rows = [
     ...command.registeredArguments
       .filter((each) => each.description)
       .map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
     ...options
-      .filter((each) => !(isShort && isCommon(each)))
+      .filter((each) => !isCommon(each) && !shared.includes(each))
       .map((each) => [code(each.flags), prose(help.optionDescription(each))]),
   ];
   const synopsis = ['lockstep', name, ...words].filter(Boolean).join(' ');
   const parts = [`### ${name}`, `${prose(capitalise(command.description()))}.`, `\`\`\`text\n${synopsis}\n\`\`\``];
-  return [...parts, ...(rows.length > 0 ? [table(['Argument', 'Meaning'], rows)] : [])].join('\n\n');
+  if (rows.length > 0) parts.push(table(['Argument', 'Meaning'], rows));
+  if (shared.length > 0)
+    parts.push(`It also takes these options of [\`check\`](#check): ${codes(shared.map(({ long }) => long))}.`);
+  return parts.join('\n\n');
 }
 
 /**
@@ -136,9 +148,7 @@ const composeSettings = composeVariables(compose).map((name) => {
   return { name, fallback, isPlain: variable !== undefined && [undefined, defaultOf(variable)].includes(fallback) };
 });
 
-/**
- * The keys of a message or an event, except those that the page explains once. A union has the keys of all its forms.
- */
+/** The keys of an event, except those that the page explains once. A union has the keys of all its forms. */
 function keysOf(schema, common) {
   const keys = (schema.options ?? [schema]).flatMap(({ shape }) => Object.keys(shape));
   return codes([...new Set(keys)].filter((key) => !common.includes(key)));
@@ -169,9 +179,9 @@ function draftMessageCell(key: string, column: number): string | undefined {
 
 function messageTable(family, before) {
   const familyOf = (kind) => Object.values(catalogue).find(({ purposes }) => kind in purposes)?.family ?? 'other';
-  const kinds = Object.entries(messages).filter(([kind]) => familyOf(kind) === family);
-  const rows = kinds.map(([kind, schema]) => [code(kind), written, written, keysOf(schema, ['kind', 'setup', 'link'])]);
-  return table(['Message', 'From, to', 'Meaning', 'Fields'], rows, before, draftMessageCell);
+  const kinds = Object.keys(messages).filter((kind) => familyOf(kind) === family);
+  const rows = kinds.map((kind) => [code(kind), written, written]);
+  return table(['Message', 'From, to', 'Meaning'], rows, before, draftMessageCell);
 }
 
 function invariantTable(topics, before) {
@@ -294,11 +304,13 @@ export const generators = {
     table(
       ['Setting', 'Algorithm', 'Source'],
       Object.entries(algorithmFamilies).flatMap(([variable, family]) =>
-        Object.values(family).map(({ name, title, source }) => [
-          code(name === 'marzullo' ? 'SERVERS=all' : `${variable}=${name}`),
-          title,
-          source,
-        ]),
+        Object.values(family)
+          .filter(({ name }) => name !== 'program')
+          .map(({ name, title, source }) => [
+            code(name === 'marzullo' ? 'SERVERS=all' : `${variable}=${name}`),
+            title,
+            source,
+          ]),
       ),
     ),
 
