@@ -25,9 +25,9 @@ const headline = [
     id: 4,
     title: 'Overlaps in 1 min',
     description:
-      'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion. That is expected while there are two leaders, and the ledger is safe unless it accepts a stale write.',
+      'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion. That can happen while there are two leaders, and the ledger is safe unless it accepts a stale write.',
     queries: [{ expr: countInLastMinute('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
-    colours: ['green', [1, 'orange']],
+    colours: ['green', [1, 'red']],
   }),
   stat({
     id: 5,

@@ -12,7 +12,7 @@ export const leader = (id: number): Panel =>
     id,
     title: 'Leader',
     description:
-      'The running node that considers itself the leader. Two names, in orange, mean a network partition, or a change of leader that has not reached every node.',
+      'The running node that considers itself the leader. Two names, in red, mean a network partition, or a change of leader that has not reached every node.',
     // The value is the number of leaders, which decides the colour.
     queries: [
       {
@@ -20,7 +20,7 @@ export const leader = (id: number): Panel =>
         legend: '{{node}}',
       },
     ],
-    colours: ['red', [1, 'light-purple'], [2, 'orange']],
+    colours: ['red', [1, 'light-purple'], [2, 'red']],
     shows: 'name',
   });
 

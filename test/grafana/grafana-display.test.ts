@@ -163,6 +163,13 @@ describe('colours', () => {
     expect(new Set(names.flatMap((name) => fixedColourOf(titled(title), name) ?? [])).size).toBe(names.length);
   });
 
+  test.each([
+    ['Leader', 2],
+    ['Overlaps in 1 min', 1],
+  ])('"%s" is red from %i on, as in the web UI', (title, value) => {
+    expect(titled(title).fieldConfig.defaults.thresholds.steps.at(-1)).toEqual({ color: 'red', value });
+  });
+
   test('of the past, only a bug is red', () => {
     for (const { type, title, fieldConfig } of panels.filter(({ type }) => type !== 'stat')) {
       const red = JSON.stringify(fieldConfig).match(/(?:"text":"[^"]+",)?"\w+":"(?:\w+-)*red"/g) ?? [];
