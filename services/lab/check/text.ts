@@ -1,11 +1,14 @@
 /** The results of a check as text, for the terminal and for reports. */
 
 import { pluralise } from '../../../shared/core/text/plural.ts';
-import { printable, printableLines } from '../../../shared/core/text/printable.ts';
+import { printableLines } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
+import { formatPassed } from '../../../shared/teaching/assignments/result-lines.ts';
 import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
-import type { Assignment, Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
+import type { Assignment, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { countPassed, type StageResult, scoreOf } from './stages.ts';
+
+export { formatFinding, formatStageLine } from '../../../shared/teaching/assignments/result-lines.ts';
 
 const indent = (lines: readonly string[]): readonly string[] =>
   lines.flatMap(printableLines).map((line) => `  ${line}`.trimEnd());
@@ -27,20 +30,6 @@ export const formatStages = ({ stages }: Assignment): readonly string[] =>
     { leftColumns: 4 },
   );
 
-export function formatStageLine({ stage, seeds, failure }: StageResult, all: readonly StageResult[]): string {
-  const name = stage.name.padEnd(Math.max(...all.map((result) => result.stage.name.length)));
-  return failure === undefined
-    ? `ok    ${name}  ${pluralise(seeds, 'seed')}`
-    : `FAIL  ${name}  seed ${failure.trial.seed}`;
-}
-
-export const formatFinding = ({
-  invariant,
-  message,
-  hint,
-}: Explanation & Pick<Failure, 'invariant'>): readonly string[] =>
-  [`${invariant}: ${message}`, ...(hint === undefined ? [] : [hint])].map(printable);
-
 export function formatDetails({ scenario, original, trace, output }: Failure): readonly string[] {
   const { nodes, timeline } = scenario;
   const isShrunk = nodes.length < original.nodes || timeline.length < original.timeline;
@@ -57,6 +46,6 @@ export function formatSummary(assignment: string, results: readonly StageResult[
   const notRun = results.filter(({ status }) => status === 'not-run').map(({ stage }) => stage.name);
   const { score, maxScore } = scoreOf(results);
   const points = hasPoints(results.map(({ stage }) => stage)) ? `, ${score} of ${pluralise(maxScore, 'point')}` : '';
-  const passed = `${assignment}: ${countPassed(results)} of ${pluralise(results.length, 'stage')} passed${points}.`;
+  const passed = `${formatPassed(assignment, countPassed(results), results.length)}${points}.`;
   return notRun.length === 0 ? passed : `${passed} Not run: ${notRun.join(', ')}.`;
 }

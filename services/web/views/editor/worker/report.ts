@@ -3,14 +3,13 @@
  * a run of the check instead.
  */
 import { release } from '../../../../../shared/core/release.ts';
-import { pluralise } from '../../../../../shared/core/text/plural.ts';
-import { printable } from '../../../../../shared/core/text/printable.ts';
 import type { TrueTime } from '../../../../../shared/core/time.ts';
 import type { Launch } from '../../../../../shared/runtime/program/process.ts';
 import { drawFigure } from '../../../../../shared/simulation/diagram/figure.ts';
 import { runProgram } from '../../../../../shared/simulation/simulator/run-program.ts';
 import { columnsOf } from '../../../../../shared/teaching/assignments/columns.ts';
 import { fontSize, heightOf, layOutFailure } from '../../../../../shared/teaching/assignments/diagram.ts';
+import { formatPassed, formatStage } from '../../../../../shared/teaching/assignments/result-lines.ts';
 import type { Failure, ShownRun } from '../../../../../shared/teaching/assignments/types.ts';
 import { exerciseNames, exercises, formatCommand } from '../../../../../shared/teaching/exercises/index.ts';
 import { playTask } from '../../../../../shared/teaching/exercises/program/play.ts';
@@ -34,20 +33,14 @@ function describeStages(
   { name, stages }: CheckRequest['assignment'],
   failures: readonly Failure[],
 ): Omit<OwnWork['check'], 'command'> {
-  const width = Math.max(...stages.map((stage) => stage.name.length));
-  const lines = stages.flatMap((stage) => {
-    const failure = failures.find(({ trial }) => trial.stage === stage.name);
-    if (failure === undefined) return [`ok    ${stage.name.padEnd(width)}  ${pluralise(stage.seeds, 'seed')}`];
-    const { trial, invariant, message, hint } = failure;
-    const finding = [`${invariant}: ${message}`, ...(hint === undefined ? [] : [hint])];
-    return [
-      `FAIL  ${stage.name.padEnd(width)}  seed ${trial.seed}`,
-      ...finding.map((line) => `      ${printable(line)}`),
-    ];
-  });
+  const results = stages.map((stage) => ({
+    stage,
+    seeds: stage.seeds,
+    failure: failures.find(({ trial }) => trial.stage === stage.name),
+  }));
   return {
-    lines,
-    summary: `${name}: ${stages.length - failures.length} of ${pluralise(stages.length, 'stage')} passed.`,
+    lines: results.flatMap((result) => formatStage(result, results)),
+    summary: `${formatPassed(name, stages.length - failures.length, stages.length)}.`,
   };
 }
 
