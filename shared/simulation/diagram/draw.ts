@@ -36,8 +36,9 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   const { lanes, width, arrows, marks, bars, headings, times, isDense } = layout;
   const textHeight = fontSize + 1;
   const scale = Math.max(1, fontSize / normalFontSize);
+  const raisedHeight = headings?.some(({ isRaised }) => isRaised) ? textHeight : 0;
   // Without headings, the texts of the marks need space above the first lane and below the last.
-  const top = headings === undefined ? textHeight + 10 : 2 * textHeight + 8;
+  const top = headings === undefined ? textHeight + 10 : raisedHeight + 2 * textHeight + 8;
   const bottom = (headings === undefined ? textHeight + 10 : 10) + (times === undefined ? 0 : textHeight + 4);
   const gaps = Math.max(1, lanes.length - 1);
   const laneHeight = Math.max(
@@ -112,8 +113,13 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     return drawBar(kind, { x1: fromX, y1: y, x2: toX, y2: y }, colourOf(node), colour, title);
   }
 
-  function labelBar({ node, kind, fromX, toX, text = '' }: PlacedBar): string {
+  function labelBar({ node, kind, fromX, toX, text = '', isTextAtStart }: PlacedBar): string {
     if (text === '') return '';
+    if (isTextAtStart) {
+      const at = (step: number): Box => boxOf(text, fromX + step * fontSize, yOf(node) - textHeight / 2 - 5);
+      const later = Array.from({ length: Math.floor((toX - fromX) / fontSize) }, (_, i) => at(i + 1));
+      return drawLabel(text, [at(0), ...later], colourOf(node), { 'font-weight': 700 });
+    }
     const x =
       kind === 'inside' ? (fromX + toX) / 2 : Math.max((fromX + toX) / 2, toX - textWidth(text, fontSize) / 2 - 2);
     if (kind !== 'down') return labelLane(text, x, node, -1, colourOf(node), { 'font-weight': 700 });
@@ -197,14 +203,14 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     ...marks.map(labelMark),
     ...bars.map(labelBar),
     ...arrows.map(labelArrow),
-    ...(headings ?? []).flatMap(({ fromX, toX, text }) => [
-      drawText(text, { x: (fromX + toX) / 2, y: textHeight / 2 + 1 }, colour('text'), {
+    ...(headings ?? []).flatMap(({ fromX, toX, text, isRaised }) => [
+      drawText(text, { x: (fromX + toX) / 2, y: (isRaised ? 0 : raisedHeight) + textHeight / 2 + 1 }, colour('text'), {
         class: 'heading',
         'font-size': layout.headingSize ?? fontSize,
         'font-weight': 600,
       }),
       element('path', {
-        d: `M${fromX.toFixed(1)} ${textHeight + 9}v-4H${toX.toFixed(1)}v4`,
+        d: `M${fromX.toFixed(1)} ${raisedHeight + textHeight + 9}v-4H${toX.toFixed(1)}v4`,
         stroke: colour('soft'),
         fill: 'none',
       }),

@@ -18,9 +18,9 @@ export interface Step {
 /** A node's messages with one label count as one broadcast if it sent them within this time. */
 const broadcastUs = 1_000;
 /** In pixels. */
-const stepWidths = { min: 14, max: 150 };
-/** Steps and headings shrink to this font size if the diagram then needs no scrolling. A large ring has many steps. */
-const minHeadingSizeOf = ({ lanes }: StepDiagram): number => (lanes.length > 7 ? 8.8 : 12);
+const stepWidths = { minInTwoRows: 10, min: 14, max: 150 };
+/** Steps and headings shrink to this font size if the diagram then needs no scrolling. */
+const minHeadingSize = 12;
 
 type Item = Pick<Step, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node: number; readonly atUs: number };
 
@@ -109,13 +109,21 @@ function runsOf(steps: readonly Step[]): readonly (readonly [Step, ...Step[]])[]
 
 /**
  * The width that each step needs for its heading or its text, and then the width that the texts of the bars need at the
- * end.
+ * end. Headings that alternate between two rows can reach over their neighbours.
  */
-function minWidthsOf(steps: readonly Step[], { bars }: StepDiagram, fontSize: number): readonly number[] {
-  const widths = runsOf(steps).flatMap((run) => {
+function minWidthsOf(
+  steps: readonly Step[],
+  { bars }: StepDiagram,
+  fontSize: number,
+  hasTwoRows = false,
+): readonly number[] {
+  const runs = runsOf(steps);
+  const headings = runs.map(([{ label }]) => textWidth(label, fontSize) + 6);
+  const widths = runs.flatMap((run, i) => {
     const [{ kind, label }] = run;
-    const width = kind === 'wait' ? waitWidthOf(label, fontSize) : textWidth(label, fontSize) + 6;
-    return run.map(() => Math.max(stepWidths.min, width / run.length));
+    const heading = hasTwoRows && i > 0 ? Math.max(...headings.slice(i - 1, i + 2)) / 2 : (headings[i] ?? 0);
+    const width = kind === 'wait' ? waitWidthOf(label, fontSize) : heading;
+    return run.map(() => Math.max(hasTwoRows ? stepWidths.minInTwoRows : stepWidths.min, width / run.length));
   });
   return [...widths, Math.max(10, ...bars.map(({ text = '' }) => textWidth(text, fontSize) + 10))];
 }
@@ -139,15 +147,18 @@ export function layOutInGroups(
   fontSize: number,
   count = steps.length,
 ): Layout {
-  const needed = minWidthsOf(steps, diagram, fontSize);
-  const scale = sum(needed) * minHeadingSizeOf(diagram) > width * fontSize ? 1 : Math.min(1, width / sum(needed));
+  const fits = (all: readonly number[]): boolean => sum(all) * minHeadingSize <= width * fontSize;
+  const hasTwoRows = !fits(minWidthsOf(steps, diagram, fontSize)) && fits(minWidthsOf(steps, diagram, fontSize, true));
+  const needed = minWidthsOf(steps, diagram, fontSize, hasTwoRows);
+  const scale = fits(needed) ? Math.min(1, width / sum(needed)) : 1;
   const minWidths = needed.map((one) => one * scale);
+  const minEven = hasTwoRows ? stepWidths.minInTwoRows : stepWidths.min;
   // Spare width also goes between the headings, so that two of them do not read as one phrase.
-  const gapFor = (even: number): number => Math.min(2 * fontSize, (even - stepWidths.min) / 2);
+  const gapFor = (even: number): number => Math.min(2 * fontSize, (even - minEven) / 2);
   const widthsFor = (even: number): readonly number[] =>
     minWidths.map((min, i) => (steps[i]?.kind === 'send' ? Math.max(min, even * scale) : min + gapFor(even)));
   let even = stepWidths.max;
-  while (even > stepWidths.min && sum(widthsFor(even)) > width) even -= 1;
+  while (even > minEven && sum(widthsFor(even)) > width) even -= 1;
   const widths = widthsFor(even);
   const endX = Math.max(width, Math.floor(sum(widths)));
   const extents = steps.map(
@@ -190,8 +201,11 @@ export function layOutInGroups(
       const toX = Math.min(shownX, bar.untilUs === undefined ? endX : xAt(bar.node, bar.untilUs));
       return fromX < toX ? [{ ...bar, fromX, toX, text: shownX === endX ? bar.text : '' }] : [];
     }),
-    headings: runsOf(steps)
-      .filter(([first]) => first.kind !== 'wait' && shown.includes(first))
-      .map((run) => ({ text: run[0].label, fromX: extentOf(run[0]).fromX, toX: extentOf(run.at(-1) ?? run[0]).toX })),
+    headings: runsOf(steps).flatMap((run, i) => {
+      const [first] = run;
+      if (first.kind === 'wait' || !shown.includes(first)) return [];
+      const extent = { fromX: extentOf(first).fromX, toX: extentOf(run.at(-1) ?? first).toX };
+      return [{ text: first.label, ...extent, isRaised: hasTwoRows && i % 2 === 0 }];
+    }),
   };
 }

@@ -1,7 +1,7 @@
 /** Finds free places for the labels of a step diagram. Lengths are in pixels. */
 
 const widthOf = (character: string): number =>
-  /[mwMW+−]/.test(character)
+  /[mwMW+−…]/.test(character)
     ? 1
     : /[A-Z]/.test(character)
       ? 0.76

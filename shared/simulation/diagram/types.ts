@@ -44,6 +44,8 @@ export interface Bar {
   readonly untilUs?: number | undefined;
   readonly kind: 'down' | 'leads' | 'waits' | 'inside' | 'expired' | 'paused' | 'elects' | 'polls';
   readonly text?: string | undefined;
+  /** For a text that names the bar's beginning. It stands as close to that as the arrows allow. */
+  readonly isTextAtStart?: boolean;
 }
 
 export interface StepDiagram {
@@ -84,8 +86,8 @@ export interface Layout {
    * by. A label that has no free place is left out.
    */
   readonly isDense?: boolean;
-  /** Texts above the lanes. Each names what lies below it. */
-  readonly headings?: readonly (Extent & { readonly text: string })[];
+  /** Texts above the lanes. Each names what lies below it. A raised one stands in a second row. */
+  readonly headings?: readonly (Extent & { readonly text: string; readonly isRaised?: boolean })[];
   /** The font size of the headings, if it is not that of the other texts. */
   readonly headingSize?: number;
   /** Texts below the lanes. The one of a violation also gets a vertical line. */

@@ -60,11 +60,20 @@ it('shows no alarm and no small print after Scramble, Kill the leader and Restar
   await press(page, 'Restart master');
   await showView(page, 'Elections');
   await heading(page, /master won/);
+  const xOf = (hasText) => page.locator('.step-diagram text', { hasText }).getAttribute('x').then(Number);
+  await expect.poll(async () => Math.abs((await xOf('master wins')) - (await xOf('COORDINATOR')))).toBeLessThan(200);
   await readViews();
   lab.fastForward(10);
   await showView(page, 'Verdicts');
   await page.locator('summary', { hasText: /The clocks of .* jumped \d effects/ }).waitFor();
   expect(await page.evaluate('[...alarms_]')).toEqual([]);
+});
+
+it.each([10, 20])('has no small print in a ring election of %i members', async (members) => {
+  const timeline = [{ at: 5e6, verb: 'kill', node: `p${members}` }];
+  const { page } = await visit({ members, election: { algorithm: 'ring' }, mutex: undefined, timeline });
+  await page.locator('.step-diagram text', { hasText: `p${members - 1} wins` }).waitFor();
+  expect(await page.evaluate(findSmallPrint)).toEqual([]);
 });
 
 it('shows the bug of a mutant in red in every main view', async () => {

@@ -20,6 +20,8 @@ const sameStepUs = 1_000;
 const minWaitUs = 20_000;
 const maxNameLength = 14;
 const maxNamedLists = 5;
+/** In a larger ring, a list that is still growing shows only its newest id. */
+const maxWholeLists = 7;
 /** With more messages, the arrows of an election hide each other. */
 const maxArrows = 50;
 
@@ -79,7 +81,11 @@ export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string
 
 function causeOf({ reason: { kind }, suspicion }: ElectionStart): string {
   if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
-  return kind === 'no-leader' ? 'no leader' : kind === 'lower-leader' ? 'higher id than leader' : 'calls election';
+  return kind === 'no-leader'
+    ? 'knows no leader'
+    : kind === 'lower-leader'
+      ? 'higher id than leader'
+      : 'calls election';
 }
 
 /** A node that sends or wins without a cause at that instant has waited for a timer. */
@@ -140,6 +146,9 @@ export function electionDiagramOf(
       : [{ node, atUs: toUs, kind: 'step', text: isSilent(state) ? 'resumes' : 'starts up' } as const]),
   ]);
   const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
+  const longest = Math.max(0, ...shown.map(({ list }) => list?.length ?? 0));
+  const formatList = (ids: readonly number[]): string =>
+    lanes.length > maxWholeLists && ids.length > 2 && ids.length < longest ? `[…,${ids.at(-1)}]` : `[${ids.join()}]`;
   const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
     const ids = hasOneList && purposeOf(kind) === 'request' ? list : undefined;
     // A large ring has space for the name only beside the first list.
@@ -149,7 +158,7 @@ export function electionDiagramOf(
       to,
       sentUs,
       endUs: sentUs + delayUs,
-      label: isShort ? `[${ids.join()}]` : `${labelOf(kind)}${ids ? ` [${ids.join(', ')}]` : ''}`,
+      label: isShort ? formatList(ids) : `${labelOf(kind)}${ids ? ` [${ids.join(', ')}]` : ''}`,
       outcome: outcome === 'received' ? 'received' : 'lost',
     };
   });
@@ -159,7 +168,13 @@ export function electionDiagramOf(
       return { node, kind: 'down', fromUs: fromUs ?? Number.NEGATIVE_INFINITY, untilUs: toUs ?? undefined, text };
     }),
     ...winsOf(election).map(
-      ({ node, atUs }): Bar => ({ node, kind: 'leads', fromUs: atUs, text: `${nameOf(node)} wins` }),
+      ({ node, atUs }): Bar => ({
+        node,
+        kind: 'leads',
+        fromUs: atUs,
+        text: `${nameOf(node)} wins`,
+        isTextAtStart: true,
+      }),
     ),
   ];
   const isOmitted = ({ node, atUs }: Mark): boolean => {
@@ -216,7 +231,7 @@ const markPhrases: Readonly<Record<string, readonly [one: string, several: strin
   resumes: ['answers again', 'answer again'],
   'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
   'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
-  'no leader': ['knows no leader', 'know no leader'],
+  'knows no leader': ['knows no leader', 'know no leader'],
   'higher id than leader': ['has a higher id than the leader', 'have a higher id than the leader'],
   'calls election': ['begins an election', 'begin an election'],
 };

@@ -23,6 +23,7 @@ import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overvi
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
+import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 
 /** The page's store after it has received the run up to `untilS`. */
@@ -160,8 +161,15 @@ describe('the last election', () => {
       const diagram = electionDiagramOf(election, lanes, nameOf);
       const fontSize = nodes === 10 ? 12 : 13;
       const steps = stepsFor(diagram, 1_210, fontSize);
-      const { arrows, width, headings } = layOutInGroups(diagram, steps, 1_210, fontSize);
+      const { arrows, width, headings, headingSize } = layOutInGroups(diagram, steps, 1_210, fontSize);
       expect(width).toBe(1_210);
+      expect(headingSize).toBeGreaterThanOrEqual(12);
+      for (const row of Map.groupBy(headings, ({ isRaised }) => isRaised).values()) {
+        const edges = row.flatMap(({ fromX, toX, text }) =>
+          [-1, 1].map((side) => (fromX + toX + side * textWidth(text, headingSize)) / 2),
+        );
+        expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+      }
       expect(arrows).toHaveLength(election.messages.length);
       expect(headings.map(({ text }) => text)).toEqual(
         expect.arrayContaining(['down', ...new Set(diagram.arrows.map(({ label }) => label))]),
