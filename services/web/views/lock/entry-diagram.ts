@@ -51,6 +51,12 @@ function spanOf(source: Source, entry: Entry, members: number, nowUs: number): r
   return [Math.min(entry.requestUs, first?.sentUs ?? endUs), Math.max(endUs, next?.sentUs ?? 0)];
 }
 
+/** The next entry, if a node was waiting at the exit. Without it, the queue would look stuck. */
+function successorOf({ endUs }: Entry, { entries }: Scene): Entry | undefined {
+  const later = entries.filter((entry) => hasEntered(entry) && entry.enterUs >= endUs);
+  return later.some(({ requestUs }) => requestUs <= endUs) ? later.sort((a, b) => a.enterUs - b.enterUs)[0] : undefined;
+}
+
 /** A request or a release serves its sender's entry, an answer its receiver's, and a token that of a waiting node. */
 function serves(
   { kind, from, to, sentUs, delayUs }: Message,
@@ -109,7 +115,9 @@ export function entryDiagramOf(
   lanes: readonly Lane[],
   nowUs: number,
 ): StepDiagram {
-  const [fromUs, toUs] = spanOf(source, subject, lanes.length, nowUs);
+  const [fromUs, ownToUs] = spanOf(source, subject, lanes.length, nowUs);
+  const successor = successorOf(subject, scene);
+  const toUs = Math.max(ownToUs, successor?.enterUs ?? 0);
   const isDuring = (us: number): boolean => us >= fromUs && us <= toUs;
   const entries = scene.entries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs > fromUs);
 
@@ -119,8 +127,9 @@ export function entryDiagramOf(
     const key = `${kind} ${from} ${to}`;
     return outcome === 'received' || (!seen.has(key) && seen.add(key));
   });
-  const others = messages.filter((message) => !serves(message, subject, scene));
-  const handsOn = ({ from, sentUs }: Message): boolean =>
+  const others = messages.filter((message) => message.sentUs > ownToUs || !serves(message, subject, scene));
+  const handsOn = ({ from, to, sentUs }: Message): boolean =>
+    (to === successor?.node && sentUs >= subject.endUs) ||
     entries.some(({ node, endUs }) => node === from && Math.abs(sentUs - endUs) < sameStepUs);
   const arrows: readonly Arrow[] = [
     ...arrowsOf(messages.filter((message) => !others.includes(message))),

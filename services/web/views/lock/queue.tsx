@@ -67,9 +67,7 @@ export function Queue({
           <Padlock /> Critical section
         </h3>
         <ul>
-          {inside.map((entry) =>
-            member(entry.node, [timestampOf(entry) || (entry.token && `fencing token ${entry.token}`)]),
-          )}
+          {inside.map((entry) => member(entry.node, [timestampOf(entry)]))}
           {inside.length === 0 && <li class="soft">empty</li>}
         </ul>
       </div>

@@ -18,7 +18,6 @@ export interface Entry {
   readonly isCutShort: boolean;
   /** The Lamport time of the request. */
   readonly timestamp: number | undefined;
-  readonly token: string;
 }
 
 export interface Scene {
@@ -58,7 +57,7 @@ export function entriesUpTo(
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
       lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
     );
-    const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
+    const entry = (requestUs: number, enterUs: number, endUs: number): Entry => {
       const request = events
         .between(requestUs, requestUs)
         .filter((event) => event.kind === 'mutex.requested')
@@ -70,12 +69,11 @@ export function entriesUpTo(
         endUs: known(endUs),
         isCutShort: endUs <= nowUs && wentDown(lanes, id, endUs),
         timestamp: request?.timestamp,
-        token,
       };
     };
     const own = [
-      ...(holds ?? []).map(({ fromUs, toUs, label }) =>
-        entry(waits?.find((wait) => wait.toUs === fromUs)?.fromUs ?? fromUs, fromUs, toUs, label),
+      ...(holds ?? []).map(({ fromUs, toUs }) =>
+        entry(waits?.find((wait) => wait.toUs === fromUs)?.fromUs ?? fromUs, fromUs, toUs),
       ),
       ...(waits ?? [])
         .filter(({ toUs }) => !holds?.some(({ fromUs }) => fromUs === toUs))
