@@ -62,6 +62,7 @@ function planDiagram(whole: ShownRun, focusUs: number) {
 /** The diagram opens at `focusUs`. */
 export function PassedDiagram({ shown, focusUs }: { readonly shown: ShownRun; readonly focusUs: number }) {
   const { layOut, firstTime, extent } = useMemo(() => planDiagram(shown, focusUs), [shown, focusUs]);
+  const hasLost = useMemo(() => layOut(0).arrows.some(({ outcome }) => outcome !== 'received'), [layOut]);
   const lanes = lanesOf(shown);
   return (
     <figure class="run-diagram">
@@ -76,7 +77,8 @@ export function PassedDiagram({ shown, focusUs }: { readonly shown: ShownRun; re
         />
       </div>
       <figcaption>
-        Time runs to the right, not to scale. A dashed arrow was not delivered. Scroll sideways for the other steps.
+        Time runs to the right, not to scale. {hasLost && 'A dashed arrow was not delivered. '}Scroll sideways for the
+        other steps.
         {extent !== undefined && ` The run is long, so this is only the part ${extent}.`}
       </figcaption>
     </figure>
