@@ -20,7 +20,7 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
   );
 }
 
-function Offsets({ reference, rows, mean, minRangeUs = 0 }: OffsetPicture) {
+function Offsets({ reference, rows, mean, scales, minRangeUs = 0 }: OffsetPicture) {
   const values = [
     -minRangeUs / 2,
     minRangeUs / 2,
@@ -39,7 +39,10 @@ function Offsets({ reference, rows, mean, minRangeUs = 0 }: OffsetPicture) {
     width: `${Math.abs(percentOf(a) - percentOf(b))}%`,
   });
   return (
-    <div class="offsets">
+    <div
+      class="offsets"
+      style={scales && { gridTemplateRows: `1.6em repeat(${rows.length}, minmax(0, 4.2em))`, gridAutoRows: '1.4em' }}
+    >
       <p class="track">{mean && <strong style={labelAt(mean.us)}>{mean.text}</strong>}</p>
       {rows.map(({ label, hue, us, text, toUs, boundUs, isLeftOut }) => (
         <div key={label} class={`row hue-${hue}`}>
@@ -57,9 +60,24 @@ function Offsets({ reference, rows, mean, minRangeUs = 0 }: OffsetPicture) {
           </p>
         </div>
       ))}
-      <p class="track soft">
-        <span style={labelAt(0)}>0: {reference}</span>
-      </p>
+      {scales && mean ? (
+        scales.map(({ label, atZero, atMean }) => (
+          <div key={label} class="offset-scale soft">
+            <span>{label}</span>
+            <p class="track">
+              <span style={{ ...labelAt(mean.us / 2), '--apart': `${Math.abs(percentOf(mean.us) - percentOf(0))}cqw` }}>
+                {mean.us < 0 && <span>{atMean}</span>}
+                <span>{atZero}</span>
+                {mean.us > 0 && <span>{atMean}</span>}
+              </span>
+            </p>
+          </div>
+        ))
+      ) : (
+        <p class="track soft">
+          <span style={labelAt(0)}>0: {reference}</span>
+        </p>
+      )}
     </div>
   );
 }

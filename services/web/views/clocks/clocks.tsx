@@ -106,17 +106,18 @@ function LastCorrection({ state }: { readonly state: StateView }) {
   );
   const isCurrentRound = correction?.kind === 'round' && correction.event.trueUs >= apartUs;
   const leaderErrorUs = isCurrentRound ? leaderErrorAt(store, correction.event) : undefined;
-  const { subject, outcome, sentence, picture, working, key } =
+  const { subject, outcome, picture, working, key } =
     (correction && explainCorrection(correction, all, leaderErrorUs)) ??
     explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
+  const hasScales = picture.kind === 'offsets' && picture.scales !== undefined;
   const title =
     correction === undefined ? outcome : `${subject} (${formatAge(atUs - correction.event.trueUs)}): ${outcome}`;
   return (
     <Picture
       name="round"
       title={title}
-      sentence={sentence ?? (correction && describeContext(correction, state, apartUs))}
+      sentence={correction && !hasScales && describeContext(correction, state, apartUs)}
       button={
         other !== algorithm && (
           <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>

@@ -2,10 +2,11 @@
 
 import { toOffset } from '../../../../shared/core/offset.ts';
 import { withReadableAmounts } from '../../../../shared/core/text/amounts.ts';
-import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { ConsoleEventOf, NodeView } from '../../../console/protocol/live-frames.ts';
-import { markAt, type OffsetRow, type Picture } from '../../lessons/pictures.ts';
+import { markAt, type OffsetRow, type OffsetScale, type Picture } from '../../lessons/pictures.ts';
 import { averageNameOf, formatterFor } from '../../text/arithmetic.ts';
 import { type Correction, isLarge, type Sample } from './corrections.ts';
 
@@ -13,8 +14,6 @@ export interface Explanation {
   /** The subject, such as `Round 7`, and what happened. */
   readonly subject: string;
   readonly outcome: string;
-  /** Relates the result to the chart of the errors. */
-  readonly sentence?: string | undefined;
   readonly picture: Picture;
   readonly working: readonly string[];
   readonly key: string;
@@ -48,27 +47,42 @@ function explainRound(
   const averageUs = roundAverage(rule, terms, event.average);
   const voteUs = round(counted.find(({ of }) => of === leader.id)?.offset ?? 0);
   const isOwn = counted.length === 1 && counted[0]?.of === leader.id && voteUs === 0;
-  const target = agreeing < read.length ? `the ${rule} of ${agreeing} of them` : `their ${rule}`;
+  // Beside one large adjustment, the picture does not show the small ones.
+  const far = read.filter(({ us }) => Math.abs(averageUs - us) > maxInSyncUs);
+  const only = far.length === 1 ? far[0] : undefined;
+  const moved =
+    only === undefined
+      ? `the ${isOwn ? 'other ' : ''}clocks`
+      : only.clock === leader
+        ? 'its own clock'
+        : only.clock.name;
+  const sources =
+    only?.isLeftOut && agreeing === read.length - 1 && agreeing > 1
+      ? `the other ${agreeing}`
+      : pluralise(agreeing, 'member');
   const unread = clocks.filter((clock) => clock.role === 'member' && read.every((one) => one.clock !== clock));
   const exception =
     voteUs !== 0
       ? `${leader.name} counted the group’s time, ${signed(voteUs)}, in place of its own 0.`
       : unread.length > 0 &&
         `No reading of ${unread.length > 3 ? `${unread.length} members` : formatAll(unread.map(({ name }) => name))}.`;
+  const scaleOf = (origin: string, leaderUs: number): OffsetScale => ({
+    label: `from ${origin}`,
+    atZero: signed(leaderUs),
+    atMean: signed(leaderUs + averageUs),
+  });
   return {
     subject: `Round ${event.round}`,
-    outcome: isOwn
-      ? `${leader.name} adjusted the other clocks to its own`
-      : `${leader.name} adjusted ${read.length} clocks to ${target}`,
-    sentence:
-      leaderErrorUs === undefined || !isLarge(correction)
-        ? undefined
-        : `The error of ${leader.name} was ${signed(leaderErrorUs)}, so it moves to ${number(leaderErrorUs)} + ${operand(averageUs)} = ${signed(round(leaderErrorUs) + averageUs)}.`,
+    outcome: `${leader.name} adjusted ${moved} to ${isOwn ? 'its own time' : `the ${rule} of ${sources}`}`,
     picture: {
       kind: 'offsets',
       reference: `the clock of ${leader.name}`,
       minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
+      scales:
+        leaderErrorUs === undefined || !isLarge(correction)
+          ? undefined
+          : [scaleOf(leader.name, 0), scaleOf('true time', round(leaderErrorUs))],
       rows: read.map(({ clock, us, isLeftOut }) => ({
         ...rowOf(clock, us, `${signed(us)}${isLeftOut ? ', left out' : ''}`),
         toUs: averageUs,

@@ -14,6 +14,7 @@ import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatRoughDuration, formatShortDuration, formatShortOffset } from '../../text/format.ts';
 import { type ClockCurves, clockCurvesOf, firstErrorsOf, recentSamples, spreadOut } from './clock-curves.ts';
+import { KeyItem } from './key.tsx';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 /** The difference of the chart's rounded labels. */
@@ -88,7 +89,12 @@ export function ClockPicture() {
           />
         )}
       </div>
-      <p class="key">{rule}</p>
+      <p class="key">
+        <span>{rule}</span>
+        {clocks.value.some(({ role }) => role === 'device') && (
+          <KeyItem sample="device" text={state?.setup?.clock === 'berkeley' ? 'device: not counted' : 'device'} />
+        )}
+      </p>
     </Picture>
   );
 }
@@ -98,6 +104,7 @@ const labelHeight = fontSize + 3;
 /** Clocks that agree are drawn as one line, so the axis covers at least this range, in microseconds. */
 const minRangeUs = 20_000;
 const originTexts = { start: 'start', console: 'console started', jump: 'jump', restart: 'restart' } as const;
+const formatTick = (us: number): string => (us === 0 ? 'true time' : formatShortOffset(us));
 
 interface ChartProps {
   readonly convergence: ConvergenceView;
@@ -148,7 +155,7 @@ function Chart({
       lines.map(({ label }) => label),
       fontSize,
     ) + 16;
-  const right = width - widthOf(ticks.map(formatShortOffset), 12) - 8;
+  const right = width - widthOf(ticks.map(formatTick), 12) - 8;
   const xOf = (position: number): number => Math.round(left + position * (right - left));
   const yOf = (us: number): number => Math.round(2 * (bottom - ((us - low) / (high - low)) * (bottom - top))) / 2;
 
@@ -173,7 +180,7 @@ function Chart({
   const changePosition = change === undefined || change.kind === 'started' ? undefined : positionOf(change.fromUs);
   const nowUs = samples.at(-1)?.errorsUs.filter((us) => us !== null) ?? [];
   const [nowX, mergedY] = [xOf(positionOf(atUs) ?? 1), yOf(Math.min(...nowUs))];
-  const mergedText = `${nowUs.length} clocks`;
+  const mergedText = 'all clocks';
   // Lines that lie on each other look like one clock. Their label needs a free place below them.
   const isMerged =
     nowUs.length > 1 &&
@@ -237,7 +244,7 @@ function Chart({
         <g key={us} class="tick">
           <path d={`M${left} ${yOf(us)}H${right}`} />
           <text x={width} y={yOf(us) + 4}>
-            {formatShortOffset(us)}
+            {formatTick(us)}
           </text>
         </g>
       ))}
@@ -257,8 +264,8 @@ function Chart({
           {text}
         </text>
       ))}
-      {lines.map(({ id, hue, points }) => (
-        <path key={id} class={`curve hue-${hue}`} d={pathOf(points)} />
+      {lines.map(({ id, hue, role, points }) => (
+        <path key={id} class={`curve of-${role} hue-${hue}`} d={pathOf(points)} />
       ))}
       {isMerged && (
         <text class="merged" x={nowX} y={mergedY + labelHeight + 2}>
@@ -266,8 +273,8 @@ function Chart({
         </text>
       )}
       {gap !== undefined && <path class="gap" d={`M${xOf(gap.position)} 18V${bottom + 4}`} />}
-      {labelled.map(({ id, hue, label, firstUs, firstPosition }, i) => (
-        <g key={id} class={`name hue-${hue}`}>
+      {labelled.map(({ id, hue, role, label, firstUs, firstPosition }, i) => (
+        <g key={id} class={`name of-${role} hue-${hue}`}>
           <text x={left - 14} y={(labelYs[i] ?? 0) + 4}>
             {label}
           </text>

@@ -8,6 +8,7 @@ const samples = {
     </>
   ),
   faint: <path d="M0 6H20V3l6 3-6 3V6" fill="currentColor" opacity={0.5} />,
+  device: <path d="M0 6H26" stroke-width={1.5} stroke-dasharray="6 4" />,
   wait: <path d="M0 6H26" stroke-width={9} opacity={0.25} />,
   overlap: <path d="M0 6H26" stroke-width={9} stroke="var(--orange)" />,
 } as const;

@@ -61,7 +61,7 @@ describe('the Clocks view', () => {
   it('explains the round that answered a jump for as long as the clock slews, with the sign of the lessons', () => {
     const run = runUntil(16, ['9s step kmc 500ms']);
     const { outcome, picture, working } = explainAt(run, 'berkeley', 16);
-    expect(outcome).toBe('master adjusted 5 clocks to the mean of 4 of them');
+    expect(outcome).toBe('master adjusted kmc to the mean of the other 4');
     expect(plain(picture.rows[0].text)).toMatch(/^\+(49\d|50\d) ms, left out$/);
     expect(working[1]).toMatch(/^kmc: .* = −(49\d|50\d) ms$/);
     expect(Math.abs(explainAt(run, 'berkeley', 16, { isLast: true }).picture.rows[0].us)).toBeLessThan(5_000);
@@ -117,8 +117,10 @@ describe('the Clocks view', () => {
   it('says where the clocks will meet after a scramble, but not from the error of a leader that slews', () => {
     const { store, state } = runUntil(30, ['12s scramble']);
     const correction = findCorrection(store, state, 'berkeley', 16e6);
-    const { sentence } = explainCorrection(correction, state.nodes, leaderErrorAt(store, correction.event));
-    const meetingMs = evaluate(plain(sentence).split(' ').at(-2));
+    const { outcome, picture } = explainCorrection(correction, state.nodes, leaderErrorAt(store, correction.event));
+    expect(outcome).toBe('master adjusted the clocks to the mean of 5 members');
+    expect(picture.scales.map(({ label }) => label)).toEqual(['from master', 'from true time']);
+    const meetingMs = evaluate(plain(picture.scales[1].atMean));
     expect(Math.abs(meetingMs - state.nodes[0].clock.errorUs / 1_000)).toBeLessThan(3);
     const next = findCorrection(store, state, 'berkeley', correction.event.trueUs + 3e6, { isLast: true });
     expect(leaderErrorAt(store, next.event)).toBeUndefined();
@@ -189,6 +191,10 @@ describe('the Lock view', () => {
         .bars.filter(({ kind }) => kind === 'inside')
         .toSorted((a, b) => a.fromX - b.fromX);
       expect(inside.map(({ node }) => node)).toContain(scene.subject.node);
+      const [next] = scene.waiting;
+      expect(diagram.bars).toContainEqual(
+        expect.objectContaining({ kind: 'inside', node: next.node, fromUs: next.enterUs }),
+      );
       for (const [i, { fromX }] of inside.entries()) expect(fromX).toBeGreaterThanOrEqual(inside[i - 1]?.toX ?? 0);
     },
   );
