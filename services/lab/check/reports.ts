@@ -5,10 +5,11 @@
 
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
+import { formatFinding } from '../../../shared/teaching/assignments/result-lines.ts';
 import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
 import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { countPassed, pointsOf, type StageResult, scoreOf } from './stages.ts';
-import { formatDetails, formatFinding, formatStep, formatSummary } from './text.ts';
+import { formatDetails, formatStep, formatSummary } from './text.ts';
 
 export interface Report {
   readonly assignment: string;

@@ -8,8 +8,6 @@ import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
 import type { Assignment, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { countPassed, type StageResult, scoreOf } from './stages.ts';
 
-export { formatFinding, formatStageLine } from '../../../shared/teaching/assignments/result-lines.ts';
-
 const indent = (lines: readonly string[]): readonly string[] =>
   lines.flatMap(printableLines).map((line) => `  ${line}`.trimEnd());
 

@@ -4,6 +4,7 @@ import { formatAll } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
 import { readBuiltIn } from '../../../shared/teaching/assignments/catalogue.ts';
+import { formatStage } from '../../../shared/teaching/assignments/result-lines.ts';
 import type { Assignment } from '../../../shared/teaching/assignments/types.ts';
 import {
   type ExerciseName,
@@ -26,7 +27,7 @@ import type { Program } from '../check/options.ts';
 import { formatOutput } from '../check/reports.ts';
 import { runCheck } from '../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult } from '../check/stages.ts';
-import { formatFinding, formatStageLine, formatSummary } from '../check/text.ts';
+import { formatSummary } from '../check/text.ts';
 import { exitCodes, Failure, usageFailure } from '../failure.ts';
 import { createInterruptSignal } from '../interrupts.ts';
 import { adaptCommands } from '../invocation.ts';
@@ -163,8 +164,3 @@ async function check(assignment: Assignment, { build: _, ...program }: Program, 
   if (!hasFinished) throw new Failure('The check was interrupted, so no report was written.', exitCodes.interrupted);
   return results;
 }
-
-const formatStage = (result: StageResult, all: readonly StageResult[]): readonly string[] => [
-  formatStageLine(result, all),
-  ...(result.failure === undefined ? [] : formatFinding(result.failure).map((line) => `      ${line}`)),
-];

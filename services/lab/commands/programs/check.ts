@@ -3,6 +3,7 @@
 import { type Command, Option } from 'commander';
 import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
+import { formatFinding, formatStageLine } from '../../../../shared/teaching/assignments/result-lines.ts';
 import {
   type Assignment,
   assignmentNames,
@@ -29,15 +30,7 @@ import { locateReportFile, locateReportFolder, writeReportFile } from '../../che
 import { formatGradescope, formatJunit, formatOutput } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult, scoreOf } from '../../check/stages.ts';
-import {
-  formatAssignments,
-  formatDetails,
-  formatFinding,
-  formatStageLine,
-  formatStages,
-  formatStep,
-  formatSummary,
-} from '../../check/text.ts';
+import { formatAssignments, formatDetails, formatStages, formatStep, formatSummary } from '../../check/text.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { findInvocation } from '../../invocation.ts';
