@@ -100,7 +100,7 @@ async function firstButtons(lab: Lab): Promise<void> {
   await heading(/ 3.s ago: master won/);
   for (const name of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts']) {
     await show(name);
-    if (name === 'Lock') await heading(/Its entry took/);
+    if (name === 'Lock') await heading(/Entry and exit took/);
     await page.waitForTimeout(500);
     await save(join(folder ?? '', `${name.toLowerCase()}.png`));
   }

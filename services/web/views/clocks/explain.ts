@@ -27,7 +27,7 @@ const maxRoundingUs = 20;
 
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 
-const leftOutKey = 'A distant or newly started clock can be left out.';
+const leftOutKey = 'An outlier or a newly started clock can be left out.';
 const signKey = 'A clock that is ahead has a positive offset.';
 
 function explainRound(

@@ -196,7 +196,7 @@ export function describeEntry(
   if (messages === undefined) return entered;
   // Some of a program's messages may serve other entries.
   const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
-  return `${entered}. ${isOwn ? 'Its entry took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
+  return `${entered}. ${isOwn ? 'Entry and exit took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
 }
 
 /** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. */

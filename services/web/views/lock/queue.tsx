@@ -64,15 +64,18 @@ export function Queue({
     <div class={`drawing queue ${members.length > 7 ? 'many' : ''}`}>
       <div class={`inside ${inside.length > 1 ? 'bad' : ''}`}>
         <h3>
-          <Padlock /> Critical section
+          <Padlock /> {isPresent ? 'Inside' : 'Was inside'}
         </h3>
         <ul>
           {inside.map((entry) => member(entry.node, [timestampOf(entry)]))}
-          {inside.length === 0 && <li class="soft">empty</li>}
+          {inside.length === 0 && <li class="soft">nobody</li>}
         </ul>
       </div>
       <div class="in-line">
-        <h3>Waiting{waiting.length > 1 && <span class="soft">, {orders[order]}</span>}</h3>
+        <h3>
+          {isPresent ? 'Waiting' : 'Waited'}
+          {waiting.length > 1 && <span class="soft">, {orders[order]}</span>}
+        </h3>
         <ol>
           {waiting.map((entry, i) => member(entry.node, [timestampOf(entry), needsOf(entry)], i + 1))}
           {waiting.length === 0 && <li class="soft">nobody</li>}
@@ -80,7 +83,7 @@ export function Queue({
       </div>
       {others.length > 0 && (
         <div class="others">
-          <h3>Not asking</h3>
+          <h3>{isPresent ? 'Not asking' : 'Did not ask'}</h3>
           <ul>{others.map(({ id }) => member(id, []))}</ul>
         </div>
       )}
