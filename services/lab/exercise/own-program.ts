@@ -26,7 +26,7 @@ import { stageToJson } from '../check/json.ts';
 import type { Program } from '../check/options.ts';
 import { formatOutput } from '../check/reports.ts';
 import { runCheck } from '../check/run-check.ts';
-import { type CheckPlan, countPassed, initialResults, type StageResult } from '../check/stages.ts';
+import { type CheckPlan, countPassed, initialResults } from '../check/stages.ts';
 import { formatSummary } from '../check/text.ts';
 import { exitCodes, Failure, usageFailure } from '../failure.ts';
 import { createInterruptSignal } from '../interrupts.ts';

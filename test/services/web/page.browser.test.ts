@@ -153,7 +153,7 @@ describe('the web UI', () => {
     await showView(page, 'Lock');
     await page.getByText(/^Central lock with leases: /).waitFor();
     await page.getByRole('button', { name: 'Let all ask at once' }).click();
-    await page.locator('.queue', { hasText: /Critical section\d.*1st: .*2nd: / }).waitFor();
+    await page.locator('.queue', { hasText: /(?:Was inside|Inside)\d.*1st: .*2nd: / }).waitFor();
     await page.getByRole('heading', { name: /Entry and exit took 3 messages: REQUEST, GRANT and RELEASE$/ }).waitFor();
     await openDetails(page);
     const panel = page.locator('.ledger');
