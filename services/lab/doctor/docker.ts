@@ -20,9 +20,6 @@ const isOlder = (version: string, other: string): boolean =>
 const errorOf = ({ output }: DockerResult): string => output.trim().split(/\r?\n\r?\n/)[0] ?? '';
 
 export async function checkDocker(): Promise<readonly DoctorCheck[]> {
-  // Only the Compose service `lockstep` sets this variable.
-  if (process.env.LOCKSTEP_CONSOLE)
-    return Object.keys(minVersions).map((name) => check(name, 'warning', 'cannot be checked from inside a container'));
   const engine = runDocker(['version', '--format', '{{.Server.Version}}']);
   if (engine.code === 'ENOENT')
     return [

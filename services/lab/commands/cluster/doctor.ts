@@ -25,18 +25,24 @@ export function registerDoctor(program: Command): void {
     .addHelpText('before', examples)
     .option('--json', 'print one JSON object')
     .action(async ({ json }: { readonly json?: boolean }) => {
-      const checks = [
-        checkNode(),
-        checkNpm(),
-        ...(await checkPorts(process.env)),
-        checkMemory(process.availableMemory()),
-        checkWebUi(),
-        ...(await checkDocker()),
-      ];
+      const checks = await runChecks();
       const ok = checks.every((check) => check.is !== 'problem');
       console.log(json === true ? JSON.stringify({ ok, checks }) : checks.flatMap(formatCheck).join('\n'));
       if (!ok) process.exitCode = exitCodes.failed;
     });
+}
+
+async function runChecks(): Promise<readonly DoctorCheck[]> {
+  // Only the Compose service `lockstep` sets this variable. Its ports and programs are not those of the user's machine.
+  const isInContainer = Boolean(process.env.LOCKSTEP_CONSOLE);
+  const skip = (name: string): DoctorCheck => check(name, 'warning', 'cannot be checked from inside a container');
+  return [
+    checkNode(),
+    ...(isInContainer ? ['npm', 'ports'].map(skip) : [checkNpm(), ...(await checkPorts(process.env))]),
+    checkMemory(process.availableMemory()),
+    checkWebUi(),
+    ...(isInContainer ? ['Engine', 'Compose'].map(skip) : await checkDocker()),
+  ];
 }
 
 const styles = { ok: 'green', warning: 'yellow', problem: 'red' } as const;

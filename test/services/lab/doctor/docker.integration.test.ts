@@ -92,7 +92,7 @@ describe.skipIf(isWindows)('doctor', () => {
     [
       'its own container',
       { env: { LOCKSTEP_CONSOLE: 'http://127.0.0.1:1' } },
-      /cannot be checked from inside a container/,
+      /ports +cannot be checked.*\n.*Engine +cannot be checked/,
     ],
   ])('explains %s', (_, machine, expected) => expect(doctor(machine)).toMatch(expected));
 });
