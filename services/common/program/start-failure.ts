@@ -45,8 +45,8 @@ export function explainEarlyExit(plan: SpawnPlan, code: number | null, output: s
   if (missing !== undefined) return `${prefix}there is no file ${missing}`;
   const isShellError =
     isCommandError(code, output) || (plan.shell && code === 2 && /sh: .*(?:syntax error|unexpected EOF)/i.test(output));
-  // On Windows, cmd.exe searches for a command that is not an .exe file.
-  if (isShellError && !plan.shell && output.includes(`'${plan.file}`))
+  // On Windows, cmd.exe searches for a command that is not an .exe file. Its message repeats the quotes around it.
+  if (isShellError && !plan.shell && output.replaceAll('"', '').includes(`'${plan.file}`))
     return `${prefix}there is no command ${plan.file}`;
   // The message of cmd.exe has two lines.
   const message = output
