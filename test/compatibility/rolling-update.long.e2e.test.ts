@@ -28,6 +28,7 @@ test('nodes of two images work in one cluster: no frame is refused, and the verd
   await eventually('all in step', 60 * SECOND, observed.latest, (state) => inStep(state));
   const newer = { LOCKSTEP_VERSION: `${here.image.split(':')[1]}-newer` };
   const build = newerBuild(
+    'LICENSE',
     'package-lock.json',
     'tsconfig.json',
     'docs',
