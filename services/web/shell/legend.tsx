@@ -98,8 +98,10 @@ export const Legend = () => (
         </li>
       )}
     </ul>
-    <a href="licences.txt" target="_blank" rel="noopener">
-      Licences
-    </a>
+    <p>
+      <a href="licences.txt" target="_blank" rel="noopener">
+        Licences
+      </a>
+    </p>
   </>
 );
