@@ -22,11 +22,7 @@ export function composeProject(
   env: Readonly<Record<string, string>>,
 ): (...args: readonly string[]) => Result {
   return (...args) => {
-    const {
-      ok,
-      output,
-      code = 'no message',
-    } = runDocker(
+    const { ok, output, code } = runDocker(
       [
         'compose',
         '-p',
@@ -38,14 +34,9 @@ export function composeProject(
       env,
       composeTimeoutMs,
     );
-    return ok
-      ? { ok }
-      : {
-          ok,
-          error:
-            output.trim().split('\n').at(-1) ||
-            (code === 'ENOENT' ? 'docker is not installed' : `docker failed (${code})`),
-        };
+    if (ok) return { ok };
+    const fallback = code === 'ENOENT' ? 'docker is not installed' : `docker failed (${code ?? 'no message'})`;
+    return { ok, error: output.trim().split('\n').at(-1) || fallback };
   };
 }
 

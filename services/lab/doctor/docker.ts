@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { describeFileError } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
+import { isWindows } from '../../common/platform.ts';
 import { type DockerResult, runDocker } from '../client/docker.ts';
 import { findComposePortProblems, readComposePort } from '../launcher/ports.ts';
 import { codespaceUrl } from '../launcher/public-url.ts';
@@ -53,7 +54,7 @@ function explainEngineFailure(result: DockerResult): DoctorCheck {
   if (result.code === 'ETIMEDOUT') return warn('Docker Engine does not answer: restart Docker');
   if (!/permission denied|access is denied/i.test(result.output))
     return warn('Docker Engine does not answer: start Docker Desktop, or the Docker service');
-  const remedy = process.platform === 'win32' ? 'add it to the group docker-users' : 'add it to the group docker';
+  const remedy = isWindows ? 'add it to the group docker-users' : 'add it to the group docker';
   return warn(`your account may not use Docker: ${remedy}, and log in again`);
 }
 

@@ -3,7 +3,7 @@
 import { toOffset } from '../../../../shared/core/offset.ts';
 import { withReadableAmounts } from '../../../../shared/core/text/amounts.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
-import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { ConsoleEventOf, NodeView } from '../../../console/protocol/live-frames.ts';
 import { markAt, type OffsetRow, type OffsetScale, type Picture } from '../../lessons/pictures.ts';
@@ -48,7 +48,7 @@ function explainRound(
   const voteUs = round(counted.find(({ of }) => of === leader.id)?.offset ?? 0);
   const isOwn = counted.length === 1 && counted[0]?.of === leader.id && voteUs === 0;
   // Beside one large adjustment, the picture does not show the small ones.
-  const far = read.filter(({ us }) => Math.abs(averageUs - us) > maxInSyncUs);
+  const far = read.filter(({ us }) => isFar(averageUs - us));
   const only = far.length === 1 ? far[0] : undefined;
   const moved =
     only === undefined
