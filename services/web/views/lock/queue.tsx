@@ -83,7 +83,7 @@ export function Queue({
       </div>
       {others.length > 0 && (
         <div class="others">
-          <h3>{isPresent ? 'Not asking' : 'Did not ask'}</h3>
+          <h3>Others</h3>
           <ul>{others.map(({ id }) => member(id, []))}</ul>
         </div>
       )}

@@ -79,13 +79,10 @@ export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string
   return `${describeWinners(winners.map(nameOf))}${duration}; ${cost}`;
 }
 
-function causeOf({ reason: { kind }, suspicion }: ElectionStart): string {
+function causeOf({ reason, suspicion }: ElectionStart, nameOf: NameOf): string {
   if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
-  return kind === 'no-leader'
-    ? 'knows no leader'
-    : kind === 'lower-leader'
-      ? 'higher id than leader'
-      : 'calls election';
+  if (reason.kind === 'lower-leader') return `higher id than ${nameOf(reason.peer)}`;
+  return reason.kind === 'no-leader' ? 'knows no leader' : 'calls election';
 }
 
 /** A node that sends or wins without a cause at that instant has waited for a timer. */
@@ -136,7 +133,7 @@ export function electionDiagramOf(
         node: start.node,
         atUs: start.suspicion?.atUs ?? start.atUs,
         kind: 'step',
-        text: causeOf(start),
+        text: causeOf(start, nameOf),
       }),
     );
   const presence = absences.flatMap(({ node, fromUs, toUs, state }): readonly Mark[] => [
@@ -221,7 +218,7 @@ export function selectMessages(
   return { messages, note: messages.length < messageCount ? `The first ${messages.length} messages are drawn.` : '' };
 }
 
-/** The predicates for one node and for several, by the text of their mark. */
+/** The predicates for one node and for several, by the first words of their mark. A name or a time may follow. */
 const markPhrases: Readonly<Record<string, readonly [one: string, several: string]>> = {
   down: ['goes down', 'go down'],
   paused: ['is paused', 'are paused'],
@@ -232,9 +229,15 @@ const markPhrases: Readonly<Record<string, readonly [one: string, several: strin
   'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
   'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
   'knows no leader': ['knows no leader', 'know no leader'],
-  'higher id than leader': ['has a higher id than the leader', 'have a higher id than the leader'],
+  'higher id than': ['has a higher id than', 'have a higher id than'],
   'calls election': ['begins an election', 'begin an election'],
+  waits: ['waits', 'wait'],
 };
+
+function predicateOf(label: string, isOne: boolean): string {
+  const [start, phrases] = Object.entries(markPhrases).find(([words]) => label.startsWith(words)) ?? ['', ['', '']];
+  return phrases[isOne ? 0 : 1] + label.slice(start.length);
+}
 
 /** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
 export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): string {
@@ -242,8 +245,7 @@ export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameO
     [...new Set(ids.toSorted((a, b) => a - b))].map(nameOf);
   const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node));
   const isOne = subjects.length === 1;
-  if (kind !== 'send')
-    return `${formatAll(subjects)} ${markPhrases[label]?.[isOne ? 0 : 1] ?? (isOne ? label : label.replace(/^waits/, 'wait'))}.`;
+  if (kind !== 'send') return `${formatAll(subjects)} ${predicateOf(label, isOne)}.`;
   const unreached = namesOf(arrows.filter(({ outcome }) => outcome !== 'received').map(({ to }) => to));
   const sentence = `${formatAll(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${formatAll(namesOf(arrows.map(({ to }) => to)))}.`;
   return unreached.length === 0 ? sentence : `${sentence} It does not reach ${formatAll(unreached)}.`;

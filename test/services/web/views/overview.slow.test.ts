@@ -325,6 +325,16 @@ describe('the last election', () => {
       'n2 sends me to n1.',
     ]);
   });
+
+  it('names the leader whom a higher node replaces', () => {
+    const starts = [3, 4].map((node) => ({ node, atUs: 0, reason: { kind: 'lower-leader', peer: 2 } }));
+    const election = { algorithm: 'bully', starts, results: [], absences: [], winners: [], late: [], messages: [] };
+    const nameOf = (id) => `n${id}`;
+    const steps = stepsFor(electionDiagramOf(election, [{ id: 2 }, { id: 3 }, { id: 4 }], nameOf), 1_210, 13);
+    expect(steps.map((step) => [step.label, describeStep(step, nameOf)])).toEqual([
+      ['higher id than n2', 'n3 and n4 have a higher id than n2.'],
+    ]);
+  });
 });
 
 describe('the leader', () => {
