@@ -3,6 +3,8 @@
  * after `git pull`. If the user's Node is not suitable, it first puts another into node_modules/.bin, where npm's scripts
  * and npx find it. A user's `npm ci` runs only that step, with `--node-only`.
  *
+ * A shell remembers where it first found `node`. So `npm test` runs this file in parentheses, and then finds the new Node.
+ *
  * It runs before anything is installed, so it uses no package and no recent syntax.
  */
 'use strict';

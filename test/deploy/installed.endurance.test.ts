@@ -194,7 +194,8 @@ it.each([
     writeFileSync(settings, `${existsSync(usual) ? readFileSync(usual, 'utf8') : ''}\nallow-scripts=esbuild\n`);
     await shellIn(scratch)('git', 'clone', '--depth', '1', `${pathToFileURL(checkout)}`, clone);
     const run = shellIn(clone, [await toolsOf(node, npm)], { npm_config_userconfig: settings });
-    const tested = await run('npm', 'test', '--', 'test/project/lockfile.test.ts');
+    // Node itself loads a golden test, so that test fails on a Node without TypeScript.
+    const tested = await run('npm', 'test', '--', 'test/project/lockfile.test.ts', 'logical-time.golden');
     expect(tested.stderr).toContain('they are not installed yet');
     await run('npm', 'ci');
     expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(node < 24);

@@ -5,8 +5,9 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { isWindows } from '../../../services/common/platform.ts';
 import { nodeVersion, pins } from '../../../services/lab/download-node.cjs';
 import { copyInstaller, packNode } from '../../helpers/unit/mock-node.ts';
 
@@ -84,6 +85,18 @@ const install = ({ node = '20.20.2', args = [], script = 'start', nodeOfNpm = pr
   });
 
 it('does nothing if all is installed', () => expect(install()).toMatchObject({ status: 0, stdout: '', stderr: '' }));
+
+it.skipIf(isWindows)('runs the first npm test on the Node that it has just installed', () => {
+  remove(ownNode);
+  write(
+    'services/lab/install.cjs',
+    `require('fs').writeFileSync('${ownNode}', '#!/bin/sh\\necho own Node', { mode: 0o755 });`,
+  );
+  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const PATH = [join(clone, 'node_modules/.bin'), dirname(process.execPath)].join(delimiter);
+  const { stdout } = spawnSync(scripts.test, { cwd: clone, encoding: 'utf8', shell: true, env: { PATH } });
+  expect(stdout).toBe('own Node\n');
+});
 
 it.each<[string, () => void]>([
   ['they are not installed yet', () => remove('node_modules')],
