@@ -231,5 +231,5 @@ describe('a new ring election, whose messages have field names of their own', ()
   const suites: string = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
     .scripts.test.split(' && ')
     .at(-1);
-  it.each(['npm run typecheck', `npx ${suites}`])('passes %s', (command) => void runInClone(command), 15 * minutes);
+  it.each(['npm run typecheck', suites])('passes %s', (command) => void runInClone(command), 15 * minutes);
 });
