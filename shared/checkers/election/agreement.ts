@@ -17,6 +17,7 @@ import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import { electionDescriptorOf } from '../../algorithms/elections/index.ts';
 import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
 import type { NodeId, Reading } from '../../core/protocol.ts';
+import { decodeReason } from '../../core/reasons.ts';
 import { clause, joinClauses, type Text } from '../../core/text/clause.ts';
 import { formatTimes } from '../../core/text/plural.ts';
 import { type Duration, seconds, type TrueTime } from '../../core/time.ts';
@@ -56,6 +57,8 @@ export function agreement(
   let [count, changedAt] = [0, startedAt];
   /** When the latest election began, and when a node last joined it. */
   let election = { began: -forever as TrueTime, joined: -forever as TrueTime };
+  /** When the latest election began that is no retry: it follows a command, or the start or stop of a node. */
+  let firstAttemptAt: TrueTime | undefined;
 
   /** The last time at which all running nodes agreed. After the first time, it is tracked only for a user's program. */
   let lastAgreedAt: TrueTime | undefined;
@@ -106,7 +109,16 @@ export function agreement(
     return agreed.verdicts(at, live.length, summary, []);
   }
 
-  /** `goesOn` is false at the end of a run, which may end as soon as a commanded election sends no more messages. */
+  /**
+   * Whether an election on command still has time. At the end of a run, a retry gets no time of its own, or an algorithm
+   * that retries for ever would pass. A user's program must finish within its run, whose span is the stage's limit.
+   */
+  function hasTimeLeft(at: TrueTime, goesOn: boolean): boolean {
+    if (goesOn) return at - election.began < settle();
+    return algorithm !== 'program' && firstAttemptAt !== undefined && at - firstAttemptAt < settle();
+  }
+
+  /** `goesOn` is false at the end of a run. */
   function findViolations(at: TrueTime, goesOn: boolean): readonly Violation[] {
     const { leader, isMinority, dissenting } = findDissent();
     if (dissenting.length === 0) return [];
@@ -126,7 +138,7 @@ export function agreement(
     const isElecting =
       begins === 'by-itself'
         ? lastAgreedAt === undefined && findDisturbance()?.assumption === 'stable-membership'
-        : goesOn && at - election.began < settle() && findDisturbance() === undefined;
+        : hasTimeLeft(at, goesOn) && findDisturbance() === undefined;
     if (isElecting) return [];
     // An election that a fault interrupted may be retried only after a backoff. A user's textbook program never
     // retries, because it has no heartbeats that would tell it that the election failed.
@@ -143,9 +155,13 @@ export function agreement(
     on: {
       'election.elected': recordAgreement,
       'election.stepped-down': recordAgreement,
-      'node.started': recordAgreement,
+      'node.started': (event) => {
+        recordAgreement(event);
+        firstAttemptAt = undefined;
+      },
       'node.stopped': (event) => {
         recordAgreement(event);
+        firstAttemptAt = undefined;
         election = { ...election, began: Math.min(election.began, event.trueUs - 1) as TrueTime };
       },
       'election.started': (event) => {
@@ -154,7 +170,10 @@ export function agreement(
         // An election on command has no backoff.
         if (begins === 'by-itself')
           backoffs.set(node, recordElection(backoffs.get(node) ?? initialBackoff, readingAt(at)));
-        election = { began: at - election.joined > observer.limits.aftermath ? at : election.began, joined: at };
+        const isNew = at - election.joined > observer.limits.aftermath;
+        election = { began: isNew ? at : election.began, joined: at };
+        if (firstAttemptAt === undefined || (isNew && decodeReason(event.why).kind === 'commanded'))
+          firstAttemptAt = at;
         const recent = [...(recentStarts.get(node) ?? []), event].filter(({ trueUs }) => at - trueUs < minute);
         recentStarts.set(node, recent);
         const says = clause`${cluster.name(node)} took part in more than ${maxElectionsPerMinute} elections within a minute`;

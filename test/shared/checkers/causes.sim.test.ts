@@ -109,3 +109,30 @@ it('gives the kind, the nodes and the amounts of a finding and of its cause as d
   expect(describeVerdict(sent)).toContain('took 1.05 s');
   expect(describeVerdict({ ...sent, parts: undefined, cause: { ...sent.cause, parts: undefined } })).toBe(sent.detail);
 });
+
+it('gives no verdict on agreement while the span cuts a manual election short', () => {
+  const run = {
+    nodes: ['p1', 'p2', 'p3', 'p4'],
+    election: { algorithm: 'bully', begins: 'manual' },
+    timeline: ['1s kill p4', '2s elect p2'],
+  };
+  const verdicts = ['2060ms', '10s'].map((span) => verdictOn('election.agreement', { ...run, span })?.verdict);
+  expect(verdicts).toEqual([undefined, 'holds']);
+});
+
+it.each(['bully', 'ring', 'chang-roberts', 'hirschberg-sinclair', 'timed'])(
+  'finds no bug in a manual election of %s, wherever the span ends',
+  (algorithm) => {
+    const timelines = [
+      ['1s kill p4', '2s elect p2'],
+      ['1s kill p4', '1.1s elect p1', '2s restart p4'],
+      ['0.1s partition p1,p2/p3,p4 --for 1s', '0.2s elect p1', '2s elect p1'],
+    ];
+    const run = { nodes: ['p1', 'p2', 'p3', 'p4'], election: { algorithm, begins: 'manual' } };
+    for (const timeline of timelines)
+      for (const span of ['2001ms', '2010ms', '2060ms', '2200ms', '3s'])
+        expect(verdictOn('election.agreement', { ...run, timeline, span })?.verdict, `${timeline}, ${span}`).not.toBe(
+          'bug',
+        );
+  },
+);

@@ -255,9 +255,9 @@ describe('election.agreement', () => {
   it('is not required in manual mode until an election starts', () => {
     const manual = new ElectionHistory({ begins: 'when-told' }).stops(5).after(90_000);
     expect(manual.found('agreement')).toBe('expected-violation');
-    expect(
-      manual.emit(1, 'election.started', { number: 2, why: 'the operator asked for one' }).found('agreement'),
-    ).toBe('bug');
+    manual.emit(1, 'election.started', { number: 2, why: 'the operator asked for one' });
+    expect(manual.found('agreement')).toBe('unchecked');
+    expect(manual.after(90_000).found('agreement')).toBe('bug');
   });
   it('in safe mode, is required of the smallest majority', () => {
     const three = new ElectionHistory({ mode: 'safe' }).stops(1).after(90_000);
