@@ -82,10 +82,14 @@ function checkProvider(compose: DockerResult): DoctorCheck {
 function explainEngineFailure(result: DockerResult): DoctorCheck {
   const warn = (message: string): DoctorCheck => check('Engine', 'warning', message, errorOf(result));
   if (result.code === 'ETIMEDOUT') return warn('Docker Engine does not answer: restart Docker');
+  const isForbidden = /permission denied|access is denied/i.test(result.output);
   if (/podman/i.test(result.output))
-    return warn('Podman does not answer: type podman machine start, or start its service');
-  if (!/permission denied|access is denied/i.test(result.output))
-    return warn('Docker Engine does not answer: start Docker Desktop, or the Docker service');
+    return warn(
+      isForbidden
+        ? "your account may not use this Podman socket: start your own account's Podman, and use its socket"
+        : 'Podman does not answer: type podman machine start, or start its service',
+    );
+  if (!isForbidden) return warn('Docker Engine does not answer: start Docker Desktop, or the Docker service');
   const remedy = isWindows ? 'add it to the group docker-users' : 'add it to the group docker';
   return warn(`your account may not use Docker: ${remedy}, and log in again`);
 }

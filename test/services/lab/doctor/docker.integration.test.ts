@@ -87,6 +87,11 @@ describe.skipIf(isWindows)('doctor', () => {
       /podman machine start.*\n +Docker says: OS: darwin\n +Cannot connect to Podman\n$/,
     ],
     [
+      'a forbidden socket of Podman',
+      { docker: { version: fails('dial unix /run/podman/podman.sock: connect: permission denied') } },
+      /may not use this Podman socket.*\n +Docker says: dial unix/,
+    ],
+    [
       'Podman with podman-compose',
       { docker: { ...podman, 'compose version': 'echo 1.3.0' } },
       /^.*Compose +1.3.0 cannot run the cluster: install Docker's Compose.*\n$/,
