@@ -11,6 +11,7 @@ import { type ReportOptions, reportLines } from '../../../shared/simulation/repo
 import { createLineFormatter } from '../../../shared/simulation/report/transcript.ts';
 import {
   type CheckResult,
+  endOf,
   namesOf,
   type RunContext,
   type RunStart,
@@ -72,11 +73,13 @@ export class RunReport {
     declinedSwitches: readonly DeclinedSwitch[] = this.#refusedSwitches,
   ): Iterable<string> {
     const run = this.#hasExpectations ? given : { ...given, scenario: { ...given.scenario, lessons: {} } };
-    const clocks = this.#checker.clocks(run, this.#lastUs);
     if (this.#transcript === undefined) {
+      // A slew continues after the last event, and the verdicts describe the end of the span.
+      const clocks = this.#checker.clocks(run, Math.max(this.#lastUs ?? 0, endOf(run)) as TrueTime);
       const layout = { columns: outputColumns(), rows: summaryRows, paint: coloured };
       return formatRunSummary(run, result, { story: this.#story, clocks, declinedSwitches }, layout);
     }
+    const clocks = this.#checker.clocks(run, this.#lastUs);
     const labSheet = this.#checker.labSheet(run);
     return reportLines(run, result, { transcript: this.#transcript.spool.lines(), clocks, labSheet, declinedSwitches });
   }

@@ -271,6 +271,10 @@ export class Story {
         return this.#selectCorrection(event);
       case 'berkeley.round-finished':
         return this.#selectRound(event);
+      case 'berkeley.round-refused':
+        return this.#isNew(event, 'round', event.reason)
+          ? ['corrections', () => `${this.#list([event.node])} corrects no clock, because ${event.reason}`]
+          : undefined;
       case 'berkeley.excluded':
       case 'berkeley.readmitted':
         return ['main'];

@@ -63,3 +63,16 @@ it('says which clock is still far at the end, and how long it needs', async () =
   expect((await run('span: 16s\ntimeline: [10s step tapmi 2s]')).out).toMatch(
     /tapmi is still .* and needs 3\d(\.\d)? s more/,
   ));
+
+it('shows the clocks at the end of the span, also if a slew continues after the last event', async () => {
+  const { out } = await lockstep('run', 'majority-gate');
+  // From 8.5 s to 9 s, master runs 5 % fast: 1 ms + 25 ms.
+  expect(out).toMatch(/kmc +\+500\.0 ms .* \+474\.0 ms\n.*\n +master +\+26\.00 ms/);
+  expect(out).toContain("master is still 474 ms from the group's time");
+});
+
+it('tells a refused Berkeley round, but not its repetitions', async () => {
+  // The step makes this a scenario about clocks.
+  const { out } = await run('span: 20s\ntimeline: [5s step kmc 1ms, 6s kill kmc, 6s kill mit]');
+  expect(out.match(/tapmi corrects no clock, because no peer answered/g), out).toHaveLength(1);
+});
