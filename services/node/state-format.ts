@@ -7,8 +7,8 @@
  */
 
 import { z } from 'zod';
+import { parseJson } from '../../shared/core/json.ts';
 import { findImplausibleNumber, maxPlausibleNumber } from '../../shared/runtime/wire/plausible.ts';
-import { parseJson } from '../../shared/simulation/formats/json.ts';
 
 const format = 'lockstep-state';
 /** The version that this build writes, and the newest that it reads. */

@@ -4,8 +4,8 @@
  */
 
 import { z } from 'zod';
+import { parseJson } from '../../../shared/core/json.ts';
 import type { Tuning } from '../../../shared/runtime/tuning.ts';
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
 import { clockSettingsSchemas } from '../../../shared/simulation/scenario/file/fields.ts';
 
 const time = z.int().min(0).max(3_600_000_000);

@@ -9,7 +9,7 @@
 import { isIP } from 'node:net';
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../shared/core/json.ts';
 import type { Peer } from '../cluster.ts';
 import { dial } from './dial.ts';
 import { type ConnectionRole, createDialler, type Identity, runHandshake } from './handshake.ts';

@@ -7,7 +7,7 @@
 
 import type { IncomingHttpHeaders } from 'node:http';
 import type { WebSocket } from 'ws';
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../shared/core/json.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { type Access, bearerTokenOf, mayCommand } from '../server/access.ts';
 import type { SocketEndpoint } from '../server/sockets.ts';

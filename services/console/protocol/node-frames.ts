@@ -7,6 +7,7 @@
  */
 
 import { z } from 'zod';
+import { parseJson } from '../../../shared/core/json.ts';
 import { parseProgramName } from '../../../shared/core/message-names.ts';
 import { anyNodeId, count, nullable } from '../../../shared/core/schema.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
@@ -14,7 +15,6 @@ import { type EventOrigin, type EventRead, readEvent } from '../../../shared/run
 import { setup } from '../../../shared/runtime/wire/node-events.ts';
 import { findImplausibleNumber } from '../../../shared/runtime/wire/plausible.ts';
 import { maxPlausibleNumber, messageKinds } from '../../../shared/runtime/wire/wire.ts';
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
 import { maxFailureLength } from '../../common/program-failure.ts';
 import { maxCountedKinds, type NodeFrame } from '../monitor/types.ts';
 

@@ -3,7 +3,7 @@
  * each lock and unlock costs one HTTP request. Before etcd grants the lock, it replicates the decision and writes it to
  * disk; Lockstep does neither.
  */
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../shared/core/json.ts';
 import { sendRequest as request } from '../client/request.ts';
 import { startEtcd } from './etcd.ts';
 import { type TimedSection, trueNow } from './subject.ts';

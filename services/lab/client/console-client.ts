@@ -1,7 +1,7 @@
 /** The HTTP client for a running console. Commands and tests use it, so they see the same state as the web UI. */
 
+import { parseJson } from '../../../shared/core/json.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
 import type { Command } from '../../console/control/commands.ts';
 import type { Result } from '../../console/control/process-control.ts';
 import type { HistoryResponse, StateView } from '../../console/protocol/live-frames.ts';

@@ -2,7 +2,7 @@
  * Lists the containers of Compose projects with one `docker ps`. That is all that `status` usually needs, and
  * `docker inspect` is slower.
  */
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../shared/core/json.ts';
 import { type Container, composeLabel, listContainers } from './containers.ts';
 import { runDocker } from './docker.ts';
 

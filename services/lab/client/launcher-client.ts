@@ -2,7 +2,7 @@
  * The client for the control server of the launcher (the `lockstep up` process), which kills, pauses and restarts the
  * processes of a cluster.
  */
-import { parseJson } from '../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../shared/core/json.ts';
 import { type ProcessCommandName, undoCommands } from '../../console/control/process-control.ts';
 import { Failure } from '../failure.ts';
 import type { LauncherRequest } from '../launcher/control-server.ts';

@@ -2,10 +2,9 @@
  * Validates the answer of a user's program. It uses no schema library, because the errors must be sentences for the
  * program's author, and the browser's worker loads no such library.
  */
+import { type Fields, isObject } from '../../core/json.ts';
 import { ProgramError } from './process.ts';
 import { type InputLine, type ProgramAction, programLimits, type Workload } from './protocol.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** What an answer is checked against. */
 export interface Expected {
@@ -33,9 +32,6 @@ const workloadOfAction: Readonly<Partial<Record<ProgramAction['type'], Workload>
   report: 'logical',
 };
 const dayUs = 86_400e6;
-
-const isObject = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function formatValue(value: unknown): string {
   const text = JSON.stringify(value);

@@ -1,13 +1,13 @@
 /** Reads history files, for both the command line and the web UI. It reads every version and validates every line. */
 
 import type { z } from 'zod';
+import { type Fields, isObject, parseJson } from '../../core/json.ts';
 import { integer } from '../../core/schema.ts';
 import { type HistoryEvent, noteKinds } from '../../runtime/history.ts';
 import { eventSchema } from '../../runtime/wire/event-schema.ts';
 import { events } from '../../runtime/wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';
-import { type Fields, isObject, migrateVersion1, version1Schemas } from './history-v1.ts';
-import { parseJson } from './json.ts';
+import { migrateVersion1, version1Schemas } from './history-v1.ts';
 import {
   groupDigits,
   isNestedTooDeeply,

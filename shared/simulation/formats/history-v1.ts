@@ -3,14 +3,11 @@
  * current fields and removes nothing. A value that version 1 did not record stays absent. The migration is idempotent.
  */
 import { z } from 'zod';
+import { type Fields, isObject } from '../../core/json.ts';
 import { count, id } from '../../core/schema.ts';
 import { eventSchema } from '../../runtime/wire/event-schema.ts';
 import { events } from '../../runtime/wire/events.ts';
 import { messages } from '../../runtime/wire/messages.ts';
-
-export type Fields = Readonly<Record<string, unknown>>;
-export const isObject = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 interface Migration {
   readonly add?: (message: Fields) => Fields;

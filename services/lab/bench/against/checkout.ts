@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
-import { parseJson } from '../../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../../shared/core/json.ts';
 import { cannotStart, Failure, usageFailure } from '../../failure.ts';
 import { type Child, type ChildResult, explainExit, startChild } from '../child.ts';
 

@@ -1,7 +1,7 @@
 /** Measures the wall time of short commands, started through npx as in the docs. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseJson } from '../../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../../shared/core/json.ts';
 import { isWindows } from '../../../common/platform.ts';
 import { exitCodes } from '../../failure.ts';
 import { type Child, startChild } from '../child.ts';

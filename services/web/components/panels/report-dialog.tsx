@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { parseJson } from '../../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../../shared/core/json.ts';
 import {
   nameFile,
   type Signature,

@@ -1,6 +1,6 @@
 /** Which assignment the Code view shows, and which ones it offers. This file has no view code. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { parseJson } from '../../../../shared/simulation/formats/json.ts';
+import { parseJson } from '../../../../shared/core/json.ts';
 import { type ChosenFiles, openChosenFiles } from './assignment/chosen-files.ts';
 import type { Opened, OpenResult } from './assignment/opened.ts';
 import { decodeAssignment, encodeAssignment, isEncodedAssignment } from './assignment/url.ts';

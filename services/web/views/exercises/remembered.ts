@@ -1,6 +1,6 @@
 /** Stores the numbers that the student has typed into the tasks of the lab sheet. This is a stored format. */
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { parseJson } from '../../../../shared/simulation/formats/json.ts';
+import { isObject, parseJson } from '../../../../shared/core/json.ts';
 import { type SheetTask, sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { flagsOf, type Input } from '../../../../shared/teaching/exercises/fields.ts';
 
@@ -33,9 +33,6 @@ export const withoutEmptyFields = (input: Input): Input =>
 
 const toKey = (input: Input): string => JSON.stringify(Object.entries(withoutEmptyFields(input)).toSorted());
 export const isSameInput = (a: Input, b: Input): boolean => toKey(a) === toKey(b);
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function isInputOf(name: string, input: unknown): boolean {
   const task = sheetTasks.find((each) => each.task === name);

@@ -3,8 +3,8 @@
  * docs/reference/formats.md describes both. In a URL, the experiment is in the fragment, which no server sees.
  */
 
+import { parseJson } from '../../../../../shared/core/json.ts';
 import { release } from '../../../../../shared/core/release.ts';
-import { parseJson } from '../../../../../shared/simulation/formats/json.ts';
 import {
   groupDigits,
   isNestedTooDeeply,
