@@ -1,6 +1,7 @@
 /**
- * What users' programs rely on, compared with the record of each release. The released solutions play one seed of each
- * stage here, and all seeds in test/compatibility/released-programs.endurance.test.ts.
+ * What users' programs rely on, compared with the record of each release. The solutions of the oldest and the newest
+ * release play one seed of each stage here. test/compatibility/released-programs.endurance.test.ts has all releases and
+ * all seeds.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { probeCheckAndGrade } from '../helpers/interface/check-and-grade.ts';
@@ -11,19 +12,24 @@ import { copySolution, hasPython, readReleased, releasedSolutions } from '../pro
 
 const testIn = (language: string) => it.runIf(hasPython || language !== 'python');
 
-describe.for(releasedSolutions)('$version in $language', (solution) => {
-  const { commit, language, assignment, command } = solution;
+const commits = [releasedSolutions.at(0)?.commit, releasedSolutions.at(-1)?.commit];
 
-  testIn(language)(`the solution of ${assignment} passes with its own library`, async () => {
-    const { code, out } = await run(`check ${assignment} --seeds 1 --json -- ${command}`, {}, copySolution(solution));
-    const stages = JSON.parse(readReleased(`${commit}/check/passed-${language}.json`)).stages.map((stage) => ({
-      ...stage,
-      seeds: 1,
-    }));
-    expect(JSON.parse(out)).toMatchObject({ ok: true, stages: expect.arrayContaining(stages) });
-    expect(code).toBe(0);
-  });
-});
+describe.for(releasedSolutions.filter(({ commit }) => commits.includes(commit)))(
+  '$version in $language',
+  (solution) => {
+    const { commit, language, assignment, command } = solution;
+
+    testIn(language)(`the solution of ${assignment} passes with its own library`, async () => {
+      const { code, out } = await run(`check ${assignment} --seeds 1 --json -- ${command}`, {}, copySolution(solution));
+      const stages = JSON.parse(readReleased(`${commit}/check/passed-${language}.json`)).stages.map((stage) => ({
+        ...stage,
+        seeds: 1,
+      }));
+      expect(JSON.parse(out)).toMatchObject({ ok: true, stages: expect.arrayContaining(stages) });
+      expect(code).toBe(0);
+    });
+  },
+);
 
 describe.for(['python', 'javascript', 'typescript'])('the library in %s', (language) => {
   testIn(language).each(recordsOf(`starterLibraries.${language}`))(

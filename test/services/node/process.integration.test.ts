@@ -71,7 +71,7 @@ describe('a node', () => {
 
   it.skipIf(process.platform !== 'linux')('explains what to do about a full disk, at startup and later', async () => {
     cluster = await createLocalCluster('1', '2');
-    const env = cluster.env(1);
+    const env = cluster.env(1, { WAIT_FOR_MEMBERS: 'off' });
     const child = cluster.fork(env);
     await child.ready;
     await until('node 1 leads', async () => (await cluster.state(1)).leader === 'n1');

@@ -72,8 +72,7 @@ describe('a cluster', () => {
 
   it('counts the messages that links lose, and those sent to a node that is down', async () => {
     cluster = await createLocalCluster('1', '2', '3');
-    await cluster.start(2, { LINK_LOSS: '0.5' });
-    await cluster.start(3, { LINK_LOSS: '0.5' });
+    for (const id of [2, 3]) await cluster.start(id, { LINK_LOSS: '0.5', WAIT_FOR_MEMBERS: 'off' });
     await waitUntilSynchronised(cluster, 2);
     const { messages } = await until('polls were lost, and polls were unanswered', async () => {
       const state = await cluster.state(3);

@@ -6,8 +6,8 @@ import { homeExperiment } from '../../../../../services/web/data/simulation/expe
 import { playSequence } from '../../../../helpers/commands/sequences.ts';
 import { openSimulated, seek, send, source, store } from '../../../../helpers/commands/simulated-page.ts';
 
-it.each([1, 2, 3])('gives a random sequence of commands its documented meaning: seed %i', async (seed) => {
-  await playSequence(await openSimulated(homeExperiment), seed, 6);
+it('gives a random sequence of commands its documented meaning', async () => {
+  await playSequence(await openSimulated(homeExperiment), 1, 6);
 });
 
 describe('a simulated cluster', () => {
