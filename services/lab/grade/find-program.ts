@@ -22,14 +22,20 @@ import { type Language, libraryOf } from '../../starter/kit.ts';
 import { decodeSourceFile, decodeText } from './code-pages.ts';
 import { stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, simplifyName } from './file-names.ts';
+import { areDifferentTasks } from './labs.ts';
 
 export interface Commands {
   readonly command: ProgramCommand;
   readonly build?: string;
 }
 
-/** `cwd` is the folder in which the commands run. `problem` says why there is none. */
-export type Found = ({ readonly cwd: string } | { readonly problem: string }) & { readonly remarks: readonly string[] };
+/**
+ * `cwd` is the folder in which the commands run. `problem` says why there is none. `doubt` says why it may have the wrong
+ * program, as a clause.
+ */
+export type Found = ({ readonly cwd: string; readonly doubt?: string | undefined } | { readonly problem: string }) & {
+  readonly remarks: readonly string[];
+};
 
 /** A larger file is data, and is not read. */
 export const maxSourceBytes = 2e6;
@@ -121,7 +127,10 @@ export function findProgram(
     // Zip files from Windows have no permissions.
     chmodSync(program, 0o755);
   }
-  return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks };
+  const doubt = areDifferentTasks(found, wanted)
+    ? `${found} may be for another task. If it is not, rename it to ${posix.basename(wanted)}, and grade again`
+    : undefined;
+  return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks, doubt };
 }
 
 function adviseOnFormats(files: readonly string[]): readonly string[] {

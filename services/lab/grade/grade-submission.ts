@@ -48,6 +48,7 @@ export async function gradeSubmission(
   const remarks = [...submission.remarks];
   let results = initialResults(plan);
   let build: BuildResult | undefined;
+  let programDoubt: string | undefined;
 
   async function check(root: string): Promise<Ending> {
     mkdirSync(root);
@@ -58,6 +59,7 @@ export async function gradeSubmission(
     const found = findProgram(root, copy.files, program, skeletons);
     remarks.push(...found.remarks);
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
+    programDoubt = found.doubt;
     const { folder } = submission;
     const commands = folder !== undefined && {
       command: resolveOuterPaths(program.command, folder),
@@ -88,7 +90,7 @@ export async function gradeSubmission(
     },
   );
   const { score, maxScore } = scoreOf(results);
-  const doubt = score < maxScore ? submission.doubt : undefined;
+  const doubt = score < maxScore ? (submission.doubt ?? programDoubt) : undefined;
   if (doubt !== undefined) remarks.push(doubt);
   // The cause may be on the lecturer's side, such as a missing module.
   const failsAtStart = score === 0 && results.some(({ startOutput }) => startOutput !== undefined);

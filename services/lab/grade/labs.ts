@@ -1,6 +1,7 @@
 /** Tells one student's programs for several labs from the programs of several students, by their names. */
 import { posix } from 'node:path';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
+import { sheetTasks } from '../../../shared/teaching/exercises/examples.ts';
 import { stemOf } from './entries.ts';
 
 /** `Lab2/myRing.py` gives ` lab 2 my ring py `, in which a search finds only whole words. */
@@ -40,6 +41,19 @@ export function findOnlyCandidate(
     );
   };
   return programs.every((paths) => paths === candidate || isOtherLab(paths)) ? programs.indexOf(candidate) : undefined;
+}
+
+/**
+ * Whether the files are named after different programs of the lab sheet, as `cristian.py` and `berkeley.py` are. The
+ * zip file of a lab record has only the programs that the student has written.
+ */
+export function areDifferentTasks(path: string, other: string): boolean {
+  const tasksOf = (file: string): ReadonlySet<string> => {
+    const words = spellOut(stemOf(posix.basename(file))).split(' ');
+    return new Set(sheetTasks.map(({ exercise }) => exercise).filter((name) => words.includes(name)));
+  };
+  const [tasks, otherTasks] = [tasksOf(path), tasksOf(other)];
+  return tasks.size > 0 && otherTasks.size > 0 && tasks.isDisjointFrom(otherTasks);
 }
 
 /** The words in the name of the file or folder that do not name a lab, and so may name a student. */

@@ -75,6 +75,16 @@ describe.runIf(hasPython)('a class', () => {
     expect(err).toMatch(/roy_313 gets no mark.*lab6-1\.py, lab6-2\.py/);
   });
 
+  test('gets no lower mark from the program of another task of the lab sheet', async () => {
+    const { grade } = createClass(moodle('', ''), {
+      [`${ana}/bully.py`]: wrong,
+      'Bea_2_assignsubmission_file/bully.py': right,
+    });
+    const { code, err, filled } = await grade();
+    expect([code, filled]).toEqual([1, moodle('', 10)]);
+    expect(err).toMatch(/Ana.* gets no mark.*bully\.py may be for another task.*ring\.py/);
+  });
+
   test('in two languages is graded in two runs, and a program may guard the ring that it gets', async () => {
     const { grade, read } = createClass(moodle('', ''), {
       [`${ana}/ring.py`]: right,
