@@ -31,6 +31,6 @@ it('lets a student without a token hand in the lab sheet and chapter 5', { timeo
   const { page, errors } = await openPage(browser, {});
   page.context().setDefaultTimeout(120_000);
   await doLabSheet(page, `${here.console}/`);
-  await doChapterFive(page, `${here.console}/`);
+  await doChapterFive(page, `${here.console}/`, 5);
   expect(errors).toEqual([]);
 });

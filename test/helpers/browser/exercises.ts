@@ -85,7 +85,8 @@ export async function doLabSheet(page, url) {
   }
 }
 
-export async function doChapterFive(chapter, url) {
+/** The report has the remembered numbers of Task 3a. With those of the sheet, process 9 wins. */
+export async function doChapterFive(chapter, url, winner = 9) {
   await chapter.goto(`${url}docs/5-write-your-own.html`);
   const blocks = (await chapter.locator('pre').allTextContents()).filter((text) => text.includes('def on_message'));
   const [page] = await Promise.all([chapter.waitForEvent('popup'), chapter.getByText('Open it in Code').click()]);
@@ -97,7 +98,7 @@ export async function doChapterFive(chapter, url) {
     expect(await view.check()).toContain(result);
   }
   const report = await saveReport(page);
-  for (const part of ['def on_elect', 'Correct: process 9', '6 of 6 stages passed', student.Number])
+  for (const part of ['def on_elect', `Correct: process ${winner}`, '6 of 6 stages passed', student.Number])
     expect(report).toContain(part);
   await press(page, 'Report');
   expect(await save(page, 'Save bully.py')).toBe(program);
