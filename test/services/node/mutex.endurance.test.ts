@@ -214,7 +214,7 @@ describe('with leases and fencing', () => {
     expect(await cluster.lockstep('enter', 'mit')).toMatchObject({
       code: 0,
       out: expect.stringMatching(
-        /^mit entered after [\d.]+\S+, with token \S+\nmit left after [\d.]+\S+, and the ledger holds 2 \(processes, \S+\)\n$/,
+        /^mit entered after [\d.]+ m?s, with token \S+\nmit left after [\d.]+ m?s, and the ledger holds 2 \(processes, \S+\)\n$/,
       ),
     });
     expect(await register()).toMatchObject({ value: 2 });
