@@ -120,7 +120,10 @@ describe('a program', () => {
     const cluster = await start('mutex', 'prototype/ricart_agrawala.py');
     await cluster.until(({ nodes }) => nodes.every(({ up }) => up));
     expect(await cluster.lockstep('drop', 'REPLY', 'kmc:mit')).toMatchObject({ code: 0 });
-    const { messages } = await cluster.until((state) => (state.messages['program.mutex.reply']?.dropped ?? 0) > 0);
+    // Each node reports its own counts, so those of the requests can arrive later.
+    const { messages } = await cluster.until(
+      (state) => (state.messages['program.mutex.reply']?.dropped ?? 0) > 0 && 'program.mutex.request' in state.messages,
+    );
     expect(messages['program.mutex.request'].dropped).toBe(0);
   });
 });
