@@ -1,4 +1,4 @@
-/** `test/services/web/chapter-one.browser.test.ts` does the same on the site. */
+/** `test/services/web/chapter-one.long.browser.test.ts` does the same on the site. */
 import { it, onTestFinished } from 'vitest';
 import { defaultNodes } from '../../shared/simulation/scenario/default-cluster.ts';
 import { followChapterOne } from '../helpers/browser/chapter-one.ts';
