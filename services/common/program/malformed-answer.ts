@@ -3,6 +3,7 @@
  * debugging and then answer. It is the explanation when no answer follows. An explanation quotes nothing from the line,
  * so a report with secret seeds may show it.
  */
+import { parseJson } from '../../../shared/core/json.ts';
 
 /** These limits bound the time of the search. */
 const [maxLines, maxLineLength] = [200, 8_000];
@@ -24,15 +25,6 @@ const syntaxRules: readonly (readonly [RegExp, string])[] = [
   [/[:[,]\s*(?!(?:true|false|null)\b)-?[a-z_]/i, 'a value is not a number, and has no quotes'],
   [/(?:""|[\d\]}])\s*(?:""|[{[])/, 'a comma is missing between two items'],
 ];
-
-/** Returns `undefined` if the text is not JSON. */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 function explainValue(value: unknown): string {
   if (typeof value === 'string') return 'it is a string that contains JSON. Convert the answer to JSON only once';

@@ -1,6 +1,8 @@
 /** Separates a program's answers from the other text that it prints. */
+
+import { parseJson } from '../../../shared/core/json.ts';
 import type { Reply } from '../../../shared/runtime/program/process.ts';
-import { explainMalformedAnswer, parseJson } from './malformed-answer.ts';
+import { explainMalformedAnswer } from './malformed-answer.ts';
 import { formatStackDump, removeStackDumps } from './stack-dump.ts';
 
 /** The maximum number of characters of output in an error message. */
