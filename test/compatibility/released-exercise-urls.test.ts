@@ -4,14 +4,17 @@ import { describe, expect, it } from 'vitest';
 import { parseUrlState } from '../../services/web/data/state/url-state.ts';
 import { answerQuestion } from '../../services/web/views/exercises/answer.ts';
 import { parseExerciseUrl } from '../../shared/teaching/exercises/url.ts';
+import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
 import { lockstep } from '../helpers/run-command.ts';
 
-const urls = readFileSync(new URL('../fixtures/released/d0694a04/exercise/urls.jsonl', import.meta.url), 'utf8')
-  .trimEnd()
-  .split('\n')
-  .map((line) => JSON.parse(line));
+const urls = releasedFiles('*/exercise/urls.jsonl').flatMap((file) =>
+  readFileSync(releasedPath(file), 'utf8')
+    .trimEnd()
+    .split('\n')
+    .map((line) => ({ ...JSON.parse(line), file })),
+);
 
-describe.each(urls)('an exercise of 0.6.0: $url', ({ url, summary, command, result }) => {
+describe.each(urls)('an exercise in $file: $url', ({ url, summary, command, result }) => {
   it('opens on the page with its answer', () => {
     const question = parseExerciseUrl(parseUrlState(url).exercise);
     const reply = answerQuestion({ ...question, input: question.input });

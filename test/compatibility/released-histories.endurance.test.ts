@@ -38,6 +38,7 @@ const releases = [
   { commit: '690dceca', scenarios: 57, hasTodaysEvents: true, corrected: {} },
   { commit: '8d7ef3b7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
   { commit: 'd0694a04', scenarios: 57, hasTodaysEvents: true, corrected: {} },
+  { commit: '729c4230', scenarios: 57, hasTodaysEvents: true, corrected: {} },
 ];
 
 it.for(releases)(

@@ -70,9 +70,11 @@ describe('an assignment folder', () => {
     ['690dceca/assignments/copy-of-vector-clock', '690dceca', 'javascript', 'node vector-clock.mjs', 5],
     ['8d7ef3b7/assignments/copy-of-vector-clock', '8d7ef3b7', 'javascript', 'node vector-clock.mjs', 5],
     ['d0694a04/assignments/copy-of-vector-clock', 'd0694a04', 'javascript', 'node vector-clock.mjs', 5],
+    ['729c4230/assignments/copy-of-vector-clock', '729c4230', 'javascript', 'node vector-clock.mjs', 5],
     ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
     ['8d7ef3b7/assignments/time-lab', '8d7ef3b7', 'python', 'python3 lamport_clock.py', 4.5],
     ['d0694a04/assignments/time-lab', 'd0694a04', 'python', 'python3 lamport_clock.py', 4.5],
+    ['729c4230/assignments/time-lab', '729c4230', 'python', 'python3 lamport_clock.py', 4.5],
     ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
@@ -98,6 +100,7 @@ it.each([
   ['690dceca', 'time-lab', 2.5, 4.5],
   ['8d7ef3b7', 'time-lab', 2.5, 4.5],
   ['d0694a04', 'time-lab', 2.5, 4.5],
+  ['729c4230', 'time-lab', 2.5, 4.5],
 ])(
   "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
   async (commit, lab, shown, all) => {
@@ -132,7 +135,7 @@ const following = (leader: number) => ({
 const faultyPrograms = [
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
-  ...['690dceca', '8d7ef3b7', 'd0694a04'].map((commit) => ({
+  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'lamport_clock.py',
@@ -216,7 +219,7 @@ function scoresIn(csv: string): readonly (readonly string[])[] {
 it.for([
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
-  ...['690dceca', '8d7ef3b7', 'd0694a04'].map((commit) => ({
+  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'time_lab.py',
@@ -234,17 +237,16 @@ it.for([
     expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
 });
 
-const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04'].flatMap((commit) =>
+const splitWords = (line) => line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
+
+const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].flatMap((commit) =>
   readReleased(`${commit}/gradebook/commands.txt`)
     .match(/.+/g)
     .map((line) => [commit, line]),
 );
 
 describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
-  const words = line
-    .replace(/ > .*/, '')
-    .match(/"[^"]*"|\S+/g)
-    .map((word) => word.replaceAll('"', ''));
+  const words = splitWords(line.replace(/ > .*/, ''));
   const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words.find((_, i) => words[i - 1] === flag));
   const json = / > (.*)/.exec(line)?.[1];
   const [filled, feedback] = ['-filled.csv', '-feedback.zip'].map((end) => gradebook.replace('.csv', end));
@@ -278,4 +280,15 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
     expect(out + err).toMatch(/[12] marks? entered/);
     expect(out + err).not.toContain('-old.csv');
   });
+});
+
+const labGrades = readReleased('729c4230/lab-record/grades.jsonl').match(/.+/g);
+
+it.each(
+  readReleased('729c4230/lab-record/commands.txt')
+    .match(/.+/g)
+    .map((line, i) => [line, JSON.parse(labGrades[i])]),
+)('the zip file of a lab record gets the same marks: %s', async (line, recorded) => {
+  const { out } = await run(splitWords(line), {}, copyReleased('729c4230'));
+  expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
 });

@@ -119,6 +119,7 @@ test.each([
   ['0.4.0', '690dceca'],
   ['0.5.0', '8d7ef3b7'],
   ['0.6.0', 'd0694a04'],
+  ['0.7.0', '729c4230'],
 ])('runs the Compose file of %s with the image of this checkout', async (_, commit) => {
   const compose = composeWithFile(execFileSync('git', ['show', `${commit}:docker-compose.yml`]), []);
   const { having } = await watchStart(() => compose('up', '--detach', '--no-build'));

@@ -93,6 +93,7 @@ it.each([
   ['0.4.0', '690dceca'],
   ['0.5.0', '8d7ef3b7'],
   ['0.6.0', 'd0694a04'],
+  ['0.7.0', '729c4230'],
 ])('opens a URL of %s with its changes', async (version, commit) => {
   const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
@@ -111,10 +112,19 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   // The saved assignment is also the default, so only another choice shows that the editor uses the recorded keys.
   await code.choose('ring', 'Python');
   await code.write('pass');
+  await page.goto(`${site.url}#view=exercises&exercise=ring&task=task-4`);
+  await page.getByRole('textbox', { name: 'Crashed', exact: true }).fill('7');
+  const written = {
+    'lockstep.code.assignment': ['', 'ring'],
+    'lockstep.code.language': ['', 'python'],
+    'lockstep.code.ASSIGNMENT.LANGUAGE': ['ring.python', 'pass'],
+    'lockstep.code.passed.ASSIGNMENT.LANGUAGE': ['bully.javascript', stored['lockstep.code.bully.javascript']],
+    'lockstep.sheet': ['', expect.stringContaining('"down":"7"')],
+  };
   for (const { recorded } of recordsOf('localStorageKeys')) {
-    const keys = recorded.map((key) => key.replace('ASSIGNMENT.LANGUAGE', 'ring.python'));
+    const keys = recorded.map((key) => key.replace('ASSIGNMENT.LANGUAGE', written[key][0]));
     const read = () => page.evaluate((names) => names.map((name) => localStorage.getItem(name)), keys);
-    await expect.poll(read).toEqual(['ring', 'python', 'pass']);
+    await expect.poll(read).toEqual(recorded.map((key) => written[key][1]));
   }
 });
 
@@ -123,6 +133,7 @@ it.each([
   ['0.4.0', '690dceca', 'time-lab'],
   ['0.5.0', '8d7ef3b7', 'time-lab'],
   ['0.6.0', 'd0694a04', 'time-lab'],
+  ['0.7.0', '729c4230', 'time-lab'],
 ])(
   'opens the URL of an assignment of %s with the text that its editor saved, which still passes',
   async (_, commit, name) => {

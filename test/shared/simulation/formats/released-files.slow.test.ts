@@ -9,6 +9,7 @@ import { parseEnv } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { readConfig } from '../../../../services/common/config/node-config.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenarios } from '../../../../services/web/data/simulation/experiment/home.ts';
 import {
   compareWithRecorded,
   decodeSharedRun,
@@ -18,13 +19,14 @@ import {
 } from '../../../../services/web/data/simulation/experiment/shared-run.ts';
 import { withParsedFile } from '../../../../services/web/data/simulation/scenario-file.ts';
 import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios as catalogue } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { releasedFiles as found } from '../../../helpers/interface/records.ts';
 import { baseEnvironments } from '../../../helpers/interface/variables.ts';
 import { expectFullyReadable, parseHistory } from '../../../helpers/released-history.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 
+const scenarios = [...homeScenarios, ...catalogue];
 const folder = join(import.meta.dirname, '../../../fixtures/released');
 const textOf = (name) => readFileSync(join(folder, name), 'utf8');
 const jsonLinesOf = (name) =>
@@ -44,6 +46,7 @@ describe('a released history', () => {
     expect(found('690dceca/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
     expect(found('8d7ef3b7/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([3, 4]);
     expect(found('d0694a04/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 5, 5]);
+    expect(found('729c4230/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 6]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -66,7 +69,7 @@ describe('a released history', () => {
     expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
-  it.each(found('{690dceca,8d7ef3b7,d0694a04}/check/failures/*/history.jsonl'))(
+  it.each(found('{690dceca,8d7ef3b7,d0694a04,729c4230}/check/failures/*/history.jsonl'))(
     'of a logical clock opens completely: %s',
     (name) => expectFullyReadable(join(folder, name)),
   );
@@ -147,6 +150,7 @@ describe.each([
   ['0.4.0', '690dceca'],
   ['0.5.0', '8d7ef3b7'],
   ['0.6.0', 'd0694a04'],
+  ['0.7.0', '729c4230'],
 ])('a run shared by %s', (release, commit) => {
   const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
 
@@ -171,12 +175,22 @@ describe.each([
   });
 });
 
-it.each(['6ff4177', '8d7ef3b7', 'd0694a04'])('a run that %s saved opens from its file', (commit) => {
+it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230'])('a run that %s saved opens from its file', (commit) => {
   const text = textOf(`${commit}/saved-run.json`);
   const { scenario, edits, recorded } = JSON.parse(text);
   const { shared } = readSavedRun(text, 'run.json');
   expect(shared).toEqual({ scenario, edits, recorded });
   expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+});
+
+it('a run of version 3 opens from its URL and from its file, with all commands', async () => {
+  const text = textOf('729c4230/saved-run-version-3.json');
+  const { scenario, edits, recorded } = JSON.parse(text);
+  const fromUrl = await decodeSharedRun(parseUrlState(textOf('729c4230/share-address-version-3.txt').trim()).run);
+  for (const { shared } of [fromUrl, readSavedRun(text, 'run.json')]) {
+    expect(shared).toEqual({ scenario, edits, recorded });
+    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+  }
 });
 
 describe('an export of 0.2.0', () => {
@@ -202,42 +216,45 @@ describe('an export of 0.2.0', () => {
   });
 });
 
-describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04'])('an exercise of %s', (commit) => {
-  const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
-  const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
+describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230'])(
+  'an exercise of %s',
+  (commit) => {
+    const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
+    const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
 
-  it.each(commands.map((line, i) => [line, results[i]]))(
-    'has the same result and lab sheet lines: %s',
-    async (line, recorded) => {
-      const { exercise, runtime, input, lines, result } = recorded;
-      expect(JSON.parse((await lockstep(...line.split(' '), '--json')).out)).toMatchObject({
-        exercise,
-        runtime,
-        input,
-        lines,
-        result,
-      });
-    },
-  );
+    it.each(commands.map((line, i) => [line, results[i]]))(
+      'has the same result and lab sheet lines: %s',
+      async (line, recorded) => {
+        const { exercise, runtime, input, lines, result } = recorded;
+        expect(JSON.parse((await lockstep(...line.split(' '), '--json')).out)).toMatchObject({
+          exercise,
+          runtime,
+          input,
+          lines,
+          result,
+        });
+      },
+    );
 
-  /** The words of the command in a report, with their quotes. */
-  const commandIn = (html: string): readonly string[] =>
-    /<code>npx lockstep (.*?)<\/code><\/footer>/
-      .exec(html)[1]
-      .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
-      .match(/"[^"]*"|\S+/g);
+    /** The words of the command in a report, with their quotes. */
+    const commandIn = (html: string): readonly string[] =>
+      /<code>npx lockstep (.*?)<\/code><\/footer>/
+        .exec(html)[1]
+        .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
+        .match(/"[^"]*"|\S+/g);
 
-  it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
-    const words = commandIn(textOf(name));
-    const report = join(temporaryFolder(), 'report.html');
-    const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
-    // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
-    for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
-      expect(out).toContain(paragraph);
-    // The new report quotes a list, which PowerShell would split.
-    expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
-  });
-});
+    it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
+      const words = commandIn(textOf(name));
+      const report = join(temporaryFolder(), 'report.html');
+      const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
+      // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
+      for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
+        expect(out).toContain(paragraph);
+      // The new report quotes a list, which PowerShell would split.
+      expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
+    });
+  },
+);
 
 it('a node accepts the CLUSTER that 0.2.0 wrote', () => {
   const [base] = baseEnvironments(temporaryFolder());
