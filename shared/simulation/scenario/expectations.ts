@@ -23,6 +23,8 @@ export interface Expected {
   readonly leaders?: number | undefined;
   readonly entries?: number | undefined;
   readonly messages: readonly { readonly group: string; readonly range: readonly [min: number, max: number] }[];
+  /** Set if `messages` may also count the copies of a duplicated message. */
+  readonly mayCountCopies?: true;
   readonly clocks: readonly {
     readonly node: ScenarioNode | null;
     readonly offset: Duration;
@@ -30,11 +32,18 @@ export interface Expected {
   }[];
 }
 
-export const expectationsOf = ({ leader, leaders, entries, messages, clocks }: Expected): readonly Expectation[] => [
+export const expectationsOf = ({
+  leader,
+  leaders,
+  entries,
+  messages,
+  mayCountCopies,
+  clocks,
+}: Expected): readonly Expectation[] => [
   ...(leaders === undefined ? [] : [expectLeaderCount(leaders)]),
   ...(leader === undefined ? [] : [expectLeader(leader)]),
   ...(entries === undefined ? [] : [expectMinEntries(entries)]),
-  ...messages.map(({ group, range }) => expectMessages(group, range)),
+  ...messages.map(({ group, range }) => expectMessages(group, range, mayCountCopies)),
   ...clocks.map(({ node, offset, within }) => expectClock(node, offset, within)),
 ];
 
@@ -115,21 +124,25 @@ const expectMinEntries = (entries: number): Expectation =>
  */
 export const groupsOf = (kind: string): readonly string[] => [kind, kind.slice(0, kind.indexOf('.')), partOf(kind)];
 
-function expectMessages(group: string, [min, max]: readonly [number, number]): Expectation {
+function expectMessages(group: string, [min, max]: readonly [number, number], mayCountCopies = false): Expectation {
   const says = `${min === max ? '' : `${min} to `}${pluralise(max, `${group} message is`, `${group} messages are`)} delivered`;
   return defineExpectation(says, { messages: { [group]: min === max ? min : `${min}:${max}` } }, () => {
     const countByName = new Map<string, number>();
     const copies = new Copies();
-    let total = 0;
+    let [total, withCopies] = [0, 0];
+    const isInRange = (count: number): boolean => count >= min && count <= max;
     return {
       observe: (event) => {
-        if (copies.observe(event) || event.kind !== 'message.received') return;
+        const isCopy = copies.observe(event);
+        if (event.kind !== 'message.received') return;
         const name = fullNameOf(event.message);
         if (name !== group && !groupsOf(event.message.kind).includes(group)) return;
+        withCopies += 1;
+        if (isCopy) return;
         countByName.set(name, (countByName.get(name) ?? 0) + 1);
         total += 1;
       },
-      met: () => total >= min && total <= max,
+      met: () => isInRange(total) || (mayCountCopies && isInRange(withCopies)),
       instead: () => {
         const parts = [...countByName].map(([name, count]) => `${count} ${name}`);
         return `${pluralise(total, 'is', 'are')} delivered${parts.length > 1 ? ` (${parts.join(', ')})` : ''}`;

@@ -14,6 +14,8 @@ export interface Lessons {
   readonly isBeforeVersion3?: true;
   /** Set for a file of format version 1 to 3, whose first Berkeley round takes the median if no majority agrees. */
   readonly isBeforeVersion4?: true;
+  /** Set for a file of format version 1 to 4, and a history of their releases, which counted each copy of a message. */
+  readonly mayCountCopies?: true;
   /** Set for a history that a release up to 0.5 recorded. */
   readonly hasJointElectionCount?: true;
   /** Set for a history that a release up to 0.4 recorded. */
@@ -69,6 +71,13 @@ export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Rea
     // Earlier releases counted the refusal of the last node to enter as a violation of fencing, and files expect that.
     if (rule === 'mutex.fencing' && expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
       return evidence?.some(({ kind }) => kind === 'ledger.refused') === true;
+    if (
+      expected === 'expected-violation' &&
+      !isViolated &&
+      verdict !== 'inconclusive' &&
+      countedCopies(scenario, found)
+    )
+      return true;
     // Earlier releases counted several elections as one, which never fitted the formula, and files expect that.
     if (expected === 'expected-violation' && 'elections' in found && !isViolated && verdict !== 'inconclusive')
       return scenario.isBeforeVersion4 ?? scenario.hasJointElectionCount ?? false;
@@ -89,6 +98,12 @@ export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Rea
   };
   return { ...lessons, ...Object.fromEntries(verdicts.filter(isAccepted).map(({ rule, verdict }) => [rule, verdict])) };
 }
+
+/** Whether the release of the scenario would have counted duplicated messages against this invariant. */
+const countedCopies = ({ mayCountCopies, timeline = [] }: Lessons, { rule, cause }: Verdict): boolean =>
+  mayCountCopies === true &&
+  (rule === 'election.counts' || rule === 'mutex.counts') &&
+  (cause?.assumption === 'no-duplication' || timeline.some(({ verb }) => verb === 'duplicate'));
 
 const isProgress = (found: Verdict): found is ProgressVerdict => 'corrections' in found;
 

@@ -66,7 +66,8 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
   const election = readElection(fields, nodes, timeline, report);
   const mutex = readMutex(fields, nodes, timeline, report);
-  const expected = fields.expect && resolveExpected(fields.expect, nodes, report);
+  const counting = version < 5 ? ({ mayCountCopies: true } as const) : {};
+  const expected = fields.expect && { ...resolveExpected(fields.expect, nodes, report), ...counting };
   const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
   if (data === undefined || expected === undefined || mistakes.length > 0) return reject(mistakes);
   const { name, title, seed, clock, fencing, delay, loss, span } = data;
@@ -89,6 +90,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     timeline,
     expectations: expectationsOf(expected),
     lessons,
+    ...counting,
     ...(version < 4 && { isBeforeVersion4: true }),
     ...(version < 3 && { isBeforeVersion3: true }),
     ...(version < 2 && { isVersion1: true }),

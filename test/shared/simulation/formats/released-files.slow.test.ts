@@ -3,7 +3,7 @@
  * open.
  */
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { describe, expect, it } from 'vitest';
@@ -278,5 +278,51 @@ describe('a built-in scenario that has become longer', () => {
   it('opens whole from a run that is shared or saved today', async () => {
     expect((await open(await decodeSharedRun(await encodeSharedRun(run)))).span).toBe(today.span);
     expect((await open(readSavedRun(writeSavedRun(run), 'a.json'))).span).toBe(today.span);
+  });
+});
+
+it('a run is shared as version 2 only if 0.6.0 has its scenario', async () => {
+  const known = [...JSON.parse(textOf('d0694a04/surface.json')).scenarios, 'default-cluster'];
+  for (const { name } of scenarios.filter((each) => !known.includes(each.name)))
+    expect(await encodeSharedRun({ scenario: name, edits: [] }), name).toMatch(/^3\./);
+  expect.hasAssertions();
+});
+
+describe('a scenario with duplicated messages', () => {
+  const counted = '{ messages: { bully.coordinator: 4 }, verdicts: { election.counts: expected-violation } }';
+  const leftOut = '{ messages: { bully.coordinator: 2 } }';
+  function run(version, expected, ...options) {
+    const path = join(temporaryFolder(), 'copies.yaml');
+    writeFileSync(
+      path,
+      `lockstep: ${version}
+nodes: 3
+election: { algorithm: bully, begins: manual }
+delay: 10ms
+span: 5s
+timeline: [1s duplicate all 1 --message bully.coordinator, 2s elect 3]
+expect: ${expected}`,
+    );
+    return lockstep('run', path, ...options);
+  }
+
+  it.each([
+    [4, counted, 0],
+    [4, leftOut, 0],
+    [4, '{ messages: { bully.coordinator: 3 } }', 1],
+    [5, counted, 1],
+    [5, leftOut, 0],
+  ])('of version %i that expects %s exits with %i', async (version, expected, code) =>
+    expect((await run(version, expected)).code).toBe(code),
+  );
+
+  it.each([
+    ['0.6.0', 0],
+    ['0.7.0', 1],
+  ])('whose history of %s expects a wrong count is replayed with exit code %i', async (release, code) => {
+    const path = join(temporaryFolder(), 'copies.jsonl');
+    await run(5, '{ verdicts: { election.counts: expected-violation } }', '--history', path);
+    writeFileSync(path, readFileSync(path, 'utf8').replace(/"release":"[^"]*"/, `"release":"${release}"`));
+    expect((await lockstep('replay', path)).code).toBe(code);
   });
 });

@@ -62,7 +62,11 @@ expect: { verdicts: { clock.bound: expected-violation, clock.monotonic: at-risk 
   ],
 ]);
 
-const versionOf = ({ scenario, edits }: SharedRun): number => (earlierScenarios.has(scenario) ? 3 : versionFor(edits));
+/** A release that lacks a scenario, or has another of that name, must ask for an update. */
+const scenariosOfVersion3: readonly unknown[] = [...earlierScenarios.keys(), 'compose-cluster'];
+
+const versionOf = ({ scenario, edits }: SharedRun): number =>
+  scenariosOfVersion3.includes(scenario) ? 3 : versionFor(edits);
 
 /** Returns the value of `run=` in a URL. */
 export const encodeSharedRun = async (shared: SharedRun): Promise<string> =>
