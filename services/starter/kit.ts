@@ -6,9 +6,7 @@
 import { builtInFolderOf, builtInWorkloadOf, readBuiltIn } from '../../shared/teaching/assignments/catalogue.ts';
 import { formatLength, hasPoints } from '../../shared/teaching/assignments/text.ts';
 import type { Assignment, AssignmentName, MessageLimit } from '../../shared/teaching/assignments/types.ts';
-
-export const languages = ['python', 'javascript', 'typescript'] as const;
-export type Language = (typeof languages)[number];
+import { type Language, languages, programNameOf, settings } from './languages.ts';
 
 /** Returns the text of a file in this folder, such as `tasks/bully.md`. */
 export type ReadSource = (source: string) => string;
@@ -20,30 +18,9 @@ export interface StarterFile {
   readonly name: string;
 }
 
-interface LanguageSettings {
-  readonly title: string;
-  readonly extension: string;
-  readonly library: readonly string[];
-}
-
-/** The extensions `.mjs` and `.mts` make a file a module without a package.json. */
-const settings: Readonly<Record<Language, LanguageSettings>> = {
-  python: { title: 'Python', extension: 'py', library: ['python/lockstep.py'] },
-  javascript: { title: 'JavaScript', extension: 'mjs', library: ['javascript/lockstep.mjs'] },
-  typescript: {
-    title: 'TypeScript',
-    extension: 'mts',
-    library: ['javascript/lockstep.mjs', 'typescript/lockstep.d.mts'],
-  },
-};
-
 const toFile = (source: string): StarterFile => ({ source, name: source.slice(source.indexOf('/') + 1) });
 
 export const libraryOf = (language: Language): readonly StarterFile[] => settings[language].library.map(toFile);
-
-/** A module of Python cannot have a hyphen in its name. */
-const programNameOf = (assignment: string, language: Language): string =>
-  `${language === 'python' ? assignment.replaceAll('-', '_') : assignment}.${settings[language].extension}`;
 
 export const skeletonOf = (assignment: AssignmentName, language: Language): StarterFile =>
   toFile(`${language}/${programNameOf(assignment, language)}`);
@@ -115,6 +92,9 @@ export function taskOf(assignment: Assignment, language: Language, read: ReadSou
       '',
     ].join('\n'),
     read(`tasks/parts/${workload}.md`),
+    ...(workload === 'clock'
+      ? [read(`tasks/parts/time-of-day-${language === 'python' ? 'python' : 'javascript'}.md`)]
+      : []),
     read('tasks/parts/node.md'),
   ];
   const text = sections.join('\n');

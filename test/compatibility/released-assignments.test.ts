@@ -18,6 +18,7 @@ import { createDrafts } from '../../services/web/views/editor/work/drafts.ts';
 import { openPackaged } from '../../services/web/views/editor/work/starter-files.ts';
 import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
+import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
 const textOf = (name: string): string => readFileSync(releasedPath(name), 'utf8');
 
@@ -85,11 +86,8 @@ describe('the editor', () => {
     ['729c4230', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
   ])('finds the last assignment and every draft that %s stored', async (commit, last, languages) => {
     const stored = new Map<string, string>(Object.entries(JSON.parse(textOf(`${commit}/editor-local-storage.json`))));
-    const texts = [...stored.values()].filter((text) => text.includes('\n'));
-    const drafts = createDrafts(() => ({
-      getItem: (key) => stored.get(key),
-      setItem: (key, text) => stored.set(key, text),
-    }));
+    const texts = new Set([...stored.values()].filter((text) => text.includes('\n')));
+    const drafts = createDrafts(pageOn(storageOf(stored)).browser);
     const choice = createChoice(drafts, signal(undefined), openPackaged);
     await choice.show(undefined);
     expect([choice.shown.value.opened.assignment.name, drafts.read('language')]).toEqual([last, languages[last]]);
@@ -103,7 +101,8 @@ describe('the editor', () => {
       // A corrected version of a folder has another key, and is offered the same draft.
       if (studentsCopy !== undefined) expect(drafts.readNamesake(name, language, 'corrected')).toBe(draft);
     }
-    expect(found).toEqual(texts);
+    expect(new Set(found)).toEqual(texts);
+    expect(new Set(drafts.listPrograms().map(drafts.read))).toEqual(texts);
   });
 
   it.each(releasedFiles('*/editor-download.zip'))('opens the assignment in %s as that of its folder', (name) => {

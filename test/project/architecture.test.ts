@@ -26,7 +26,7 @@ describe('the source', () => {
   it('has no import cycle between files', () => expect(importCycles(programs)).toEqual([]));
   it('has no import cycle between the folders of the web UI', () =>
     expect(folderCycles(under('services/web/'))).toEqual([]));
-  it('keeps the library pure, and true time out of the algorithms', () =>
+  it('keeps the library pure, true time out of the algorithms, and the storage in one module', () =>
     expect(bannedUses(bans, programs)).toEqual([]));
   it('reads none of its own sentences or source, and needs each exception to that rule', () =>
     expect(findTextReaders(programs).toSorted()).toEqual(Object.keys(textReaderExceptions).toSorted()));
@@ -61,6 +61,9 @@ const violations = (files: Readonly<Record<string, string>>): readonly string[] 
 };
 
 describe('the architecture checks', () => {
+  it("find a view that uses the browser's storage", () =>
+    expect(bannedUses(bans, new Map([['services/web/views/a.ts', 'window.sessionStorage.clear();']]))).toHaveLength(1));
+
   it.each([
     ['shared/algorithms/clocks', 'shared/algorithms/elections/bully/bully.ts'],
     ['shared/algorithms/locks', 'shared/algorithms/logical-clocks/lamport.ts'],

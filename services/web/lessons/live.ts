@@ -1,6 +1,9 @@
 /** Runs a lesson on the live cluster, and stores its progress, because the lesson's faults outlast a reload. */
+
+import { untracked } from '@preact/signals';
 import { operatorCapabilities, sendCommand } from '../data/control/operator.ts';
 import { store } from '../data/state/model.ts';
+import { storage } from '../data/storage/storage.ts';
 import { assignRoles, type Lesson, type LessonCluster } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
 
@@ -23,7 +26,7 @@ export const liveCluster: LessonCluster = {
   },
   close() {
     playback.toLive();
-    sessionStorage.removeItem(storageKey);
+    storage.tab.remove(storageKey);
   },
 };
 
@@ -37,12 +40,12 @@ interface Stored extends Omit<LessonProgress, 'lesson' | 'roles'> {
 
 export function storeProgress({ lesson: { name }, roles, ...progress }: LessonProgress): void {
   const stored: Stored = { ...progress, name, epoch: store.hello.peek()?.epoch };
-  sessionStorage.setItem(storageKey, JSON.stringify(stored));
+  storage.tab.write(storageKey, JSON.stringify(stored));
 }
 
 /** Returns where this tab was in the lesson before a reload, and the cluster on which to go on. */
 export function restoreProgress(lesson: Lesson): readonly [LessonProgress, LessonCluster] | undefined {
-  const { name, epoch, ...progress } = JSON.parse(sessionStorage.getItem(storageKey) ?? '{}') as Stored;
+  const { name, epoch, ...progress } = JSON.parse(untracked(() => storage.tab.read(storageKey)) ?? '{}') as Stored;
   const roles = name === lesson.name && epoch === store.hello.peek()?.epoch && assignRoles(progress.start);
   if (!roles) return undefined;
   const hasBacklog = (): boolean => (snapshots.last?.atUs ?? 0) > snapshots.sinceUs + backlogUs;

@@ -11,6 +11,7 @@ export interface Format {
 
 export const historyFormat = { id: 'lockstep-history', noun: 'history', version: 6 } as const satisfies Format;
 export const savedRunFormat = { id: 'lockstep-run', noun: 'run', version: 3 } as const satisfies Format;
+export const savedWorkFormat = { id: 'lockstep-work', noun: 'zip file', version: 2 } as const satisfies Format;
 export const assignmentUrlFormat = {
   id: 'lockstep-assignment-url',
   noun: 'assignment',

@@ -4,7 +4,7 @@
  */
 
 import { element, escapeXml } from '../../simulation/diagram/markup.ts';
-import { emptyBlanks } from './signature.ts';
+import { nameFile, type Signature, writeBlanks } from './signature.ts';
 
 /** How the run was made. */
 export interface ReportSource {
@@ -23,19 +23,22 @@ export interface Entry {
   readonly sections: readonly string[];
   /** A question with a mistake has none. */
   readonly source: ReportSource | undefined;
+  /** A program that several tasks share. The record has it once, after the tasks. */
+  readonly program?: Pick<Entry, 'title' | 'outcome' | 'sections'>;
 }
 
 export const recordTitle = 'Lab record';
 
 const style = `
-@page { margin: 14mm 16mm; }
 body { max-width: 720px; margin: 32px auto; padding: 0 16px; color: #1b2330; background: white; font: 14px/1.4 system-ui, sans-serif; }
 h1 { margin: 0 0 14px; font-size: 1.6em; }
 h2 { margin: 18px 0 6px; border-bottom: 1px solid #c9ced6; font-size: 1.1em; }
 h3 { margin: 11px 0 4px; font-size: 1em; }
 h1, dd, p, td { overflow-wrap: anywhere; }
-h2, h3 { break-after: avoid; break-inside: avoid; }
-article + article, table + article { margin-top: 64px; break-before: page; }
+h1, h2, h3 { break-after: avoid; break-inside: avoid; }
+article + article, table + article { margin-top: 64px; }
+table + article { break-before: page; }
+article.program { break-inside: avoid; }
 table { width: 100%; margin-top: 24px; border-collapse: collapse; }
 th, td { padding: 6px 16px 6px 0; border-bottom: 1px solid #c9ced6; text-align: left; vertical-align: top; }
 td:first-child { width: 42%; }
@@ -64,7 +67,9 @@ footer code { display: block; }
   body { max-width: none; margin: 0; padding: 0; font-size: 10pt; }
   pre, code { font-size: 8pt; line-height: 1.3; }
   h2 { margin-top: 11px; }
-  article + article, table + article { margin-top: 0; }
+  h1 { margin-bottom: 8px; }
+  article + article { margin-top: 28px; }
+  table + article { margin-top: 0; }
   .table { overflow-x: visible; white-space: pre-wrap; }
   /* WebKit ignores break-after, so a heading reserves the space for three lines below it. */
   :is(h2, h3)::after { content: ''; display: block; height: 4em; margin-bottom: -4em; }
@@ -82,38 +87,74 @@ const writeEntry = ({ title, sections, source }: Entry, blanks: readonly string[
     '\n',
   );
 
-const writeContents = (entries: readonly Entry[]): readonly string[] => [
-  '<table>',
-  '<tr><th>Task</th><th>Result</th></tr>',
-  ...entries.map(({ title, outcome }) => `<tr>${tag('td', title)}${tag('td', outcome)}</tr>`),
-  '</table>',
-];
+const writeContents = (heading: string, rows: readonly Pick<Entry, 'title' | 'outcome'>[]): readonly string[] =>
+  rows.length === 0
+    ? []
+    : [
+        '<table>',
+        `<tr>${tag('th', heading)}<th>Result</th></tr>`,
+        ...rows.map(({ title, outcome }) => `<tr>${tag('td', title)}${tag('td', outcome)}</tr>`),
+        '</table>',
+      ];
 
-/** With several tasks, the first page has the student's name and the contents, and each task begins on a new page. */
-export function writeRecord(entries: readonly Entry[]): string {
+function writeParts(entries: readonly Entry[], blanks: string): readonly string[] {
+  const programs = [...new Map(entries.flatMap(({ program }) => (program ? [[program.title, program]] : []))).values()];
+  return [
+    tag('h1', recordTitle),
+    blanks,
+    ...writeContents('Program', programs),
+    ...writeContents('Task', entries),
+    ...entries.map((entry) => writeEntry(entry, [])),
+    ...programs.flatMap(({ sections }) => ['<article class="program">', ...sections, '</article>']),
+  ];
+}
+
+const quoteForCss = (text: string): string =>
+  `"${text.replaceAll(/[^\p{L}\p{N} ,]/gu, (symbol) => `\\${symbol.codePointAt(0)?.toString(16)} `)}"`;
+
+/** Firefox ignores the text in the margins. Its own header has the title, which names the student too. */
+const writePageStyle = ({ Name, Number: number }: Signature): string => `
+@page {
+  margin: 14mm 16mm;
+  @bottom-left { content: ${quoteForCss([Name, number].filter(Boolean).join(', '))}; font: 8pt system-ui, sans-serif; }
+  @bottom-right { content: "Page " counter(page) " of " counter(pages); font: 8pt system-ui, sans-serif; }
+}`;
+
+export interface RecordDocument {
+  /** That of a signed record is also the name of its file. */
+  readonly title: string;
+  /** CSS for the paper, and for the body. */
+  readonly pageStyle: string;
+  readonly style: string;
+  /** HTML. */
+  readonly body: string;
+}
+
+/** With several tasks, the first page has the student's name and the contents. */
+export function layOutRecord(entries: readonly Entry[], signature?: Signature): RecordDocument {
   const only = entries.length === 1 ? entries[0] : undefined;
-  const parts =
-    only === undefined
-      ? [
-          tag('h1', recordTitle),
-          emptyBlanks,
-          ...writeContents(entries),
-          ...entries.map((entry) => writeEntry(entry, [])),
-        ]
-      : [writeEntry(only, [emptyBlanks])];
-  return `<!doctype html>
+  const [title, blanks] = [only?.title ?? recordTitle, writeBlanks(signature ?? {})];
+  const parts = only === undefined ? writeParts(entries, blanks) : [writeEntry(only, [blanks])];
+  return {
+    title: signature === undefined ? title : nameFile(title, signature),
+    pageStyle: writePageStyle(signature ?? {}),
+    style,
+    body: ['<main>', ...parts, '</main>'].join('\n'),
+  };
+}
+
+export const toHtml = (record: RecordDocument): string => `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-${tag('title', only?.title ?? recordTitle)}
-<style>${style}</style>
+${tag('title', record.title)}
+<style>${record.pageStyle}${record.style}</style>
 </head>
 <body>
-<main>
-${parts.join('\n')}
-</main>
+${record.body}
 </body>
 </html>
 `;
-}
+
+export const writeRecord = (entries: readonly Entry[]): string => toHtml(layOutRecord(entries));

@@ -17,7 +17,7 @@ export interface WorkedAnswer extends Pick<Task, 'given' | 'remarks'> {
 }
 
 /** Output with many short lines is set in two columns, to save paper. */
-const outputClass = (lines: readonly string[]): string | undefined =>
+export const outputClass = (lines: readonly string[]): string | undefined =>
   lines.length > 8 && lines.every(({ length }) => length <= 44) ? 'short-lines' : undefined;
 
 /** A sentence may wrap, but a table may not. A table that is wider than the page gets a smaller font. */

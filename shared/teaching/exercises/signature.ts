@@ -4,15 +4,13 @@ import { element, escapeXml } from '../../simulation/diagram/markup.ts';
 export const signatureLabels = ['Name', 'Number', 'Date'] as const;
 export type Signature = Readonly<Partial<Record<(typeof signatureLabels)[number], string>>>;
 
-function writeBlanks(signature: Signature): string {
+export function writeBlanks(signature: Signature): string {
   const blanks = signatureLabels.map((label) => {
     const attributes = { contenteditable: 'true', role: 'textbox', 'aria-label': label };
     return `<span>${label}:${element('b', attributes, escapeXml(signature[label] ?? ''))}</span>`;
   });
   return element('p', { class: 'blanks' }, blanks.join(''));
 }
-
-export const emptyBlanks = writeBlanks({});
 
 const maxPartLength = 50;
 
@@ -22,9 +20,3 @@ export const nameFile = (title: string, signature: Signature): string =>
     .map((part) => [...part.replaceAll(/[^\p{L}\p{M}\p{N}'’-]+/gu, ' ').trim()].slice(0, maxPartLength).join(''))
     .filter((part) => part !== '')
     .join(' - ');
-
-/** Also adds the student's number and name to the title. */
-export const signReport = (report: string, title: string, signature: Signature): string =>
-  report
-    .replace(emptyBlanks, () => writeBlanks(signature))
-    .replace(/<title>.*?<\/title>/, () => element('title', {}, escapeXml(nameFile(title, signature))));

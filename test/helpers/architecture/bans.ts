@@ -1,4 +1,4 @@
-/** Code that would make the library or an algorithm impure or non-deterministic. */
+/** Code that would make the library or an algorithm impure or non-deterministic, or that bypasses the owner of something. */
 import type { Ban } from './checks.ts';
 import { algorithms, clockModels } from './layers.ts';
 
@@ -13,6 +13,11 @@ const nodeProcess =
   /(?<![.\w$#])process\s*\??\.\s*(?:env|argv|exec\w+|exit\w*|hrtime|nextTick|p?pid|std(?:in|out|err)|platform|arch|\w+Usage|cwd|on|once|emit\w*|versions?|uptime|send|abort)\b/;
 
 export const bans: readonly Ban[] = [
+  {
+    appliesTo: (path) => path !== 'services/web/data/storage/storage.ts',
+    problem: "uses the browser's storage: use data/storage/storage.ts",
+    pattern: /\b(?:localStorage|sessionStorage|cookieStore)\b|\bindexedDB\s*\.|\bdocument\s*\.\s*cookie\b/,
+  },
   // `new Date(number)` and `Date.UTC` are deterministic, and so are allowed.
   {
     appliesTo: isShared,

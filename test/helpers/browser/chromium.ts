@@ -1,11 +1,12 @@
 /** Starts a headless Chromium, and opens pages that record their errors. */
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
-export const startChromium = (): Promise<Browser> =>
-  chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-    args: ['--no-sandbox', '--disable-background-networking'],
-  });
+export const chromiumOptions = {
+  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+  args: ['--no-sandbox', '--disable-background-networking'],
+};
+
+export const startChromium = (): Promise<Browser> => chromium.launch(chromiumOptions);
 
 export interface ObservedPage {
   readonly page: Page;

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { exercises } from '../../../shared/teaching/exercises/index.ts';
-import { signReport } from '../../../shared/teaching/exercises/signature.ts';
+import { layOutRecord, tag } from '../../../shared/teaching/exercises/record.ts';
+import { nameFile, writeBlanks } from '../../../shared/teaching/exercises/signature.ts';
 import { applyMethods } from '../docs/chapters.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { formatWorkedLines, removeDates } from '../worked-lines.ts';
@@ -34,7 +35,11 @@ export async function reportOfCommand(number, name, ...words) {
   const path = join(temporaryFolder(), 'report.html');
   await lockstep('exercise', name, '--report', path, ...words);
   const report = readFileSync(path, 'utf8').replace('<h1>', `$&${number}: `);
-  return signReport(report, `${number}: ${exercises[name].title}`, student);
+  const title = nameFile(`${number}: ${exercises[name].title}`, student);
+  return report
+    .replace(/<title>.*?<\/title>/, () => tag('title', title))
+    .replace(writeBlanks({}), () => writeBlanks(student))
+    .replace(layOutRecord([]).pageStyle, () => layOutRecord([], student).pageStyle);
 }
 
 /** For each task: what the student types, the same question as a command, and its answer. */
@@ -98,7 +103,7 @@ export async function doChapterFive(chapter, url, winner = 9) {
     expect(await view.check()).toContain(result);
   }
   const report = await saveReport(page);
-  for (const part of ['def on_elect', `Correct: process ${winner}`, '6 of 6 stages passed', student.Number])
+  for (const part of ['def on_elect', `As expected: process ${winner}`, '6 of 6 stages passed', student.Number])
     expect(report).toContain(part);
   await press(page, 'Report');
   expect(await save(page, 'Save bully.py')).toBe(program);

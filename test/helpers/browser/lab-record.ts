@@ -5,7 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished } from 'vitest';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
-import { codeViewOf } from './code-view.ts';
+import { bullyInJavaScript, codeViewOf } from './code-view.ts';
 import { fieldOf, press, sheetTasks, student } from './exercises.ts';
 
 const read = (path) =>
@@ -45,13 +45,13 @@ export async function saveFile(page, button) {
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }
 
+export const textOf = (html) =>
+  html.replaceAll(/<[^>]*>/g, '').replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code));
+
 /** The text of each task, by its number. */
 export const splitRecord = (html) =>
   Object.fromEntries(
-    [...html.matchAll(/<article>\n<h1>([^:<]*).*?<\/article>/gs)].map(([article, number]) => [
-      number,
-      article.replaceAll(/<[^>]*>/g, '').replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code)),
-    ]),
+    [...html.matchAll(/<article>\n<h1>([^:<]*).*?<\/article>/gs)].map(([article, number]) => [number, textOf(article)]),
   );
 
 export async function handInLabRecord(url) {
@@ -65,6 +65,8 @@ export async function handInLabRecord(url) {
     for (const [label, text] of Object.entries(typed)) await fieldOf(page, label).fill(text);
     await page.getByRole('link', { name: 'All exercises' }).click();
   }
+  // The record takes the program that was changed last, although this one would pass.
+  await writeProgram(page, 'Task 3a', { file: 'bully.mjs', text: bullyInJavaScript }, codeViewOf(page).check);
   const marks = {};
   for (const [task, name] of Object.entries({
     'Example 1': 'cristian',
@@ -91,7 +93,7 @@ export async function handInLabRecord(url) {
   await press(page, 'Lab record');
   const record = await saveFile(page, 'Save');
   await press(page, 'Close');
-  const zip = await saveFile(page, 'Save the programs');
+  const zip = await saveFile(page, 'Save my work');
   expect(page.url()).not.toContain(student.Number);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain(student.Number);
   expect(errors).toEqual([]);
@@ -99,7 +101,8 @@ export async function handInLabRecord(url) {
   const html = record.bytes.toString();
   expect(record.name).toBe('Lab record - 180905 - Zoë img src x.html');
   expect(html.split('<body>')[1].split(student.Number)).toHaveLength(2);
-  expect(html).not.toMatch(/<img|synchroniztion|2021-06-01/);
+  expect(html).not.toMatch(/<img|synchroniztion|2021-06-01|To count from 0|Correct:|is correct/);
+  expect(html.match(/npx lockstep check/g)).toHaveLength(4);
 
   const [folder, submissions] = [temporaryFolder(), temporaryFolder()];
   for (const [name, bytes] of Object.entries(unzipSync(zip.bytes))) writeFileSync(join(folder, name), strFromU8(bytes));
@@ -111,12 +114,13 @@ export async function handInLabRecord(url) {
     const { file, text } = programs[words[1]];
     const own = JSON.parse((await lockstep(...words, '--', starterOf(file), join(folder, file))).out);
     expect(own.printed, task).not.toEqual([]);
-    expect(/\nOutput of the program\n(.*?)\n(?:Only the|The election that)/s.exec(tasks[task])?.[1], task).toBe(
+    expect(/\nOutput of \S+\n(.*?)\n(?:Only the|The election that)/s.exec(tasks[task])?.[1], task).toBe(
       own.printed.join('\n'),
     );
     const { working } = JSON.parse((await lockstep(...words)).out);
-    for (const part of [text.trimEnd(), own.summary.join('\n'), working.join('\n')])
-      expect(tasks[task]).toContain(part);
+    for (const part of [own.summary.join('\n'), working.join('\n')]) expect(tasks[task]).toContain(part);
+    expect(textOf(html).split(text.trimEnd()), file).toHaveLength(2);
+    expect(tasks[task].includes('different round trips'), task).toBe(words[1] === 'cristian');
   }
 
   mkdirSync(join(submissions, 'class'));
@@ -130,4 +134,5 @@ export async function handInLabRecord(url) {
       name,
     ).toEqual([marks[name]]);
   }
+  return { html, path };
 }

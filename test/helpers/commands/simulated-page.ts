@@ -28,7 +28,6 @@ const globals = {
   history: { replaceState: ignore },
   document: { hidden: false, addEventListener: ignore, documentElement: { dataset: {} } },
   matchMedia: () => ({ addEventListener: ignore }),
-  localStorage: { getItem: ignore, setItem: ignore },
   requestAnimationFrame: setImmediate,
 };
 for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);

@@ -3,8 +3,8 @@ import { type ElementHandle, type KeyInput, launch } from 'puppeteer-core';
 import { findProgram, programs } from './programs.ts';
 import { type Driver, viewport } from './window.ts';
 
-export async function startFirefox(): Promise<Driver> {
-  const browser = await launch({
+export const launchFirefox = () =>
+  launch({
     browser: 'firefox',
     executablePath: findProgram(programs.firefox),
     // Without name resolution, Firefox cannot contact its update and telemetry services.
@@ -12,6 +12,9 @@ export async function startFirefox(): Promise<Driver> {
     defaultViewport: viewport,
     timeout: 120_000,
   });
+
+export async function startFirefox(): Promise<Driver> {
+  const browser = await launchFirefox();
   const page = await browser.newPage();
   return {
     goto: (url) => page.goto(url),

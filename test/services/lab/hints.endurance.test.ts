@@ -92,6 +92,7 @@ test.runIf(hasPython)('a dict may have a key both as a number and as a string', 
 });
 
 test.runIf(hasPython).each([
+  ['hints/cristian_one_tenth.py', 'cristian', 'offsets', /right sign, but is too small/],
   ['hints/berkeley_averages_times.py', 'berkeley', 'offsets', /different moments.*offset/],
   ['hints/berkeley_one_by_one.py', 'berkeley', 'offsets', /leader n\d has never adjusted/],
   ['hints/berkeley_waits_for_all.py', 'berkeley', 'crashes', /none from n4, which is down.*waits for all/],

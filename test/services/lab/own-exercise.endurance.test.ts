@@ -9,7 +9,7 @@ const input = ['exercise', 'bully', '--nodes', '4', '--initiator', '2', '--repor
 it('reports the source, the run and the check of a correct program', async () => {
   const { lockstep, read } = createWorkspace();
   expect(await lockstep(...input, '--program', 'python3 bully.py')).toMatchObject({ code: 0, err: '' });
-  for (const part of ['Program: bully.py', 'def on_elect', 'Correct: process 3', '<svg', '6 of 6 stages passed'])
+  for (const part of ['Program: bully.py', 'def on_elect', 'As expected: process 3', '<svg', '6 of 6 stages passed'])
     expect(read('bully.html')).toContain(part);
 });
 

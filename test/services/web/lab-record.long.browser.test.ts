@@ -1,18 +1,23 @@
 /** The lab record on the site. `test/deploy/lab-record.long.e2e.test.ts` repeats the first test in containers. */
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
-import { bullyInJavaScript } from '../../helpers/browser/code-view.ts';
+import { bullyInJavaScript, codeViewOf } from '../../helpers/browser/code-view.ts';
 import { answerOn, fieldOf, press, student } from '../../helpers/browser/exercises.ts';
+import { startLab } from '../../helpers/browser/lab.ts';
 import {
   handInLabRecord,
   programs,
   rowOf,
   saveFile,
   splitRecord,
+  textOf,
   writeProgram,
 } from '../../helpers/browser/lab-record.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
+import { releasedPath } from '../../helpers/interface/records.ts';
 
 let [site, browser] = [];
 beforeAll(async () => {
@@ -44,7 +49,95 @@ async function type(page, task, label, text) {
 }
 const storedOn = (page) => page.evaluate(() => localStorage.getItem('lockstep.sheet'));
 
-it('hands in the lab record and its programs', { timeout: 1_200_000 }, () => handInLabRecord(site.url));
+const openZip = (page, file) => page.locator('.sheet input[type=file]').setInputFiles(file);
+
+async function openLive() {
+  const lab = await startLab('--nodes', '3');
+  const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  page.setDefaultTimeout(200_000);
+  onTestFinished(() => Promise.all([page.close(), lab.stop()]));
+  return { lab, page, errors };
+}
+
+it('hands in the lab record and its programs, which give the same record on a live cluster', {
+  timeout: 1_200_000,
+}, async () => {
+  const { html, path } = await handInLabRecord(site.url);
+  const { lab, page, errors } = await openLive();
+  await page.goto(`${lab.url}&view=exercises`);
+  await openZip(page, path);
+  await page.getByText(/^Opened .*bully.mjs, bully.py/).waitFor();
+  expect(await page.locator('.program-link.passes').count()).toBe(0);
+  await press(page, 'Lab record');
+  for (const [label, text] of Object.entries(student)) await fieldOf(page, label).fill(text);
+  expect((await saveFile(page, 'Save')).bytes.toString()).toBe(html);
+  const named = page.getByRole('list', { name: 'Programs' }).locator('b');
+  expect(await named.allTextContents()).toEqual(Object.values(programs).map(({ file }) => file));
+  await press(page, 'Take bully.mjs instead');
+  expect((await saveFile(page, 'Save')).bytes.toString().match(/Program: bully\.\w+/g)).toEqual(['Program: bully.mjs']);
+  expect(errors).toEqual([]);
+});
+
+it('works without storage, and without its cluster it saves the work but no record', async () => {
+  const { lab, page, errors } = await openLive();
+  await page.addInitScript(() => {
+    for (const name of ['localStorage', 'sessionStorage'])
+      Object.defineProperty(window, name, {
+        get() {
+          throw new DOMException('Access is denied', 'SecurityError');
+        },
+      });
+  });
+  await page.goto(lab.url);
+  await page
+    .getByRole('button', { name: /Scramble/ })
+    .first()
+    .waitFor();
+  await expect.poll(() => page.url()).not.toContain(lab.token);
+  await showView(page, 'Exercises');
+  const warning = page.getByRole('alert').getByText('does not save');
+  await warning.waitFor();
+  await type(page, 'Task 1', 'Clocks', '1:00, 1:10');
+  await writeProgram(page, 'Task 2', programs.cristian, () => warning.waitFor());
+  await rowOf(page, 'Task 1').getByRole('link', { name: 'Task 1' }).click();
+  expect(await answerOn(page)).toContain('ends at 1:05');
+  await showList(page);
+  expect(errors).toEqual([]);
+
+  await lab.stop();
+  await press(page, 'Lab record');
+  await page.getByText(/could not be loaded. Lockstep does not answer/).waitFor();
+  expect(await page.getByRole('button', { name: 'Save without a name' }).isDisabled()).toBe(true);
+  await press(page, 'Close');
+  const { name, bytes } = await saveFile(page, 'Save my work');
+  const home = await openSheet();
+  await openZip(home, { name, mimeType: 'application/zip', buffer: bytes });
+  await home.getByText('Opened cristian.mjs and the numbers of Task 1.').waitFor();
+});
+
+it('shows what 0.7.0 left in the browser, and a refused file changes nothing', async () => {
+  const read = (name) => readFileSync(releasedPath(`729c4230/${name}`), 'utf8');
+  const page = await openSheet();
+  const stored = JSON.parse(read('sheet-local-storage.json'));
+  await page.evaluate((items) => void Object.assign(localStorage, items), stored);
+  await page.reload();
+  const shown = read('lab-record/tasks.jsonl')
+    .match(/.+/g)
+    .flatMap((line) => JSON.parse(line).shown);
+  await expect.poll(() => page.locator('.sheet li a').allTextContents()).toEqual(shown);
+  await openZip(page, releasedPath('729c4230/gradebook/moodle-feedback.zip'));
+  await page.getByRole('alert').getByText('was not opened').waitFor();
+  expect(await page.evaluate(() => ({ ...localStorage }))).toEqual(stored);
+
+  await openZip(page, releasedPath('729c4230/editor-download.zip'));
+  await page.getByRole('dialog').waitFor();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press(page, 'Open');
+  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(stored);
+  await showView(page, 'Code');
+  await codeViewOf(page).choose({ label: 'time-lab' }, 'JavaScript');
+  await codeViewOf(page).editor.getByText('Every receipt is an event').waitFor();
+});
 
 it('spoils only the task of a wrong, endless or missing program, or of a mistake', { timeout: 600_000 }, async () => {
   const page = await openSheet();
@@ -70,12 +163,13 @@ it('spoils only the task of a wrong, endless or missing program, or of a mistake
   const html = (await saveFile(page, 'Save without a name')).bytes.toString();
   expect(html).not.toContain('<img');
   const tasks = splitRecord(html);
-  expect(tasks['Example 1']).toMatch(/<img src=x>=soon.*a mistake in “Clients”.*<\/pre><img src=x><style>/s);
+  expect(tasks['Example 1']).toMatch(/<img src=x>=soon.*a mistake in “Clients”/s);
+  expect(textOf(html)).toContain('Program: cristian.mjs\n</pre><img src=x><style>');
   expect(tasks['Example 1']).not.toContain('Worked answer');
   expect(tasks['Task 1']).toMatch(/Lockstep worked this answer out. No program.*ends at 3:05/s);
   expect(tasks['Task 2']).toMatch(/cannot be given the value of “Round trips”.*0 of \d stages.*10:00:00.020/s);
   expect(tasks['Task 3a']).toMatch(/Failed: .*endless loop.*6 of 6 stages.*Process 9 wins/s);
-  expect(tasks['Task 3b']).toMatch(/Correct: process 8.*Process 8 wins/s);
+  expect(tasks['Task 3b']).toMatch(/As expected: process 8.*Process 8 wins/s);
   for (const task of ['Task 4a', 'Task 4b']) expect(tasks[task]).toMatch(/(?:Failed|Wrong): .*Worked answer.*wins/s);
 
   await fieldOf(page, 'Name').fill(student.Name);
@@ -92,7 +186,7 @@ it('spoils only the task of a wrong, endless or missing program, or of a mistake
   expect(await page.title()).not.toContain('Zoë');
 });
 
-it('keeps the numbers of the sheet when a URL brings others, and clears them', async () => {
+it('keeps the numbers of the sheet when a URL brings others, and removes them', async () => {
   const page = await openSheet();
   await type(page, 'Task 1', 'Clocks', '1:00, 1:10');
   expect(await seriousViolationsOn(page)).toEqual([]);
@@ -112,8 +206,8 @@ it('keeps the numbers of the sheet when a URL brings others, and clears them', a
   await showList(page);
   expect(await rowOf(page, 'Task 1').textContent()).toContain('5:00, 5:40');
 
-  page.once('dialog', (dialog) => dialog.accept());
-  await press(page, 'Clear my numbers');
+  await press(page, 'Remove my work');
+  await press(page, 'Remove');
   await rowOf(page, 'Task 1').getByText('KMC=3:15').waitFor();
   expect(await storedOn(page)).toBeNull();
 });

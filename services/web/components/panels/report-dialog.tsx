@@ -1,46 +1,29 @@
 /** Asks who hands a report in, and then saves or prints the report. */
-import { signal } from '@preact/signals';
+import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { parseJson } from '../../../../shared/core/json.ts';
-import {
-  nameFile,
-  type Signature,
-  signatureLabels,
-  signReport,
-} from '../../../../shared/teaching/exercises/signature.ts';
+import { type Entry, layOutRecord, toHtml } from '../../../../shared/teaching/exercises/record.ts';
+import { type Signature, signatureLabels } from '../../../../shared/teaching/exercises/signature.ts';
+import { storage } from '../../data/storage/storage.ts';
+import { signatureKey } from '../../data/storage/stored-data.ts';
 import { download } from '../input/download.ts';
 import { printAs } from '../input/print.ts';
 import { Field } from '../widgets/form-dialog.tsx';
 
 /** The name lasts only as long as the tab, and is in no URL, because students share URLs and the computers of a lab. */
-const storageKey = 'lockstep.signature';
+export const signature = computed((): Signature => {
+  const stored = Object.entries(parseJson(storage.tab.read(signatureKey) ?? '') ?? {});
+  return Object.fromEntries(stored.filter(([, text]) => typeof text === 'string'));
+});
 
-function readSignature(): Signature {
-  try {
-    const stored = Object.entries(parseJson(sessionStorage.getItem(storageKey) ?? '') ?? {});
-    return Object.fromEntries(stored.filter(([, text]) => typeof text === 'string'));
-  } catch {
-    return {};
-  }
-}
-
-/** What the student has typed. */
-export const signature = signal(readSignature());
-
-function changeSignature(changes: Signature): void {
-  signature.value = { ...signature.value, ...changes };
-  try {
-    sessionStorage.setItem(storageKey, JSON.stringify(signature.value));
-  } catch {
-    // The name then lasts until the page is reloaded.
-  }
-}
+const changeSignature = (changes: Signature): void =>
+  void storage.tab.write(signatureKey, JSON.stringify({ ...signature.value, ...changes }));
 
 interface Props {
   readonly heading: string;
   /** `undefined` while it is being written. */
-  readonly report: { readonly title: string; readonly html: string } | undefined;
+  readonly report: readonly Entry[] | undefined;
   readonly onClose: () => void;
   readonly children?: ComponentChildren;
 }
@@ -52,10 +35,10 @@ export function ReportDialog({ heading, report, onClose, children }: Props) {
     Date: new Date().toLocaleDateString('en-GB', { dateStyle: 'medium' }),
     ...signature.value,
   };
-  const sign = (): string => signReport(report?.html ?? '', report?.title ?? '', signed);
   const save = (event: Event): void => {
     event.preventDefault();
-    if (report !== undefined) download(sign(), `${nameFile(report.title, signed)}.html`, 'text/html');
+    const record = report && layOutRecord(report, signed);
+    if (record !== undefined) download(toHtml(record), `${record.title}.html`, 'text/html');
   };
 
   // A phone returns from `print` before it has read the page, so the report stays there while the dialog is open.
@@ -63,7 +46,7 @@ export function ReportDialog({ heading, report, onClose, children }: Props) {
   useLayoutEffect(() => () => restorePage.current?.(), []);
   const preparePrint = (): void => {
     restorePage.current?.();
-    restorePage.current = report && printAs(sign());
+    restorePage.current = report && printAs(layOutRecord(report, signed));
   };
   // The browser's own Print command gives the report too.
   useLayoutEffect(() => {

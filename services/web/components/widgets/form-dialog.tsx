@@ -16,8 +16,9 @@ export function FormDialog({ title, submitLabel, submit, onClose, children }: Fo
   return (
     <dialog ref={dialog} class="ask" aria-labelledby="ask-title" onClose={onClose}>
       <form
-        method="dialog"
-        onSubmit={() => {
+        onSubmit={(event) => {
+          event.preventDefault();
+          dialog.current?.close();
           submit();
         }}
       >

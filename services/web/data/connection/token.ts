@@ -2,13 +2,16 @@
  * Reads the operator token (the secret that allows commands) from the URL's fragment, which reaches no server and no
  * log. The token is stored for this tab only, and is removed from the URL so that it does not appear on a projector.
  */
+import { untracked } from '@preact/signals';
+import { storage } from '../storage/storage.ts';
+
 const key = 'lockstep.token';
 
 export function takeToken(): string | undefined {
   const params = new URLSearchParams(location.hash.slice(1));
   const given = params.get('token');
-  if (given !== null) {
-    sessionStorage.setItem(key, given);
+  // A new token reloads the page. If the browser stores nothing, only the URL can carry the token through that.
+  if (given !== null && storage.tab.write(key, given)) {
     params.delete('token');
     const rest = params.size === 0 ? '' : `#${params}`;
     history.replaceState(history.state, '', location.pathname + location.search + rest);
@@ -16,4 +19,4 @@ export function takeToken(): string | undefined {
   return storedToken();
 }
 
-export const storedToken = (): string | undefined => sessionStorage.getItem(key) ?? undefined;
+export const storedToken = (): string | undefined => untracked(() => storage.tab.read(key));

@@ -10,6 +10,8 @@ import { type CommandRequest, type CommandResponse, simulatorApi } from '../conn
 import { storedToken } from '../connection/token.ts';
 import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
+import { storage } from '../storage/storage.ts';
+import { newId } from '../storage/stored-data.ts';
 import { type OperatorCommand, warningFor } from './commands.ts';
 import { showNotice } from './notices.ts';
 import { isWorking, markWorking } from './working.ts';
@@ -18,13 +20,13 @@ import { isWorking, markWorking } from './working.ts';
 export const operatorCapabilities = computed(() => store.hello.value?.can ?? null);
 
 const storageKey = 'lockstep.operate';
-const isOn = signal(sessionStorage.getItem(storageKey) === 'on');
+const isOn = signal(storage.tab.read(storageKey) === 'on');
 /** True while the Operate switch is on. A single key press can then act on the cluster. */
 export const isOperating = computed(() => operatorCapabilities.value !== null && isOn.value);
 export const setOperating = (on: boolean): void => {
   isOn.value = on;
   // A simulation turns the switch on, and the same tab may show the live cluster next.
-  if (!isSimulated) sessionStorage.setItem(storageKey, on ? 'on' : 'off');
+  if (!isSimulated) storage.tab.write(storageKey, on ? 'on' : 'off');
 };
 
 /** The command that is waiting for the operator's confirmation. */
@@ -83,6 +85,3 @@ async function post(command: CommandRequest & { readonly id: string }): Promise<
     return { ok: false, error: 'Lockstep does not answer' };
   }
 }
-
-/** `crypto.randomUUID` is not available if the web UI is loaded over plain HTTP from another machine. */
-const newId = (): string => Array.from(crypto.getRandomValues(new Uint32Array(4)), (n) => n.toString(36)).join('-');

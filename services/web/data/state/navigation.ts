@@ -5,11 +5,18 @@
 
 const visitOfEntry = (): number => history.state?.visit ?? Math.random();
 let visit = visitOfEntry();
-history.replaceState({ visit }, '');
+history.replaceState({ ...history.state, visit }, '');
 
 const urlOf = (fragment: string): string => location.pathname + location.search + fragment;
 export const pushFragment = (fragment: string): void => history.pushState({ visit }, '', urlOf(fragment));
-export const replaceFragment = (fragment: string): void => history.replaceState({ visit }, '', urlOf(fragment));
+export const replaceFragment = (fragment: string): void =>
+  history.replaceState({ ...history.state, visit }, '', urlOf(fragment));
+
+/** Whether this entry stands for the student's own numbers. Its URL has them only as they were when it was written. */
+export const showsOwnNumbers = (): boolean => history.state?.showsOwnNumbers === true;
+export function setShowsOwnNumbers(isSet: boolean): void {
+  if (isSet !== showsOwnNumbers()) history.replaceState({ ...history.state, showsOwnNumbers: isSet }, '');
+}
 
 type Listener = (fragment: string, isSameVisit: boolean) => void;
 const listeners: Listener[] = [];

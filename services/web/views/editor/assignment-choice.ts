@@ -1,16 +1,10 @@
 /** Which assignment the Code view shows, and which ones it offers. This file has no view code. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { parseJson } from '../../../../shared/core/json.ts';
 import { type ChosenFiles, openChosenFiles } from './assignment/chosen-files.ts';
 import type { Opened, OpenResult } from './assignment/opened.ts';
 import { decodeAssignment, encodeAssignment, isEncodedAssignment } from './assignment/url.ts';
 import type { Drafts } from './work/drafts.ts';
-
-/** An assignment that is not part of Lockstep. `value` is what the URL has after `assignment=`. */
-export interface Entry {
-  readonly name: string;
-  readonly value: string;
-}
+import { type Entry, keepNewest, readEntries, writeEntries } from './work/entries.ts';
 
 export interface Shown {
   readonly opened: Opened;
@@ -30,17 +24,8 @@ export interface Choice {
   openFiles(files: ChosenFiles): Promise<void>;
 }
 
-/** The entries share the browser's storage with the user's texts, which matter more. */
-const maxEntries = 8;
 /** Starts the value of an assignment that is too large for a URL. It lasts until the page is closed. */
 const unsharedPrefix = 'folder.';
-
-function readEntries(drafts: Drafts): readonly Entry[] {
-  const stored = parseJson(drafts.read('opened') ?? '[]');
-  return (Array.isArray(stored) ? stored : []).filter(
-    (entry) => typeof entry?.name === 'string' && typeof entry.value === 'string',
-  );
-}
 
 /**
  * `inUrl` gets the value of each assignment that is opened. A value that cannot be opened stays in it, so that the user
@@ -66,13 +51,14 @@ export function createChoice(
     shown.value = next;
     if (error.peek() === undefined) inUrl.value = value;
     if (!value.startsWith(unsharedPrefix)) drafts.write('assignment', value);
-    if (opened.studentsCopy === undefined) return;
-    // Another tab may have added entries.
-    const all = [{ name: opened.assignment.name, value }, ...entries.peek(), ...readEntries(drafts)];
-    entries.value = all
-      .filter((entry, i) => all.findIndex((first) => first.value === entry.value) === i)
-      .slice(0, maxEntries);
-    drafts.write('opened', JSON.stringify(entries.peek().filter((entry) => isEncodedAssignment(entry.value))));
+    const added = opened.studentsCopy === undefined ? [] : [{ name: opened.assignment.name, value }];
+    // Another tab, or a zip file that was opened, may have added entries.
+    entries.value = keepNewest([...added, ...entries.peek(), ...readEntries(drafts)]);
+    if (added.length > 0)
+      writeEntries(
+        drafts,
+        entries.peek().filter((entry) => isEncodedAssignment(entry.value)),
+      );
   }
 
   async function open(value: string): Promise<OpenResult> {

@@ -4,12 +4,14 @@ import { useEffect, useRef } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { groupDigits, maxAssignmentUrlLength } from '../../../../shared/simulation/formats/limits.ts';
 import { copyText } from '../../components/input/clipboard.ts';
+import { listenToDrops } from '../../components/input/drops.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
 import { maxUrlLength } from '../../data/simulation/experiment/shared-run.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import type { ChosenFiles } from './assignment/chosen-files.ts';
 import { isEncodedAssignment } from './assignment/url.ts';
-import type { Entry, Shown } from './assignment-choice.ts';
+import type { Shown } from './assignment-choice.ts';
+import type { Entry } from './work/entries.ts';
 
 interface SelectProps {
   readonly value: string;
@@ -51,24 +53,7 @@ const byPath = (files: Iterable<File>): ChosenFiles =>
 
 export function OpenButtons({ onOpen }: { readonly onOpen: (files: ChosenFiles) => void }) {
   // The page's own listener would open a dropped assignment as a scenario.
-  useEffect(() => {
-    const handleDrop = (event: DragEvent): void => {
-      const files = [...(event.dataTransfer?.files ?? [])];
-      if (!files.some(({ name }) => /\.ya?ml$/i.test(name))) return;
-      event.preventDefault();
-      event.stopPropagation();
-      onOpen(byPath(files));
-    };
-    const allowDrop = (event: DragEvent): void => {
-      if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
-    };
-    addEventListener('drop', handleDrop, true);
-    addEventListener('dragover', allowDrop);
-    return () => {
-      removeEventListener('drop', handleDrop, true);
-      removeEventListener('dragover', allowDrop);
-    };
-  }, []);
+  useEffect(() => listenToDrops(/\.ya?ml$/i, (files) => onOpen(byPath(files))), []);
   const input = useRef<HTMLInputElement>(null);
   function choose(isFolder: boolean): void {
     // Choosing the same files again, after an edit, must count as a change.

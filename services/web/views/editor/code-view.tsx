@@ -1,8 +1,9 @@
 /** The Code view: the user writes an algorithm, and checks it against an assignment. */
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { download } from '../../components/input/download.ts';
 import { assignment as assignmentInUrl } from '../../data/state/model.ts';
+import { storage } from '../../data/storage/storage.ts';
 import { adoptStyles } from '../../styles/adopt.ts';
 import { chapterUrls } from '../../text/chapters.ts';
 import { keyNames } from '../../text/platform.ts';
@@ -15,6 +16,7 @@ import { CodeReport } from './code-report.tsx';
 import styles from './editor.css?inline';
 import { errorLineOf } from './error-line.ts';
 import { Markdown } from './markdown.tsx';
+import { OtherTexts } from './other-texts.tsx';
 import { Result } from './result.tsx';
 import { type EditorControls, TextEditor } from './text-editor.tsx';
 import { argumentOf, writeArchive } from './work/archive.ts';
@@ -83,7 +85,11 @@ export function CodeView() {
         </div>
       </div>
       {opened.studentsCopy !== undefined && <Sharing key={shown.serial} shown={shown} />}
-      <Workspace key={`${shown.serial}.${language.value}`} opened={opened} language={language.value} />
+      <Workspace
+        key={`${shown.serial}.${language.value}.${storage.removals.value}`}
+        opened={opened}
+        language={language.value}
+      />
     </>
   );
 }
@@ -95,9 +101,13 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const starter = useMemo(() => starterProgram(assignment, language), []);
   const task = useMemo(() => <Markdown text={starterTask(assignment, language)} />, []);
   const { main, library } = starter;
-  const text = useSignal(drafts.read(key) ?? main.text);
+  const stored = drafts.read(key);
+  /** The stored text that the editor shows. */
+  const seen = useRef(stored);
+  const removals = useRef(storage.removals.peek());
+  const text = useSignal(stored ?? main.text);
   const earlierText = useMemo(() => drafts.readNamesake(assignment.name, language, key), []);
-  const isSaved = useSignal(true);
+  const isSaved = !storage.browser.isBlocked() && !drafts.listUnsaved().includes(key);
   const editor = useRef<EditorControls | null>(null);
 
   const ownCheck = () => {
@@ -118,9 +128,10 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
     isReportOpen.value = showsResult.value = true;
   };
   const save = (changed: string): void => {
+    if (changed === text.peek() || removals.current !== storage.removals.peek()) return;
     text.value = changed;
-    isSaved.value = drafts.write(key, changed);
-    drafts.recordNamesake(assignment.name, language, key);
+    drafts.save(key, changed, seen.current);
+    seen.current = changed;
   };
   const reset = (): void => {
     if (
@@ -136,15 +147,13 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
     const line = status?.is === 'failed' ? errorLineOf(status.failure.output, main.name) : undefined;
     if (line !== undefined && request?.program.main.text === text.peek()) editor.current?.markLine(line);
   });
-  // Without this, the next key press here would overwrite what the user wrote in another tab.
-  useEffect(() => {
-    const adoptDraft = (): void => {
-      const stored = drafts.read(key);
-      if (stored !== undefined && stored !== text.peek() && !document.hasFocus()) editor.current?.replaceText(stored);
-    };
-    addEventListener('storage', adoptDraft);
-    return () => removeEventListener('storage', adoptDraft);
-  }, []);
+  // The editor follows what another tab has stored. Undo brings back the text that it had.
+  useLayoutEffect(() => {
+    if (stored === seen.current) return;
+    seen.current = stored;
+    text.value = stored ?? main.text;
+    editor.current?.replaceText(text.peek());
+  });
 
   return (
     <div class="workspace">
@@ -178,6 +187,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
         </div>
         {isReportOpen.value && (
           <CodeReport
+            key={text.value}
             work={{ opened, program: currentProgram() }}
             task={findTaskOf(opened.key)}
             onClose={() => (isReportOpen.value = false)}
@@ -197,6 +207,12 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
             {assignment.skeletons.map(({ name }) => name).join(', ')}.
           </p>
         )}
+        <OtherTexts
+          programKey={key}
+          fileName={main.name}
+          text={text.value}
+          onShow={(other) => editor.current?.replaceText(other)}
+        />
         <TextEditor
           language={language}
           initialText={text.peek()}
@@ -205,7 +221,8 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           onChange={save}
           onCheck={startCheck}
         />
-        {isSaved.value ? (
+        <pre class="printed-code" data-name={main.name} data-text={text.value} />
+        {isSaved ? (
           <p class="code-note">
             Your text is saved in this browser. {keyNames.modifier}+Enter checks it. Escape and then Tab leaves the
             editor.

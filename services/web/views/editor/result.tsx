@@ -1,8 +1,10 @@
 /** The progress and the result of a check: the stages, one sentence, and a run to look at. */
+
 import type { ComponentChildren } from 'preact';
 import type { Position } from '../../../../shared/runtime/program/process.ts';
 import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
+import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { pythonCommand } from '../../text/platform.ts';
 import { errorLineOf } from './error-line.ts';
@@ -116,7 +118,10 @@ function summarise(
         `You stopped the check${status.position === undefined ? '' : ` ${describePosition(status.position)}`}.`,
       ];
     case 'error':
-      return ['warn', status.message];
+      return [
+        'warn',
+        status.cause === 'download' ? <LoadFailure key="failure" what={status.message} /> : status.message,
+      ];
     case 'passed': {
       const { language, main } = request.program;
       return [

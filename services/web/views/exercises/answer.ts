@@ -32,7 +32,7 @@ export interface Answered extends Pick<Solution, 'input' | 'summary' | 'lines' |
 export type Reply =
   | Answered
   | { readonly is: 'refused'; readonly flag: Flag; readonly reason: string }
-  | { readonly is: 'failed'; readonly reason: string };
+  | { readonly is: 'failed'; readonly reason: string; readonly cause?: 'download' };
 
 /** About 1,000 messages. Laying out more would block the page while the student types. */
 const maxDrawnEvents = 2_000;

@@ -5,21 +5,24 @@ import { findNearestExample, sheetTasks } from '../../../../shared/teaching/exer
 import { type Flag, fieldOf, flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
 import { practices } from '../../../../shared/teaching/exercises/practice.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
+import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { exerciseText, openExercise } from '../../data/state/model.ts';
+import { setShowsOwnNumbers, showsOwnNumbers } from '../../data/state/navigation.ts';
 import type { Reply } from './answer.ts';
 import { catalogue, formatTitle, solver } from './catalogue.ts';
 import { ExerciseField } from './field.tsx';
 import { ExerciseLink, ProgramLink, TaskLink } from './link.tsx';
 import { RecordDialog } from './record-dialog.tsx';
 import { writeQuestionEntry } from './record-entries.ts';
-import { isSameInput, withoutEmptyFields } from './remembered.ts';
+import { isSameInput, withoutEmptyFields } from './saved-work/remembered.ts';
 import { findSection } from './sections.ts';
 import { lastTask, loadWork, remembered } from './sheet.ts';
 import { Working } from './working.tsx';
 
 function Summary({ reply, question }: { readonly reply: Reply | undefined; readonly question: string | undefined }) {
   if (reply?.is === 'refused') return <p class="soft">Correct the marked field to see the answer.</p>;
-  if (reply?.is === 'failed') return <p>{reply.reason}</p>;
+  if (reply?.is === 'failed')
+    return <p>{reply.cause === 'download' ? <LoadFailure what={reply.reason} /> : reply.reason}</p>;
   if (question !== undefined) return <p class="main">{question}</p>;
   if (reply === undefined) return <p class="soft late">Calculating…</p>;
   return (
@@ -52,14 +55,21 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
     if (onSheet !== undefined) lastTask.value = onSheet;
   }, [onSheet]);
   // A URL may bring other numbers than the student's. They, and changes to them, are remembered only on request.
-  const isOwn = onSheet !== undefined && isSameInput(input, remembered.inputOf(onSheet));
+  const ownInput = onSheet === undefined ? {} : remembered.inputOf(onSheet);
+  const isOwn = onSheet !== undefined && isSameInput(input, ownInput);
+  // The student's numbers may have changed since this URL was written: in another tab, or before Back.
+  useLayoutEffect(() => {
+    if (isOwn) setShowsOwnNumbers(true);
+    else if (onSheet !== undefined && showsOwnNumbers())
+      exerciseText.value = formatExerciseUrl({ ...url, input: ownInput });
+  });
 
   // The fields keep their places while the student types. They are chosen again for a question from elsewhere.
   const edits = useRef({ text: '', opened: 0 });
   if (edits.current.text !== exerciseText.value)
     edits.current = { text: exerciseText.value, opened: edits.current.opened + 1 };
   const change = (changes: Partial<ExerciseUrl>): void => {
-    if (isOwn && changes.input !== undefined) remembered.remember(onSheet, changes.input);
+    if (isOwn && changes.input !== undefined) setShowsOwnNumbers(remembered.remember(onSheet, changes.input, input));
     exerciseText.value = edits.current.text = formatExerciseUrl({ ...url, ...changes });
   };
   const [main, folded] = useMemo(() => {
@@ -119,7 +129,7 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
       {onSheet !== undefined && !isOwn && (
         <p class="error-box plain other-numbers">
           <span>These numbers are not those of your lab sheet.</span>
-          <button type="button" onClick={() => remembered.remember(onSheet, input)}>
+          <button type="button" onClick={() => remembered.remember(onSheet, input, ownInput)}>
             Use them for {onSheet.number}
           </button>
           <TaskLink task={onSheet}>Open my numbers</TaskLink>
@@ -149,7 +159,12 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
         {answer !== undefined && !hidesAnswer && <Working answer={answer} />}
       </section>
       {isReportOpen.value && (
-        <RecordDialog writers={[writeEntry]} usesSheet={false} onClose={() => (isReportOpen.value = false)} />
+        <RecordDialog
+          writers={[writeEntry]}
+          usesSheet={false}
+          assignments={onSheet === undefined ? [] : [onSheet.exercise]}
+          onClose={() => (isReportOpen.value = false)}
+        />
       )}
     </div>
   );

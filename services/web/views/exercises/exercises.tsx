@@ -5,6 +5,7 @@ import { formatExerciseUrl, parseExerciseUrl } from '../../../../shared/teaching
 import { exerciseText } from '../../data/state/model.ts';
 import { adoptStyles } from '../../styles/adopt.ts';
 import { chapterUrls } from '../../text/chapters.ts';
+import { drafts } from '../editor/work/session.ts';
 import { Exercise } from './exercise.tsx';
 import styles from './exercises.css?inline';
 import { ExerciseLink } from './link.tsx';
@@ -29,7 +30,7 @@ const MoreExercises = () => (
 export function Exercises() {
   const parsed = exerciseText.value === '' ? undefined : parseExerciseUrl(exerciseText.value);
   const opened = parsed && 'exercise' in parsed ? parsed : undefined;
-  const { problem } = remembered.state.value;
+  const { problem = drafts.listUnsaved().length > 0 ? 'refused' : undefined } = remembered.state.value;
   const panel = useRef<HTMLElement>(null);
   // The link that had the focus has gone.
   useEffect(() => {

@@ -1,24 +1,30 @@
 /** Writes a record, one task after another, and shows the result of each. Closing the dialog stops the work. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { type Entry, recordTitle, writeRecord } from '../../../../shared/teaching/exercises/record.ts';
+import { useLayoutEffect } from 'preact/hooks';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import type { SheetTask } from '../../../../shared/teaching/exercises/examples.ts';
+import { type Entry, recordTitle } from '../../../../shared/teaching/exercises/record.ts';
 import { ReportDialog } from '../../components/panels/report-dialog.tsx';
+import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { adoptStyles } from '../../styles/adopt.ts';
-import { checker } from '../editor/work/session.ts';
-import { remembered, storageWarnings } from './sheet.ts';
+import { checker, drafts } from '../editor/work/session.ts';
+import { listPrograms, remembered, storageWarnings } from './sheet.ts';
 
 adoptStyles(`
-.record-outcomes { display: grid; align-content: start; gap: 4px; font-size: 0.9em; }
+.record-programs button { padding: 0 8px; }
+.record-programs, .record-outcomes { display: grid; align-content: start; gap: 4px; font-size: 0.9em; }
 .record-outcomes.many { min-height: 13em; }
 .ask:has(.record-outcomes.many) { width: min(92vw, 54em); }
 `);
 
 interface Props {
-  /** One for each task. Only those of the first rendering are used. */
+  /** One for each task. */
   readonly writers: readonly ((signal: AbortSignal) => Promise<Entry>)[];
   /** Whether the numbers are the remembered ones. */
   readonly usesSheet: boolean;
+  /** The assignments whose stored programs the writers take. */
+  readonly assignments?: readonly SheetTask['exercise'][];
   readonly onClose: () => void;
   readonly children?: ComponentChildren;
 }
@@ -30,28 +36,60 @@ function describeProgress(done: number, all: number): string {
   return status?.is === 'running' ? `${start}: checking ${request?.program.main.name}…` : `${start}…`;
 }
 
-export function RecordDialog({ writers, usesSheet, onClose, children }: Props) {
-  const entries = useSignal<readonly Entry[]>([]);
-  const failure = useSignal<string | undefined>(undefined);
+function TakenProgram({
+  assignment,
+  entries,
+}: {
+  readonly assignment: SheetTask['exercise'];
+  readonly entries: readonly Entry[];
+}) {
+  const [taken, other] = listPrograms(assignment);
+  if (taken === undefined) return <li class="soft">No program for {assignment}.</li>;
+  return (
+    <li>
+      <b>{taken.name}</b>, {pluralise(taken.text.trimEnd().split('\n').length, 'line')}.{' '}
+      {entries.find(({ program }) => program?.title === taken.name)?.program?.outcome}{' '}
+      {other !== undefined && (
+        <button type="button" onClick={() => drafts.chooseLanguage(assignment, other.language)}>
+          Take {other.name} instead
+        </button>
+      )}
+    </li>
+  );
+}
+
+export function RecordDialog({ writers, usesSheet, assignments = [], onClose, children }: Props) {
+  const progress = useSignal<{ readonly done: readonly Entry[]; readonly failure?: Error }>({ done: [] });
+  const { numbers, problem } = remembered.state.value;
+  // If the work changes, here or in another tab, the record is written again.
+  const work = JSON.stringify([
+    usesSheet && numbers,
+    assignments.map((each) => listPrograms(each)[0]).map((taken) => [taken?.name, taken?.text]),
+  ]);
   useLayoutEffect(() => {
     const controller = new AbortController();
+    const show = (next: typeof progress.value): void => {
+      if (!controller.signal.aborted) progress.value = next;
+    };
     async function writeAll(): Promise<void> {
-      for (const write of writers) entries.value = [...entries.peek(), await write(controller.signal)];
+      show({ done: [] });
+      for (const write of writers) show({ done: [...progress.peek().done, await write(controller.signal)] });
     }
-    writeAll().catch((error) => {
-      failure.value = `The document could not be written. Check that Lockstep is running, and reload the page. ${error}`;
-    });
+    writeAll().catch((error: Error) => show({ done: [], failure: error }));
     return () => controller.abort();
-  }, []);
-  const done = entries.value;
-  const report = useMemo(() => {
-    if (done.length < writers.length) return undefined;
-    return { title: writers.length === 1 ? (done[0]?.title ?? '') : recordTitle, html: writeRecord(done) };
-  }, [done]);
-  const { problem } = remembered.state.value;
+  }, [work]);
+  const { done, failure } = progress.value;
+  const report = done.length < writers.length ? undefined : done;
   return (
     <ReportDialog heading={writers.length === 1 ? 'Report to hand in' : recordTitle} report={report} onClose={onClose}>
       {usesSheet && problem !== undefined && problem !== 'refused' && <p role="alert">{storageWarnings[problem]}</p>}
+      {assignments.length > 0 && (
+        <ul class="record-programs" aria-label="Programs">
+          {assignments.map((assignment) => (
+            <TakenProgram key={assignment} assignment={assignment} entries={done} />
+          ))}
+        </ul>
+      )}
       <div role="status" class={writers.length === 1 ? 'record-outcomes' : 'record-outcomes many'}>
         {done.map(({ title, outcome }) => (
           <p key={title}>
@@ -59,7 +97,17 @@ export function RecordDialog({ writers, usesSheet, onClose, children }: Props) {
           </p>
         ))}
       </div>
-      {report === undefined && <p role="status">{failure.value ?? describeProgress(done.length, writers.length)}</p>}
+      {failure !== undefined ? (
+        <p class="error-box warn" role="alert">
+          {failure.cause === 'download' ? (
+            <LoadFailure what={failure.message} />
+          ) : (
+            `The document could not be written. ${failure.message}`
+          )}
+        </p>
+      ) : (
+        report === undefined && <p role="status">{describeProgress(done.length, writers.length)}</p>
+      )}
       {children}
     </ReportDialog>
   );

@@ -1,6 +1,7 @@
 /**
  * Writes the tasks of a record. The exercises' worker gives each worked answer, and the checker runs each program. A
- * function that takes a `signal` throws once that is aborted.
+ * function that takes a `signal` throws once that is aborted. It also throws if a worker cannot be loaded, because the
+ * record would then lack results for which the student is not to blame.
  */
 import { effect } from '@preact/signals';
 import { release } from '../../../../shared/core/release.ts';
@@ -11,11 +12,13 @@ import {
   describeCheck,
   type Missing,
   toProgramEntry,
+  toSharedProgram,
   writeCheck,
   writeSources,
 } from '../../../../shared/teaching/exercises/program/report.ts';
 import { type Entry, tag } from '../../../../shared/teaching/exercises/record.ts';
 import { toWorkedEntry, writeGiven } from '../../../../shared/teaching/exercises/report.ts';
+import { storage } from '../../data/storage/storage.ts';
 import type { Opened } from '../editor/assignment/opened.ts';
 import { argumentOf } from '../editor/work/archive.ts';
 import type { Check, Status } from '../editor/work/checker.ts';
@@ -56,6 +59,8 @@ async function runChecker(start: () => Promise<Check>, signal: AbortSignal): Pro
   const check = await start();
   signal.removeEventListener('abort', checker.stop);
   signal.throwIfAborted();
+  const { status } = check;
+  if (status.is === 'error' && status.cause !== undefined) throw new Error(status.message, { cause: status.cause });
   return check;
 }
 
@@ -68,10 +73,11 @@ const explainEnd = (subject: string, status: Status): Missing => ({
 });
 
 /** Two tasks share each program, and a check takes seconds. */
-const lastChecks = new WeakMap<
+let lastChecks = new WeakMap<
   Assignment,
   { readonly program: Program; readonly result: CheckReport | Missing; readonly signal: AbortSignal }
 >();
+storage.removals.subscribe(() => (lastChecks = new WeakMap()));
 
 async function checkEveryStage({ opened, program }: Work, signal: AbortSignal): Promise<CheckReport | Missing> {
   const last = lastChecks.get(opened.assignment);
@@ -114,6 +120,7 @@ export async function writeQuestionEntry(
   isBrief = false,
 ): Promise<Entry> {
   const reply = await answer(question, signal);
+  if (reply.is === 'failed' && reply.cause !== undefined) throw new Error(reply.reason, { cause: reply.cause });
   const title = formatTitle(question.exercise, question.number);
   if (work === undefined)
     return reply.is === 'answered'
@@ -121,7 +128,12 @@ export async function writeQuestionEntry(
       : toUnansweredEntry(question, reply, []);
   const { opened, program } = work;
   const [sources, check] = [[program.main], await checkEveryStage(work, signal)];
-  if (reply.is !== 'answered') return toUnansweredEntry(question, reply, [...writeSources(sources), writeCheck(check)]);
+  if (reply.is !== 'answered') {
+    const shared = toSharedProgram({ sources, check });
+    return isBrief
+      ? { ...toUnansweredEntry(question, reply, []), program: shared }
+      : toUnansweredEntry(question, reply, shared.sections);
+  }
   const asked = { exercise: question.exercise as ExerciseName, input: question.input };
   const played = await runChecker(
     () => checker.start({ assignment: opened.assignment, program, question: asked }),

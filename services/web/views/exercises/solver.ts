@@ -43,8 +43,8 @@ export function createSolver(
     };
     worker.onerror = () => {
       endWorker();
-      const reason = 'The exercises could not be loaded. Check your connection, and reload the page.';
-      last.value = { key: JSON.stringify(waiting ?? running), reply: { is: 'failed', reason } };
+      const reason = 'The exercises could not be loaded.';
+      last.value = { key: JSON.stringify(waiting ?? running), reply: { is: 'failed', reason, cause: 'download' } };
     };
   }
 

@@ -50,6 +50,7 @@ export function explainGap(observed: Observed, gap: Gap): Wording {
   return (
     explainOldLeader(evidence) ??
     explainUnmovedClock(evidence) ??
+    explainSmallAdjustments(evidence) ??
     explainOldReading(evidence) ??
     explainAmounts(evidence)
   );
@@ -118,6 +119,31 @@ function explainUnmovedClock({
   );
   if (unmoved === undefined) return undefined;
   return `${nameOf(unmoved)} has not adjusted its clock in the last ${formatLength(at - from)}. Usual causes: it is left out of the synchronisation, it waits for a message that was lost, or its call of adjust is missing or skipped.`;
+}
+
+/** Fewer adjustments may fall short by chance, and so may one that covers more than this share of the distance. */
+const [minAdjustments, maxShare] = [3, 0.75];
+
+function explainSmallAdjustments({ steps, leader, ahead, behind, isAveraged }: Evidence): Wording | undefined {
+  const offsets = new Map<number | undefined, number>();
+  const adjustments = steps.flatMap((step) => {
+    const offset = step.input.clock - step.at;
+    offsets.set(step.node, offset);
+    if (!adjusts(step)) return [];
+    const target = isAveraged ? [...offsets.values()].reduce((a, b) => a + b) / offsets.size : offsets.get(leader);
+    return [{ node: step.node, by: amountOf(step), distance: (target ?? Number.NaN) - offset }];
+  });
+  const last = [ahead, behind]
+    .map((node) => adjustments.filter((each) => each.node === node))
+    .find(
+      (own) =>
+        own.length >= minAdjustments && own.every(({ by, distance }) => by / distance > 0 && by / distance < maxShare),
+    )
+    ?.at(-1);
+  if (last === undefined) return undefined;
+  const example = ` The last was ${formatLength(Math.abs(last.by))}, when the clock was ${formatLength(Math.round(Math.abs(last.distance)))} from ${isAveraged ? 'the average' : 'the leader’s'}.`;
+  return (quote) =>
+    `Every adjustment of ${nameOf(last.node)} has the right sign, but is too small.${quote(example, '')}`;
 }
 
 /** A leader that averages times leaves each clock ahead by the age of its reading. */

@@ -7,7 +7,7 @@ import type { ClockGoal, ProgramTask } from './task.ts';
 
 export interface Outcome {
   readonly isCorrect: boolean;
-  /** The result in words, for a fixed-width font. The last line says whether it is correct. */
+  /** The result in words, for a fixed-width font. The last line judges this run, and not the program. */
   readonly lines: readonly string[];
   /** The figures of `lines`, for programs. Times are in microseconds. */
   readonly result: Readonly<Record<string, unknown>>;
@@ -40,7 +40,7 @@ function judgeElection({ lanes, from }: ProgramTask, steps: readonly ProgramStep
   const verdict = !hasElected
     ? 'Wrong: the program held no election.'
     : isAgreed
-      ? `Correct: process ${highest} is the highest running process.`
+      ? `As expected: process ${highest} is the highest running process.`
       : `Wrong: every running process must follow process ${highest}, which is the highest.`;
   return {
     isCorrect: hasElected && isAgreed,
@@ -77,7 +77,7 @@ function judgeLock(steps: readonly ProgramStep[]): Outcome {
     lines: [
       `Order of entry: ${order.join(', ') || 'no process enters'}`,
       mistakes.length === 0
-        ? 'Correct: every process that asks enters, and only one is inside at a time.'
+        ? 'As expected: every process that asks enters, and only one is inside at a time.'
         : `Wrong: ${mistakes.join(', and ')}.`,
     ],
     result: { order },
@@ -105,6 +105,7 @@ function judgeClocks(
   const rows = clocks.map(({ name, startUs, adjustments, adjustmentUs }) => [
     name,
     reading(startUs),
+    adjustments[0] === undefined ? 'none' : formatSigned(adjustments[0].by),
     adjustments.length === 0
       ? 'none'
       : `${formatSigned(adjustmentUs)} in ${pluralise(adjustments.length, 'adjustment')}`,
@@ -122,11 +123,13 @@ function judgeClocks(
     ...(agree && { agreedTime: reading(earliest) }),
     isCorrect: wrong.length === 0 || acceptance !== undefined,
     lines: [
-      ...formatTable([['Clock', 'Starts at', 'Change', 'Start + change'], ...rows], { leftColumns: 4 }),
+      ...formatTable([['Clock', 'Starts at', 'First change', 'All changes', 'Start + all'], ...rows], {
+        leftColumns: 5,
+      }),
       `The table has all adjustments of the first ${formatLength(scenario.span)}.`,
       ...(acceptance ?? [
         wrong.length === 0
-          ? `Correct: every clock is ${aim}.`
+          ? `As expected: every clock is ${aim}.`
           : `Wrong: ${wrong.join(', ')} ${wrong.length === 1 ? 'is' : 'are'} not ${aim}.`,
       ]),
     ],

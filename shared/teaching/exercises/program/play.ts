@@ -26,7 +26,7 @@ export function playTask(task: ProgramTask, run: (scenario: Scenario) => Program
   const acceptance = [
     `The clocks agree on ${agreedTime}, which is not the average of all.`,
     `In a second run, with the clocks ${closeClocks}, they reach their average.`,
-    `Correct: a program may leave out clocks that are more than ${keptSpreadUs / 1e6} s apart.`,
+    `Allowed: a program may leave out clocks that are more than ${keptSpreadUs / 1e6} s apart.`,
   ];
   return describeRun({ ...task, acceptance }, played);
 }

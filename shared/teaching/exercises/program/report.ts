@@ -1,7 +1,7 @@
 /** Writes a task of a record with a student's own program: its source, its run, its check, and the worked answer. */
 import { printable, printableLines } from '../../../core/text/printable.ts';
 import { type Entry, type ReportSource, tag } from '../record.ts';
-import { keepTogether, type WorkedAnswer, writeFigure, writeGiven, writeInput } from '../report.ts';
+import { keepTogether, outputClass, type WorkedAnswer, writeFigure, writeGiven, writeInput } from '../report.ts';
 import type { Account } from './account.ts';
 import type { ProgramTask } from './task.ts';
 
@@ -15,7 +15,7 @@ export interface Missing {
   readonly reason: string;
 }
 
-export interface OwnRun extends Pick<ProgramTask, 'given' | 'remarks' | 'clocks'> {
+export interface OwnRun extends Pick<ProgramTask, 'given' | 'remarks' | 'clocks' | 'hasRandomDelays'> {
   readonly account: Account;
 }
 
@@ -33,8 +33,8 @@ export interface OwnWork {
 }
 
 const note = (text: string): readonly string[] => (text === '' ? [] : [tag('p', text, 'note')]);
-const block = (lines: readonly string[], otherwise: string): string =>
-  lines.length === 0 ? tag('p', otherwise) : tag('pre', lines.join('\n'), 'scrolls');
+const block = (lines: readonly string[], otherwise: string, className?: string): string =>
+  lines.length === 0 ? tag('p', otherwise) : tag('pre', lines.join('\n'), className ?? 'scrolls');
 
 export const writeSources = (sources: readonly SourceFile[]): readonly string[] =>
   sources.flatMap(({ name, text }) => [
@@ -58,7 +58,11 @@ function writeRun({ account, clocks }: OwnRun, isBrief: boolean): readonly strin
   const figure =
     diagram === undefined || isBrief ? [] : [keepTogether('<h2>Space-time diagram</h2>', writeFigure(diagram))];
   return [
-    block(printed, `The program printed nothing${'error' in result ? ' before the step that failed' : ''}.`),
+    block(
+      printed,
+      `The program printed nothing${'error' in result ? ' before the step that failed' : ''}.`,
+      outputClass(printed),
+    ),
     ...(isBrief && printed.length > 0
       ? []
       : ['<h2>Steps of the program</h2>', block(steps, 'The program sent no message and made no decision.')]),
@@ -68,13 +72,26 @@ function writeRun({ account, clocks }: OwnRun, isBrief: boolean): readonly strin
   ];
 }
 
+/** One run cannot show that a program is correct: a Cristian program without half the round trip passes it. */
 function describeRun(run: OwnWork['run']): string {
-  if ('reason' in run) return 'The program could not be run on these numbers.';
+  if ('reason' in run) return 'There is no run on these numbers.';
   if ('error' in run.account.result) return 'The program fails on these numbers.';
-  return `The program’s result is ${run.account.isCorrect ? 'correct' : 'wrong'}.`;
+  return `The run on these numbers ends ${run.account.isCorrect ? 'as expected' : 'with a wrong result'}.`;
 }
 
-/** `isBrief` saves paper: it leaves out the diagram of the program, and its steps unless it printed nothing. */
+/** The program and its check, for the end of a record with many tasks. */
+export const toSharedProgram = ({ sources, check }: Omit<OwnWork, 'run'>): NonNullable<Entry['program']> => ({
+  title: sources.map(({ name }) => printable(name)).join(', '),
+  outcome: describeCheck(check),
+  sections: [...writeSources(sources), writeCheck(check)],
+});
+
+const otherDelays = 'Each message takes a random time, so the two runs have different round trips and adjustments.';
+
+/**
+ * `isBrief` is for a record with many tasks. The program and its check then stand at the end of the record, and the run
+ * has no diagram, and no steps unless the program printed nothing.
+ */
 export function toProgramEntry(
   title: string,
   worked: WorkedAnswer,
@@ -85,16 +102,20 @@ export function toProgramEntry(
   const { given, remarks } = 'reason' in run ? worked : run;
   // The program's input leaves out what describes only Lockstep's algorithm.
   const onlyWorked = worked.given.filter(([label]) => !given.some(([other]) => other === label));
+  const program = toSharedProgram({ sources, check });
   const sections = [
     ...writeInput({ exercise: worked.exercise, given, remarks }),
-    ...writeSources(sources),
-    '<h2>Output of the program</h2>',
+    ...(isBrief ? [] : writeSources(sources)),
+    tag('h2', `Output of ${isBrief ? program.title : 'the program'}`),
     ...('reason' in run ? [tag('p', run.reason)] : writeRun(run, isBrief)),
-    writeCheck(check),
+    isBrief ? tag('p', `${program.outcome} The program is at the end of this record.`, 'note') : writeCheck(check),
     '<h2>Worked answer</h2>',
-    ...note('Lockstep worked this answer out with its own algorithm, not with the program above.'),
+    ...note('Lockstep worked this answer out with its own algorithm, not with the program.'),
+    ...note(!('reason' in run) && run.hasRandomDelays ? otherDelays : ''),
     ...(onlyWorked.length === 0 ? [] : [writeGiven(onlyWorked)]),
     ...worked.sections,
   ];
-  return { title, outcome: `${describeRun(run)} ${describeCheck(check)}`, sections, source };
+  return isBrief
+    ? { title, outcome: describeRun(run), sections, source, program }
+    : { title, outcome: `${program.outcome} ${describeRun(run)}`, sections, source };
 }

@@ -28,6 +28,8 @@ export interface ProgramTask {
   readonly workload: Workload;
   readonly given: Task['given'];
   readonly scenario: Scenario;
+  /** If so, the program's messages take other times than those of the worked answer. */
+  readonly hasRandomDelays: boolean;
   readonly lanes: readonly Lane[];
   /** When the exercise begins. The steps before it only start the nodes. */
   readonly from: Duration;
@@ -51,10 +53,15 @@ export function toProgramTask(exercise: ExerciseName, task: Task): ProgramTask {
   if (task.programError !== undefined) throw new InputError(task.programError.flag, task.programError);
   // The program chooses its own algorithm and timestamps.
   const remarks = task.remarks.filter(({ flag, kind }) => flag !== 'algorithm' && kind !== 'no-timestamps');
-  return { exercise, remarks, ...adaptTask(exercise, task) };
+  return {
+    exercise,
+    remarks,
+    hasRandomDelays: task.scenario.delay.distribution !== 'constant',
+    ...adaptTask(exercise, task),
+  };
 }
 
-type Adapted = Omit<ProgramTask, 'exercise' | 'remarks'>;
+type Adapted = Omit<ProgramTask, 'exercise' | 'remarks' | 'hasRandomDelays'>;
 
 function adaptTask(name: ExerciseName, task: Task): Adapted {
   switch (name) {

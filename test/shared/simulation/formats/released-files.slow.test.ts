@@ -296,6 +296,7 @@ describe('a scenario with duplicated messages', () => {
     writeFileSync(
       path,
       `lockstep: ${version}
+name: copies
 nodes: 3
 election: { algorithm: bully, begins: manual }
 delay: 10ms

@@ -108,7 +108,7 @@ it('escapes every text of the program in the report, and has none of the built-i
   const source = { command: '', runtime: '', release: '' };
   const entry = toProgramEntry('Bully', worked, { sources: [{ name: '<s>', text }], run, check }, source);
   const [page, workedAnswer] = writeRecord([entry]).split('Worked answer');
-  expect(workedAnswer).toMatch(/not with the program above.*Process 2 wins/s);
+  expect(workedAnswer).toMatch(/not with the program.*Process 2 wins/s);
   expect(page).not.toMatch(/<[biuqs]>|coordinator/i);
   for (const part of ['Process 1: &#60;b&#62;', '&#60;I&#62; (1)', 'class extends Node', 'Wrong:', check.summary])
     expect(page).toContain(part);

@@ -7,7 +7,7 @@ import type { Position } from '../../../../../shared/runtime/program/process.ts'
 import { programLimits } from '../../../../../shared/runtime/program/protocol.ts';
 import type { Failure, Trial } from '../../../../../shared/teaching/assignments/types.ts';
 import type { OwnWork } from '../../../../../shared/teaching/exercises/program/report.ts';
-import type { CheckReport, CheckRequest, FromProgramWorker, PassedRun } from '../worker/messages.ts';
+import type { CheckError, CheckReport, CheckRequest, FromProgramWorker, PassedRun } from '../worker/messages.ts';
 
 export type Status =
   | { readonly is: 'starting' | 'running' | 'passed' }
@@ -19,7 +19,7 @@ export type Status =
    */
   | { readonly is: 'hung'; readonly position: Position; readonly isTracing: boolean }
   | { readonly is: 'stopped'; readonly position: Position | undefined }
-  | { readonly is: 'error'; readonly message: string };
+  | CheckError;
 
 export interface Check {
   readonly request: CheckRequest;
@@ -44,6 +44,8 @@ export interface Checker {
   /** Stops the check that is running. Returns the new one when it has ended. */
   start(request: CheckRequest): Promise<Check>;
   stop(): void;
+  /** Stops the check, and forgets its program and its result. */
+  clear(): void;
 }
 
 /**
@@ -87,10 +89,11 @@ export function createChecker(
       data === null ? handleLoss() : handleMessage(data);
     worker.onmessageerror = handleLoss;
     worker.onerror = ({ message }) =>
-      abort({
-        is: 'error',
-        message: message ?? 'The checker could not be loaded. Check your connection, and reload the page.',
-      });
+      abort(
+        message
+          ? { is: 'error', message }
+          : { is: 'error', message: 'The checker could not be loaded.', cause: 'download' },
+      );
     worker.postMessage(request);
   }
 
@@ -170,6 +173,10 @@ export function createChecker(
   return {
     check,
     stop,
+    clear() {
+      stop();
+      check.value = newest = undefined;
+    },
     start(request) {
       stop();
       if (request.program.language !== 'python') endWorker();

@@ -1,53 +1,98 @@
 /**
- * Stores the user's work in the browser: one text for each assignment and language, the text that passed its check
- * last, the assignment and language that were chosen last, and the URLs of the assignments that were opened last.
+ * The stored programs. A program's key is that of its assignment and its language, as in `bully.python`.
+ * Beside it are `passed.KEY`, the text that passed last, and `other.KEY.ID`. These keys are a stored format.
  */
+import { batch } from '@preact/signals';
+import { type Area, newId, programsPrefix as prefix } from '../../../data/storage/stored-data.ts';
+import { type Language, languages } from '../worker/messages.ts';
 
-const prefix = 'lockstep.code.';
+export interface ProgramKey {
+  /** The key of the assignment. That of a folder is `folder.NAME.HASH`. */
+  readonly assignment: string;
+  readonly name: string;
+  readonly language: Language;
+}
 
+/** Returns `undefined` for the key of anything but a program. */
+export function parseProgramKey(key: string): ProgramKey | undefined {
+  const [, assignment, folderName, end] = /^([a-z-]+|folder\.(.+)\.[\da-f]{16})\.(\w+)$/.exec(key) ?? [];
+  const language = languages.find((each) => each === end);
+  return assignment && language ? { assignment, name: folderName ?? assignment, language } : undefined;
+}
+
+/** A second text of a program, from two tabs that both changed it. */
+export interface OtherText {
+  readonly key: string;
+  readonly text: string;
+}
+
+/** The methods that only read also read a signal. */
 export interface Drafts {
   read(key: string): string | undefined;
-  /** Returns false if the browser refuses to store the text. The text then lasts until the page is closed. */
-  write(key: string, text: string): boolean;
+  /** For a choice, such as the language. The last tab to write wins. */
+  write(key: string, text: string): void;
+  listPrograms(): readonly string[];
+  /** `seen` is the stored text that the student has changed. Any other stored text is kept as an `OtherText`. */
+  save(key: string, text: string, seen: string | undefined): void;
+  /** Removes a program with its copies, or one `OtherText`. */
+  remove(key: string): void;
+  /** The programs that last only until the page is closed. */
+  listUnsaved(): readonly string[];
+  otherTextsOf(key: string): readonly OtherText[];
+  /** Returns whether the browser has stored it. */
+  addOtherText(key: string, text: string): boolean;
   /**
    * A corrected assignment has another key than the first version, but the same name. Returns the text that was saved
    * last for that name, unless its key is `ownKey`.
    */
   readNamesake(name: string, language: string, ownKey: string): string | undefined;
-  recordNamesake(name: string, language: string, key: string): void;
+  /** The language that was saved or chosen last for an assignment. */
+  languageOf(assignment: string): Language | undefined;
+  chooseLanguage(assignment: string, language: Language): void;
   recordCheck(key: string, text: string, hasPassed: boolean): void;
   /** Whether exactly this text has passed every stage. */
   hasPassed(key: string, text: string): boolean;
 }
 
-/** `storage` is a function because reading `localStorage` throws if the user has blocked it. */
-export function createDrafts(storage: () => Pick<Storage, 'getItem' | 'setItem'>): Drafts {
-  const unsaved = new Map<string, string>();
+export function createDrafts(area: Area): Drafts {
+  const withoutPrefix = (keys: readonly string[]): readonly string[] =>
+    keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+  const newCopyKey = (key: string): string => `${prefix}other.${key}.${newId()}`;
   const drafts: Drafts = {
-    read(key) {
-      try {
-        return unsaved.get(key) ?? storage().getItem(prefix + key) ?? undefined;
-      } catch {
-        return undefined;
-      }
+    read: (key) => area.read(prefix + key),
+    write: (key, text) => void area.write(prefix + key, text),
+    listPrograms: () => withoutPrefix(area.keys()).filter(parseProgramKey),
+    save: (key, text, seen) =>
+      batch(() => {
+        area.write(prefix + key, text, { seen, copyKey: newCopyKey(key) });
+        const program = parseProgramKey(key);
+        if (program === undefined || drafts.read(key) !== text) return;
+        drafts.write(`last.${program.name}.${program.language}`, key);
+        drafts.chooseLanguage(program.assignment, program.language);
+      }),
+    remove(key) {
+      for (const each of [key, `passed.${key}`, ...drafts.otherTextsOf(key).map((other) => other.key)])
+        area.remove(prefix + each);
     },
-    write(key, text) {
-      try {
-        storage().setItem(prefix + key, text);
-        unsaved.delete(key);
-        return true;
-      } catch {
-        unsaved.set(key, text);
-        return false;
-      }
+    listUnsaved: () => withoutPrefix(area.unsavedKeys()).filter(parseProgramKey),
+    otherTextsOf: (key) =>
+      withoutPrefix(area.keys())
+        .filter((each) => each.startsWith(`other.${key}.`))
+        .map((each) => ({ key: each, text: drafts.read(each) ?? '' })),
+    addOtherText: (key, text) => {
+      const same = drafts.otherTextsOf(key).find((other) => other.text === text);
+      return area.write(same === undefined ? newCopyKey(key) : prefix + same.key, text);
     },
     readNamesake(name, language, ownKey) {
       const key = drafts.read(`last.${name}.${language}`);
       return key === undefined || key === ownKey ? undefined : drafts.read(key);
     },
-    recordNamesake: (name, language, key) => void drafts.write(`last.${name}.${language}`, key),
+    languageOf: (assignment) => languages.find((each) => each === drafts.read(`language.${assignment}`)),
+    chooseLanguage: (assignment, language) => drafts.write(`language.${assignment}`, language),
     recordCheck(key, text, hasPassed) {
-      if (hasPassed || drafts.hasPassed(key, text)) drafts.write(`passed.${key}`, hasPassed ? text : '');
+      // A program can be removed during its check.
+      if (drafts.read(key) !== undefined && (hasPassed || drafts.hasPassed(key, text)))
+        drafts.write(`passed.${key}`, hasPassed ? text : '');
     },
     hasPassed: (key, text) => text !== '' && drafts.read(`passed.${key}`) === text,
   };

@@ -1,26 +1,25 @@
 /** What the Code view shares with the lab record: the saved texts, the language, and the checker with its Python. */
 import { signal } from '@preact/signals';
+import { storage } from '../../../data/storage/storage.ts';
 import type { Opened } from '../assignment/opened.ts';
 import { type Language, languages, type Program } from '../worker/messages.ts';
 import { type Check, createChecker } from './checker.ts';
 import { createDrafts } from './drafts.ts';
 
-export const drafts = createDrafts(() => localStorage);
+export const drafts = createDrafts(storage.browser);
 export const language = signal<Language>(languages.find((name) => name === drafts.read('language')) ?? 'python');
 export const checker = createChecker(
   () => new Worker(new URL('../worker/program-worker.ts', import.meta.url), { type: 'module' }),
 );
 
-/** Changes when a check has ended, or another tab has saved something. */
-export const draftsRevision = signal(0);
-addEventListener('storage', () => draftsRevision.value++);
+storage.removals.subscribe(checker.clear);
 
 /** Also remembers whether the text passed. With `reportAs`, the check goes on after a stage has failed. */
 export async function checkProgram({ assignment, key }: Opened, program: Program, reportAs?: string): Promise<Check> {
+  const removals = storage.removals.peek();
   const check = await checker.start({ assignment, program, ...(reportAs !== undefined && { reportAs }) });
   const { is } = check.status;
-  if (is === 'passed' || is === 'failed' || is === 'hung')
+  if (removals === storage.removals.peek() && (is === 'passed' || is === 'failed' || is === 'hung'))
     drafts.recordCheck(`${key}.${program.language}`, program.main.text, is === 'passed');
-  draftsRevision.value++;
   return check;
 }

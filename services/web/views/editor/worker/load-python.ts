@@ -30,9 +30,10 @@ export async function loadPython(onProgress: (bytes: number) => void): Promise<P
     import(/* @vite-ignore */ `${folder}pyodide.js`) as Promise<{ loadPyodide: typeof loadPyodide }>,
     import(/* @vite-ignore */ `${folder}pyodide.asm.js`),
   ]).catch((error: Error) => {
-    throw new Error(`Python could not be downloaded (${error.message}). Check your connection, and press Check again.`);
+    throw new Error(`Python could not be downloaded (${error.message}).`, { cause: 'download' });
   });
-  if (!WebAssembly.validate(wasm)) throw new Error('This browser cannot run Python. Update it, or choose JavaScript.');
+  if (!WebAssembly.validate(wasm))
+    throw new Error('This browser cannot run Python. Update it, or choose JavaScript.', { cause: 'browser' });
   self.fetch = async (url) =>
     new Response(String(url).endsWith('.wasm') ? wasm : standardLibrary, {
       headers: { 'content-type': 'application/wasm' },

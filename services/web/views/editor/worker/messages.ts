@@ -77,4 +77,11 @@ export type FromProgramWorker =
   | { readonly is: 'run'; readonly run: OwnWork['run'] }
   | { readonly is: 'passed' }
   /** The check could not run, which is not the program's fault. */
-  | { readonly is: 'error'; readonly message: string };
+  | CheckError;
+
+export interface CheckError {
+  readonly is: 'error';
+  readonly message: string;
+  /** Set if the checker never started: its files did not arrive, or this browser cannot run them. */
+  readonly cause?: 'download' | 'browser';
+}

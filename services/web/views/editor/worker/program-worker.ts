@@ -49,7 +49,8 @@ async function handleRequest(request: CheckRequest): Promise<void> {
   try {
     checkProgram(request, await prepare(request.program), send);
   } catch (error) {
-    send({ is: 'error', message: error instanceof Error ? error.message : String(error) });
+    const { message, cause } = error instanceof Error ? error : new Error(String(error));
+    send({ is: 'error', message, ...((cause === 'download' || cause === 'browser') && { cause }) });
   }
 }
 

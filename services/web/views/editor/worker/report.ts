@@ -79,9 +79,9 @@ export function runQuestion(
 ): OwnWork['run'] {
   try {
     const task = toProgramTask(exercise, exercises[exercise].prepare(input, false));
-    const { given, remarks, clocks } = task;
+    const { given, remarks, clocks, hasRandomDelays } = task;
     const account = playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }));
-    return { given, remarks, ...(clocks && { clocks }), account };
+    return { given, remarks, hasRandomDelays, ...(clocks && { clocks }), account };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const { label } = fieldOf(exercise, error.mistake.flag);

@@ -10,6 +10,7 @@ import { createDrafts } from '../../../../../services/web/views/editor/work/draf
 import { openPackaged, packagedNames } from '../../../../../services/web/views/editor/work/starter-files.ts';
 import { stream } from '../../../../../shared/core/random.ts';
 import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
+import { pageOn, storageOf } from '../../../../helpers/unit/storage.ts';
 import { lecturersFolder } from '../../../../programs/lecturers-folder.ts';
 
 const choose = (files, folder = 'lab/') =>
@@ -95,10 +96,7 @@ it('downloads the program, the library and the students’ copy as one file', as
 
 describe('the choice', () => {
   function visit(stored = new Map()) {
-    const drafts = createDrafts(() => ({
-      getItem: (key) => stored.get(key) ?? null,
-      setItem: stored.set.bind(stored),
-    }));
+    const drafts = createDrafts(pageOn(storageOf(stored)).browser);
     const inUrl = signal(undefined);
     return { stored, inUrl, choice: createChoice(drafts, inUrl, openPackaged) };
   }

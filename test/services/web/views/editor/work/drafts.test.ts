@@ -1,16 +1,79 @@
-/** The user's work when the browser does not store it. */
+/** The stored programs, with pages that are told nothing of each other. */
 import { expect, it } from 'vitest';
+import { createStoredData } from '../../../../../../services/web/data/storage/stored-data.ts';
 import { createDrafts } from '../../../../../../services/web/views/editor/work/drafts.ts';
+import { pageOn, storageOf } from '../../../../../helpers/unit/storage.ts';
 
+const key = 'bully.python';
 const refuse = () => {
   throw new Error('refused');
 };
+const textsOf = (drafts) => [drafts.read(key), ...drafts.otherTextsOf(key).map(({ text }) => text)];
+function openTwo() {
+  const local = storageOf();
+  return [local, ...[0, 1].map(() => createDrafts(pageOn(local).browser))];
+}
 
 it.each([
-  ['blocked', refuse],
-  ['full', () => ({ getItem: (key) => (key.endsWith('bully.python') ? 'older' : null), setItem: refuse })],
-])('reports storage that is %s, and holds the text meanwhile', (_, storage) => {
-  const drafts = createDrafts(storage);
-  expect(drafts.write('bully.python', 'newer')).toBe(false);
-  expect([drafts.read('bully.python'), drafts.read('ring.python')]).toEqual(['newer', undefined]);
+  ['blocked', createStoredData(refuse, refuse)],
+  ['full', pageOn(Object.assign(storageOf(new Map([[`lockstep.code.${key}`, 'older']])), { isFull: true }))],
+])('reports storage that is %s, and holds the text until it is removed', (_, page) => {
+  const drafts = createDrafts(page.browser);
+  drafts.save(key, 'newer', drafts.read(key));
+  expect([drafts.read(key), drafts.read('ring.python'), drafts.listUnsaved()]).toEqual(['newer', undefined, [key]]);
+  page.removeWork();
+  expect([drafts.listPrograms(), page.removals.value]).toEqual([[], 1]);
+});
+
+it('keeps a text that it has not seen, and no other', () => {
+  const [, one, other] = openTwo();
+  one.save(key, 'ONE', undefined);
+  other.save(key, 'TWO', 'ONE');
+  one.save(key, 'ONE a', 'ONE');
+  one.save(key, 'ONE ab', 'ONE a');
+  expect([textsOf(other), other.listPrograms()]).toEqual([['ONE ab', 'TWO'], [key]]);
+});
+
+it('keeps what another tab stored while its own text was unsaved', () => {
+  const [local, one, other] = openTwo();
+  local.isFull = true;
+  one.save(key, 'ONE', undefined);
+  local.isFull = false;
+  other.save(key, 'TWO', undefined);
+  one.save(key, 'ONE a', 'ONE');
+  expect(textsOf(other)).toEqual(['ONE a', 'TWO']);
+});
+
+it('leaves a text in its place if there is no room for its copy', () => {
+  const [local, one, other] = openTwo();
+  other.save(key, 'TWO', undefined);
+  local.setItem = (name, text) => (local.items.has(name) ? local.items.set(name, text) : refuse());
+  one.save(key, 'ONE', undefined);
+  expect([textsOf(other), textsOf(one), one.listUnsaved()]).toEqual([['TWO'], ['ONE'], [key]]);
+});
+
+it.each([
+  ['a key press', (drafts) => drafts.save(key, 'SECRET a', 'SECRET')],
+  ['the end of a check', (drafts) => drafts.recordCheck(key, 'SECRET', true)],
+  ['a copy', (drafts) => drafts.addOtherText(key, 'SECRET')],
+])('%s in another tab does not bring removed work back', (_, act) => {
+  const local = storageOf(new Map([['another-site', 'stays']]));
+  const drafts = createDrafts(pageOn(local).browser);
+  drafts.save(key, 'SECRET', undefined);
+  drafts.recordCheck(key, 'SECRET', true);
+  pageOn(local).removeWork();
+  act(drafts);
+  expect([...local.items.keys()]).toEqual(['another-site', 'lockstep.removal']);
+});
+
+it('removes the name from a tab that was at another page, but not a name that was typed since', () => {
+  const [local, session] = [storageOf(), storageOf()];
+  const cached = pageOn(local, session);
+  cached.tab.write('lockstep.signature', 'Amal');
+  pageOn(local).removeWork();
+  const next = pageOn(local, session);
+  expect(session.getItem('lockstep.signature')).toBeNull();
+  next.tab.write('lockstep.signature', 'Bea');
+  cached.catchUp();
+  expect(cached.tab.read('lockstep.signature')).toBe('Bea');
 });

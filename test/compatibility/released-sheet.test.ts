@@ -1,0 +1,21 @@
+/** The numbers that a release remembered for the lab sheet open, and give the same answers. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { createRemembered, withoutEmptyFields } from '../../services/web/views/exercises/saved-work/remembered.ts';
+import { releasedPath } from '../helpers/interface/records.ts';
+import { lockstep } from '../helpers/run-command.ts';
+import { pageOn, storageOf } from '../helpers/unit/storage.ts';
+
+const read = (name) => readFileSync(releasedPath(`729c4230/${name}`), 'utf8');
+const tasks = read('lab-record/tasks.jsonl')
+  .match(/.+/g)
+  .map((line) => JSON.parse(line));
+
+it.each(tasks)('$task of 0.7.0', async ({ task, command, result }) => {
+  const stored = new Map(Object.entries(JSON.parse(read('sheet-local-storage.json'))));
+  const input = withoutEmptyFields(createRemembered(pageOn(storageOf(stored))).inputOf({ task }));
+  expect(Object.entries(input).map(([flag, text]) => `--${flag}=${text}`)).toEqual(command.slice(2));
+  const { code, out } = await lockstep(...command, '--json');
+  if (result === null) expect(code).toBe(2);
+  else expect(JSON.parse(out).result).toMatchObject(result);
+});

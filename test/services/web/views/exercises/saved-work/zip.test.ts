@@ -1,0 +1,117 @@
+import { readFileSync } from 'node:fs';
+import { strToU8, unzipSync, zipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { decodeAssignment } from '../../../../../../services/web/views/editor/assignment/url.ts';
+import { writeArchive } from '../../../../../../services/web/views/editor/work/archive.ts';
+import { parseProgramKey } from '../../../../../../services/web/views/editor/work/drafts.ts';
+import {
+  openPackaged,
+  packagedNames,
+  starterProgram,
+} from '../../../../../../services/web/views/editor/work/starter-files.ts';
+import { readWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-reader.ts';
+import { restFileName, writeWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-writer.ts';
+import { releasedFiles, releasedPath } from '../../../../../helpers/interface/records.ts';
+
+const program = (key, isInRecord, otherTexts = []) => ({
+  ...parseProgramKey(key),
+  key,
+  text: `# ${key} é\n`,
+  otherTexts,
+  isInRecord,
+});
+const work = {
+  numbers: { 'task-1': { clocks: ' 1:00,\noops' } },
+  programs: [
+    program('bully.python', true, ['# from another tab']),
+    program('bully.javascript', false),
+    program('folder.My_lab.0123456789abcdef.python', false),
+  ],
+  assignments: [{ name: 'My_lab', value: '1.abc' }],
+};
+const saved = writeWorkZip(work);
+const files = unzipSync(saved);
+const read = (bytes) => readWorkZip(new Blob([bytes]));
+const inFolder = (folder, all = files) =>
+  Object.fromEntries(Object.entries(all).map(([name, bytes]) => [folder + name, bytes]));
+const without = (name) => Object.fromEntries(Object.entries(files).filter(([other]) => other !== name));
+const withRest = (change) =>
+  zipSync({
+    ...files,
+    [restFileName]: strToU8(JSON.stringify({ ...JSON.parse(Buffer.from(files[restFileName])), ...change })),
+  });
+const textsOf = ({ programs }) => Object.fromEntries(programs.map(({ key, text }) => [`lockstep.code.${key}`, text]));
+
+it('has a file only for the programs of the record', () =>
+  expect(Object.keys(files)).toEqual(['bully.py', 'lockstep.py', restFileName]));
+
+it.each([
+  ['as it was saved', saved],
+  ['inside a folder', zipSync(inFolder('Lab 6/Zoë/'))],
+  ['with backslashes', zipSync(inFolder('Lab\\'))],
+  [
+    'with the files that macOS adds',
+    zipSync({ ...inFolder('Lab/'), ...inFolder('__MACOSX/Lab/._'), 'Lab/.DS_Store': strToU8('x') }),
+  ],
+  ['beside an old version', zipSync({ ...files, 'old/bully.py': strToU8('old') })],
+  ['after Notepad', zipSync({ ...files, 'bully.py': strToU8('\uFEFF# bully.python é\r\n') })],
+])('opens whole %s', async (_, bytes) => expect(await read(bytes)).toEqual(work));
+
+function withStatedSize(size) {
+  const zip = Buffer.from(zipSync({ 'bully.py': new Uint8Array(1000) }));
+  zip.writeUInt32LE(size, zip.lastIndexOf('PK\x01\x02') + 24);
+  return zip;
+}
+
+it.each([
+  ['not a zip file', () => ''],
+  ['not a zip file', () => '<!doctype html>'],
+  ['damaged', () => saved.slice(0, -30)],
+  ['damaged', () => withStatedSize(10)],
+  ['no program', () => zipSync({ 'word/document.xml': strToU8('x') })],
+  ['no program', () => zipSync({ 'bully.py': strToU8('import socket') })],
+  ['several folders', () => zipSync({ ...inFolder('amal/'), ...inFolder('bea/') })],
+  ['bully.py is missing', () => zipSync(without('bully.py'))],
+  ['newer version', () => withRest({ version: 3 })],
+  ['damaged', () => withRest({ tasks: { 'task-1': { clocks: 1 } } })],
+  ['damaged', () => withRest({ programs: [{ key: 'passed.bully.python', text: 'x', otherTexts: [] }] })],
+  ['201 files', () => zipSync(Object.fromEntries(Array.from({ length: 201 }, (_, i) => [`f${i}`, strToU8('')])))],
+  ['16 MiB', () => new Uint8Array(2 ** 24 + 1)],
+  ['16 MiB', () => withStatedSize(2 ** 24 + 1)],
+])('refuses a file: %s', async (cause, make) =>
+  expect(await read(make())).toEqual({ refusal: expect.stringContaining(cause) }),
+);
+
+it('never gives other work if one byte is wrong', async () => {
+  const zip = zipSync(without('lockstep.py'));
+  for (const [i, byte] of zip.entries()) {
+    const result = await read(zip.with(i, byte ^ (1 << (i % 8))));
+    if (!('refusal' in result)) expect(result, `byte ${i}`).toEqual(work);
+  }
+});
+
+it.each(packagedNames)('opens the download of Code for %s', async (name) => {
+  const opened = openPackaged(name);
+  for (const language of ['python', 'javascript']) {
+    const starter = starterProgram(opened.assignment, language);
+    expect(textsOf(await read(writeArchive(opened, starter)))).toEqual({
+      [`lockstep.code.${name}.${language}`]: starter.main.text,
+    });
+  }
+});
+
+describe('a file of a release has the programs that its browser had', () => {
+  const bytesOf = (name) => readFileSync(releasedPath(name));
+
+  it('the zip file of the lab sheet', async () => {
+    const opened = await read(bytesOf('729c4230/lab-record/Lab programs - 007 - Amal Gil.zip'));
+    expect(opened.programs).toHaveLength(4);
+    expect(JSON.parse(bytesOf('729c4230/sheet-local-storage.json'))).toMatchObject(textsOf(opened));
+  });
+
+  it.each(releasedFiles('*/editor-download.zip'))('%s', async (name) => {
+    const opened = await read(bytesOf(name));
+    expect(JSON.parse(bytesOf(name.replace('download.zip', 'local-storage.json')))).toMatchObject(textsOf(opened));
+    expect((await decodeAssignment(opened.assignments[0].value)).opened.key).toBe(opened.programs[0].assignment);
+  });
+});
