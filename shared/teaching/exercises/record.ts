@@ -37,7 +37,6 @@ h3 { margin: 11px 0 4px; font-size: 1em; }
 h1, dd, p, td { overflow-wrap: anywhere; }
 h1, h2, h3 { break-after: avoid; break-inside: avoid; }
 article + article, table + article { margin-top: 64px; }
-table + article { break-before: page; }
 article.program { break-inside: avoid; }
 table { width: 100%; margin-top: 24px; border-collapse: collapse; }
 th, td { padding: 6px 16px 6px 0; border-bottom: 1px solid #c9ced6; text-align: left; vertical-align: top; }
@@ -64,15 +63,17 @@ footer code { display: block; }
   pre.scrolls { white-space: pre; overflow-x: auto; }
 }
 @media print {
-  body { max-width: none; margin: 0; padding: 0; font-size: 10pt; }
-  pre, code { font-size: 8pt; line-height: 1.3; }
+  body { max-width: none; margin: 0; padding: 0; font-size: 9pt; line-height: 1.3; }
+  pre, code { font-size: 8pt; line-height: 1.2; }
+  p, pre, figure, dl { margin: 4px 0; }
+  th, td { padding-block: 3px; }
+  svg { width: 85%; }
   h2 { margin-top: 11px; }
   h1 { margin-bottom: 8px; }
-  article + article { margin-top: 28px; }
-  table + article { margin-top: 0; }
+  article + article, table + article { margin-top: 28px; }
   .table { overflow-x: visible; white-space: pre-wrap; }
-  /* WebKit ignores break-after, so a heading reserves the space for three lines below it. */
-  :is(h2, h3)::after { content: ''; display: block; height: 4em; margin-bottom: -4em; }
+  /* Firefox and WebKit ignore break-after, so a heading reserves the space for three lines below it. */
+  :is(h1, h2, h3)::after { content: ''; display: block; height: 4.5em; margin-bottom: -4.5em; }
 }
 `;
 

@@ -71,7 +71,7 @@ it('hands in the lab record and its programs, which give the same record on a li
   await press(page, 'Lab record');
   for (const [label, text] of Object.entries(student)) await fieldOf(page, label).fill(text);
   expect((await saveFile(page, 'Save')).bytes.toString()).toBe(html);
-  const named = page.getByRole('list', { name: 'Programs' }).locator('b');
+  const named = page.getByRole('region', { name: 'Programs' }).locator('b');
   expect(await named.allTextContents()).toEqual(Object.values(programs).map(({ file }) => file));
   await press(page, 'Take bully.mjs instead');
   expect((await saveFile(page, 'Save')).bytes.toString().match(/Program: bully\.\w+/g)).toEqual(['Program: bully.mjs']);

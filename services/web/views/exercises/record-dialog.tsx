@@ -12,6 +12,7 @@ import { checker, drafts } from '../editor/work/session.ts';
 import { listPrograms, remembered, storageWarnings } from './sheet.ts';
 
 adoptStyles(`
+.record-programs { padding-bottom: 10px; border-bottom: 1px solid var(--edge); }
 .record-programs button { padding: 0 8px; }
 .record-programs, .record-outcomes { display: grid; align-content: start; gap: 4px; font-size: 0.9em; }
 .record-outcomes.many { min-height: 13em; }
@@ -44,9 +45,9 @@ function TakenProgram({
   readonly entries: readonly Entry[];
 }) {
   const [taken, other] = listPrograms(assignment);
-  if (taken === undefined) return <li class="soft">No program for {assignment}.</li>;
+  if (taken === undefined) return <p class="soft">No program for {assignment}.</p>;
   return (
-    <li>
+    <p>
       <b>{taken.name}</b>, {pluralise(taken.text.trimEnd().split('\n').length, 'line')}.{' '}
       {entries.find(({ program }) => program?.title === taken.name)?.program?.outcome}{' '}
       {other !== undefined && (
@@ -54,7 +55,7 @@ function TakenProgram({
           Take {other.name} instead
         </button>
       )}
-    </li>
+    </p>
   );
 }
 
@@ -84,11 +85,11 @@ export function RecordDialog({ writers, usesSheet, assignments = [], onClose, ch
     <ReportDialog heading={writers.length === 1 ? 'Report to hand in' : recordTitle} report={report} onClose={onClose}>
       {usesSheet && problem !== undefined && problem !== 'refused' && <p role="alert">{storageWarnings[problem]}</p>}
       {assignments.length > 0 && (
-        <ul class="record-programs" aria-label="Programs">
+        <section class="record-programs" aria-label="Programs">
           {assignments.map((assignment) => (
             <TakenProgram key={assignment} assignment={assignment} entries={done} />
           ))}
-        </ul>
+        </section>
       )}
       <div role="status" class={writers.length === 1 ? 'record-outcomes' : 'record-outcomes many'}>
         {done.map(({ title, outcome }) => (
