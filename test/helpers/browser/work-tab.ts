@@ -5,8 +5,13 @@ import { chapterUrls } from '../../../services/web/text/chapters.ts';
 /** Runs in each page. While `isDeaf` is set, the page is told of nothing that happens elsewhere. */
 function instrument() {
   addEventListener('pageshow', ({ persisted }) => (globalThis.isRestored = persisted), true);
-  for (const type of ['storage', 'focus', 'pageshow', 'resume', 'visibilitychange'])
-    addEventListener(type, (event) => globalThis.isDeaf && event.stopImmediatePropagation(), true);
+  // The events themselves must go on, because Firefox's driver waits for them.
+  const news = ['storage', 'focus', 'pageshow', 'resume', 'visibilitychange'];
+  for (const target of [window, document]) {
+    const add = target.addEventListener.bind(target);
+    target.addEventListener = (type, listener, options) =>
+      add(type, news.includes(type) ? (event) => globalThis.isDeaf || listener(event) : listener, options);
+  }
 }
 
 export async function openTab(context, url) {

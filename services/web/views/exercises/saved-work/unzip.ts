@@ -53,14 +53,18 @@ function readDirectory(zip: Uint8Array): ZipFiles {
   const textAt = (at: number, length: number): string => strFromU8(zip.subarray(at, at + length));
   let end = zip.length - 22;
   while (long(end) !== endSignature) end -= 1;
+  const field = (at: number): number => {
+    if (long(at) === 0xffffffff) throw new Refusal('it has the format ZIP64, which Lockstep does not read');
+    return long(at);
+  };
   const count = short(end + 10);
   if (count > zipLimits.files) throw new Refusal(`it has ${count} files, and the limit is ${zipLimits.files}`);
 
   const files = new Map<string, () => Uint8Array>();
-  let [at, totalBytes] = [long(end + 16), 0];
+  let [at, totalBytes] = [field(end + 16), 0];
   for (let i = 0; i < count; i += 1) {
     const [flags, method, checksum] = [short(at + 8), short(at + 10), long(at + 16)];
-    const [packedSize, size, local] = [long(at + 20), long(at + 24), long(at + 42)];
+    const [packedSize, size, local] = [field(at + 20), field(at + 24), field(at + 42)];
     const path = textAt(at + 46, short(at + 28));
     requireSound(long(at) === directorySignature && long(local) === localSignature);
     requireSound(path === textAt(local + 30, short(local + 26)));

@@ -68,6 +68,7 @@ it.each([
   ['not a zip file', () => '<!doctype html>'],
   ['damaged', () => saved.slice(0, -30)],
   ['damaged', () => withStatedSize(10)],
+  ['ZIP64', () => withStatedSize(0xffffffff)],
   ['no program', () => zipSync({ 'word/document.xml': strToU8('x') })],
   ['no program', () => zipSync({ 'bully.py': strToU8('import socket') })],
   ['several folders', () => zipSync({ ...inFolder('amal/'), ...inFolder('bea/') })],
