@@ -219,3 +219,16 @@ it('says that stored numbers are of a later version, and leaves them', async () 
   expect(await page.getByRole('alert').textContent()).toContain('newer version');
   expect(await storedOn(page)).toBe(later);
 });
+
+it('does not blame the site or the program if one download of Python fails', async () => {
+  const { page } = await openPage(browser, {});
+  onTestFinished(() => page.close());
+  await page.context().route('**/python_stdlib.zip', (route) => route.abort());
+  await page.goto(`${site.url}#view=code`);
+  await press(page, 'Report');
+  await page
+    .getByRole('dialog')
+    .getByText(/Python could not be downloaded.*The server answers now/)
+    .waitFor();
+  expect(await page.getByRole('button', { name: 'Save without a name' }).isDisabled()).toBe(true);
+});

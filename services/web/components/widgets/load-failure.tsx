@@ -1,4 +1,4 @@
-/** Says why a part of the page was not loaded. The browser gives no reason, so this asks the server for the page. */
+/** Says why a part of the page was not loaded. The browser gives no reason, so this asks the server for its icon. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 
@@ -11,13 +11,12 @@ const noAnswer =
 export function LoadFailure({ what }: { readonly what: string }) {
   const reason = useSignal('');
   useEffect(() => {
-    fetch(location.pathname, { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(10_000) }).then(
-      ({ ok, status }) =>
-        (reason.value = ok
-          ? 'The server answers now, so try again. If that fails, reload this page.'
-          : `The server answers with the error ${status}.`),
-      () => (reason.value = noAnswer),
-    );
+    // The site's Content Security Policy forbids `fetch`, but not an image. The query bypasses the cache.
+    Object.assign(new Image(), {
+      onload: () => (reason.value = 'The server answers now, so try again. If that fails, reload this page.'),
+      onerror: () => (reason.value = noAnswer),
+      src: `favicon.svg?${Date.now()}`,
+    });
   }, []);
   return (
     <span>
