@@ -7,7 +7,8 @@ ARG NODE_IMAGE=node:24.22.3-trixie-slim
 FROM ${NODE_IMAGE} AS sources
 WORKDIR /app
 COPY package.json package-lock.json ./
-RUN npm ci --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error
+COPY services/lab/*.cjs ./services/lab/
+RUN node services/lab/install.cjs --build-only && npm cache clean --force --loglevel error
 COPY tsconfig.json LICENSE ./
 COPY shared ./shared
 COPY services ./services

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { pins } from '../../services/lab/download-node.cjs';
+import { resolvePackage } from '../../services/lab/select-packages.cjs';
 
 interface Entry {
   readonly version?: string;
@@ -17,15 +18,6 @@ interface Entry {
 const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
   readonly packages: Readonly<Record<string, Entry>>;
 };
-
-/**
- * Resolves `name` as npm does for the package at `path`: in its own node_modules first, then in those of its parents.
- */
-function resolvePackage(path: string, name: string): Entry | undefined {
-  const here = packages[`${path === '' ? '' : `${path}/`}node_modules/${name}`];
-  if (here !== undefined || path === '') return here;
-  return resolvePackage(path.slice(0, Math.max(0, path.lastIndexOf('/node_modules/'))), name);
-}
 
 const versionsOf = (name: string): readonly string[] =>
   Object.entries(packages)
@@ -41,7 +33,7 @@ describe('the lockfile', () => {
       Object.entries(optionalDependencies).map(([name, version]) => ({ path, name, version })),
     );
     expect(wanted.length).toBeGreaterThan(0);
-    expect(wanted.filter(({ path, name }) => resolvePackage(path, name) === undefined)).toEqual([]);
+    expect(wanted.filter(({ path, name }) => resolvePackage(packages, path, name) === undefined)).toEqual([]);
   });
 
   it('goes with the same major version of Node in every download and in the image', () => {

@@ -164,7 +164,7 @@ function checkNpmMirror(): readonly DoctorCheck[] {
   const { stdout } = spawnSync('npm config ls --long', { encoding: 'utf8', shell: true });
   const urls = [...(stdout ?? '').matchAll(/^(?:; )?registry = "(.*?)\/?"/gm)].map(([, url]) => url);
   const message =
-    "your npm uses a mirror, but Docker's build does not: if it fails at npm ci, use the docker-compose.yml of a release";
+    "your npm uses a mirror, but Docker's build does not: if npm fails there, use the docker-compose.yml of a release";
   return new Set(urls).size > 1 ? [check('image', 'warning', message)] : [];
 }
 

@@ -3,7 +3,17 @@
  * only if the user's is not suitable. npm and Node are mocks here; test/deploy/installed.endurance.test.ts uses the real ones.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -21,6 +31,9 @@ function write(path: string, content: string | object): void {
 const remove = (path: string): void => rmSync(join(clone, path), { recursive: true });
 
 const needed = { 'node_modules/a': { version: '1.0.0' } };
+const tools = { 'node_modules/@tools/lint': { version: '1.0.0' } };
+const manifest = { devDependencies: { a: '1.0.0', '@tools/lint': '1.0.0' }, buildDependencies: ['a'] };
+const has = (path: string): boolean => existsSync(join(clone, 'node_modules', path));
 const foreign = { 'node_modules/b': { version: '1.0.0', optional: true, os: ['sunos'] } };
 
 const ownNode = `node_modules/.bin/${process.platform === 'win32' ? 'node.exe' : 'node'}`;
@@ -32,7 +45,14 @@ const writeNpm = (download: string) =>
     'npm-cli.js',
     `if (Object.keys(process.env).some((name) => /allow.scripts/i.test(name))) throw 'EALLOWSCRIPTS';
     if (process.argv[2] === 'pack') { ${download} } else {
-      require('fs').rmSync('node_modules/.bin', { recursive: true, force: true });
+      const fs = require('fs');
+      const { packages } = JSON.parse(fs.readFileSync('package-lock.json'));
+      const wanted = Object.entries(packages).filter(([folder, { os }]) => folder && !os);
+      for (const [folder, entry] of wanted) {
+        fs.mkdirSync(folder, { recursive: true });
+        fs.writeFileSync(folder + '/package.json', JSON.stringify(entry));
+      }
+      fs.writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages: Object.fromEntries(wanted) }));
       console.log('npm', process.argv[2]);
     }`,
   );
@@ -46,7 +66,8 @@ function publishNode(program: string): void {
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), 'lockstep install-'));
   publishNode(pinned);
-  write('package-lock.json', { packages: { '': {}, ...needed, ...foreign } });
+  write('package.json', manifest);
+  write('package-lock.json', { packages: { '': {}, ...needed, ...tools, ...foreign } });
   write('node_modules/.package-lock.json', { packages: needed });
   write('node_modules/a/package.json', { version: 'v1.0.0' });
   // A mock of Node is a file that contains its version, or else the error with which it fails.
@@ -69,7 +90,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(clone, { recursive: true }));
 
-const install = ({ node = '20.20.2', args = [], script = 'start', nodeOfNpm = process.execPath, ...system } = {}) =>
+const install = ({
+  node = '20.20.2',
+  script = 'start',
+  args = script === 'start' ? ['--build-only'] : [],
+  nodeOfNpm = process.execPath,
+  ...system
+} = {}) =>
   spawnSync(process.execPath, ['--require', './mocks.cjs', 'services/lab/install.cjs', ...args], {
     cwd: clone,
     encoding: 'utf8',
@@ -115,11 +142,59 @@ it.each<[string, () => void]>([
   expect(readOwnNode()).toBe(pinned);
 });
 
+const didNothing = { status: 0, stderr: '' };
+
+it('installs the tools for npm test but not for npm start, and leaves the files of a running cluster in place', () => {
+  remove('node_modules');
+  install();
+  expect([has('a'), has('@tools')]).toEqual([true, false]);
+  write('node_modules/a/in-use', '');
+  expect(install({ script: 'test' })).toMatchObject({ status: 0, stderr: expect.stringContaining('npm ci') });
+  expect([install({ script: 'lint' }), install()]).toMatchObject([didNothing, didNothing]);
+  expect([has('a/in-use'), has('@tools/lint'), has('.staging-lockstep')]).toEqual([true, true, false]);
+});
+
+it('keeps the tools, but no old file, when npm start updates the packages', () => {
+  write('node_modules/@tools/lint/old', '');
+  write('node_modules/a/package.json', { version: '0.9.0' });
+  install();
+  expect([has('@tools/lint/package.json'), has('@tools/lint/old')]).toEqual([true, false]);
+});
+
+it('still starts after the download of the tools has failed', () => {
+  write('npm-cli.js', 'require("fs").rmSync("node_modules", { recursive: true, force: true }); process.exit(1);');
+  expect([install({ script: 'test' }), install()]).toMatchObject([{ status: 78 }, didNothing]);
+});
+
+const beforeMovingPackage = (code: string): void =>
+  appendFileSync(
+    join(clone, 'mocks.cjs'),
+    `const { renameSync } = fs;
+    fs.renameSync = (from, to) => { if (from.includes('.staging')) { ${code} } renameSync(from, to); };`,
+  );
+
+it('copies the packages if it cannot rename them', () => {
+  beforeMovingPackage("throw Object.assign(new Error('in use'), { code: 'EPERM' });");
+  expect([install({ script: 'test' }), install({ script: 'test' })]).toMatchObject([{ status: 0 }, didNothing]);
+  expect(has('@tools/lint/package.json')).toBe(true);
+});
+
+it('installs again if it was interrupted while it moved the packages', () => {
+  beforeMovingPackage("if (process.env.npm_lifecycle_event === 'test') process.exit(130);");
+  expect(install({ script: 'test' }).status).toBe(130);
+  expect(install()).toMatchObject({ status: 0, stderr: expect.stringContaining('did not finish') });
+});
+
+it('names a lockfile that it cannot read', () => {
+  write('package-lock.json', '<<<<<<< HEAD');
+  expect(install()).toMatchObject({ status: 78, stderr: expect.stringMatching(/^.*package-lock.json.*JSON\n$/) });
+});
+
 it('stops the script if npm fails, does not guess the cause, and keeps Node', () => {
   remove('node_modules/a');
   write(
     'npm-cli.js',
-    'require("fs").rmSync("node_modules", { recursive: true }); console.error("npm error code ENOSPC"); process.exit(1);',
+    'require("fs").rmSync("node_modules", { recursive: true, force: true }); console.error("npm error code ENOSPC"); process.exit(1);',
   );
   const { status, stderr } = install();
   expect([status, stderr]).toEqual([78, expect.stringMatching(/ENOSPC\nThe installation failed/)]);
@@ -230,10 +305,10 @@ it.each([
 });
 
 it('accepts what npm has installed for this checkout', () => {
-  cpSync('package-lock.json', join(clone, 'package-lock.json'));
+  for (const name of ['package.json', 'package-lock.json']) cpSync(name, join(clone, name));
   const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
   for (const folder of Object.keys(packages).filter((each) => existsSync(`${each}/package.json`)))
     write(`${folder}/package.json`, readFileSync(`${folder}/package.json`, 'utf8'));
   cpSync('node_modules/.package-lock.json', join(clone, 'node_modules/.package-lock.json'));
-  expect(install()).toMatchObject({ status: 0, stderr: '' });
+  expect([install(), install({ script: 'test' })]).toMatchObject([didNothing, didNothing]);
 });
