@@ -99,12 +99,13 @@ function findProblem(project) {
 function planInstallation() {
   const all = { manifest: readProjectFile('package.json'), lockfile: readProjectFile('package-lock.json') };
   const build = selectBuildPackages(all);
-  const reason = findProblem(isBuildOnly ? build : all);
+  const buildProblem = findProblem(build);
+  const reason = isBuildOnly ? buildProblem : buildProblem || findProblem(all);
   if (reason === undefined) return undefined;
   const extras = listFolders(all).filter(
     (folder) => !(folder in build.lockfile.packages) && fs.existsSync(path.join(root, folder)),
   );
-  if (extras.length === 0 && findProblem(build) === undefined)
+  if (extras.length === 0 && buildProblem === undefined)
     return { project: all, reason: 'this command uses the tools for development', isAddition: true };
   const hasTools = Object.keys(all.manifest.devDependencies).some((name) => extras.includes(`node_modules/${name}`));
   return { project: isBuildOnly && !hasTools ? build : all, reason };

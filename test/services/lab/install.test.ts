@@ -67,7 +67,7 @@ beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), 'lockstep install-'));
   publishNode(pinned);
   write('package.json', manifest);
-  write('package-lock.json', { packages: { '': {}, ...needed, ...tools, ...foreign } });
+  write('package-lock.json', { packages: { '': {}, ...tools, ...needed, ...foreign } });
   write('node_modules/.package-lock.json', { packages: needed });
   write('node_modules/a/package.json', { version: 'v1.0.0' });
   // A mock of Node is a file that contains its version, or else the error with which it fails.
@@ -159,6 +159,12 @@ it('keeps the tools, but no old file, when npm start updates the packages', () =
   write('node_modules/a/package.json', { version: '0.9.0' });
   install();
   expect([has('@tools/lint/package.json'), has('@tools/lint/old')]).toEqual([true, false]);
+});
+
+it('names the package that was lost, not a tool that was never installed', () => {
+  remove('node_modules/a');
+  expect(install({ script: 'test' }).stderr).toContain('node_modules/a is missing');
+  expect([has('a'), has('@tools/lint')]).toEqual([true, true]);
 });
 
 it('still starts after the download of the tools has failed', () => {
