@@ -84,6 +84,7 @@ it.each(cases)(
   async (source, node, npm) => {
     const { folder, run } = await install(source, node, npm);
     expect(existsSync(join(folder, 'node_modules/lockstep/dist/page/index.html'))).toBe(true);
+    expect(existsSync(join(folder, 'node_modules/vite'))).toBe(false);
     const demo = await run('npx', '--no', 'lockstep', 'demo', '--json');
     expect(JSON.parse(demo.stdout)).toMatchObject({
       ok: true,
@@ -194,9 +195,16 @@ it.each([
     writeFileSync(settings, `${existsSync(usual) ? readFileSync(usual, 'utf8') : ''}\nallow-scripts=esbuild\n`);
     await shellIn(scratch)('git', 'clone', '--depth', '1', `${pathToFileURL(checkout)}`, clone);
     const run = shellIn(clone, [await toolsOf(node, npm)], { npm_config_userconfig: settings });
+    expect((await run('npm', 'start', '--', '--help')).stderr).toContain('they are not installed yet');
+    const files = readdirSync(join(clone, 'node_modules'), { recursive: true, withFileTypes: true }).filter(
+      (entry) => entry.isFile() && !entry.parentPath.includes(join('node_modules', '.cache')),
+    );
+    expect(files.length).toBeLessThanOrEqual(4_500);
     // Node itself loads a golden test, so that test fails on a Node without TypeScript.
     const tested = await run('npm', 'test', '--', 'test/project/lockfile.test.ts', 'logical-time.golden');
-    expect(tested.stderr).toContain('they are not installed yet');
+    expect(tested.stderr).toContain('tools for development');
+    expect((await run('npm', 'start', '--', '--help')).stderr).not.toContain('Installing');
+    expect(existsSync(join(clone, 'node_modules/.bin/vitest'))).toBe(true);
     await run('npm', 'ci');
     expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(node < 24);
     expect((await run('npx', '-c', 'node --version')).stdout).toMatch(/^v24\./);

@@ -73,6 +73,7 @@ describe('a cluster', () => {
     await expect.poll(() => hasEnded || /^\{.*\n/m.test(up.out()), { timeout: 600_000 }).toBe(true);
     expect(up.out(), up.out()).toMatch(/they are not installed yet[\s\S]*\n\{"ok":true/);
     expect(up.out()).not.toContain('EBADENGINE');
+    expect(existsSync(join(root, clone, 'node_modules/vitest'))).toBe(false);
     cluster = JSON.parse(/^\{.*/m.exec(up.out())[0]);
     await expect.poll(async () => (await status()).leaders, polling).toEqual(['tapmi']);
   });

@@ -187,6 +187,9 @@ describe('a new ring election, whose messages have field names of their own', ()
     expect(status, `${command}\n${stdout}${stderr}`).toBe(0);
     return stdout;
   }
+  const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  /** A script starts with the installer, which must not change the node_modules that the clone shares. */
+  const runScript = (name: string): string => runInClone(scripts[name].split(' && ').slice(1).join(' && '));
   const resultOf = (args: string) => JSON.parse(runInClone(`node services/lab/lockstep.cjs ${args} --json`));
 
   beforeAll(() => {
@@ -214,7 +217,7 @@ describe('a new ring election, whose messages have field names of their own', ()
       (text) => text.replace('\n| `timed` |', '\n| `round-trip` | Every id goes round. | n² + n |$&'),
       clone,
     );
-    runInClone('npm run generate');
+    runScript('generate');
   });
 
   it('gets the verdicts of a ring when a node has crashed', () => {
@@ -227,9 +230,5 @@ describe('a new ring election, whose messages have field names of their own', ()
     expect(resultOf('mutants --of round-trip')).toMatchObject({ planted: 1, caught: 1 });
   });
 
-  // `npm test` starts with the installer, which must not change the node_modules that the clone shares.
-  const suites: string = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-    .scripts.test.split(' && ')
-    .at(-1);
-  it.each(['npm run typecheck', suites])('passes %s', (command) => void runInClone(command), 15 * minutes);
+  it.each(['typecheck', 'test'])('passes npm run %s', (name) => void runScript(name), 15 * minutes);
 });
