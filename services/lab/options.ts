@@ -52,7 +52,10 @@ function durationError(text: string, allowed: string): InvalidArgumentError {
 }
 
 export function parseDelayOption(text: string): Delay {
-  const value = matchName(text, ['none']) === undefined ? parseDelay(text) : constantDelay(none);
+  const value =
+    matchName(text, ['none']) === undefined
+      ? (parseDelay(text) ?? parseDelay(`constant:${text}`))
+      : constantDelay(none);
   if (value === undefined) {
     throw durationError(text.split(':').find((part) => part.includes(',')) ?? '', `none, ${delayExamples}`);
   }

@@ -29,9 +29,9 @@ const integer = (min: number, max: number) => decimal(min, max).pipe(z.int());
 const duration = (min: number, max: number) => decimal(min, max).transform((ms): Duration => milliseconds(ms));
 const rate = (min: number, max: number) => decimal(min, max).transform((rate): Ppm => ppm(rate));
 
-/** A link delay; `null` means no added delay. */
+/** A link delay; `null` means no added delay. A plain duration is a constant delay. */
 const delay = z.string().transform((text, context): Delay | null => {
-  const parsed = text.toLowerCase() === 'none' ? null : parseDelay(text);
+  const parsed = text.toLowerCase() === 'none' ? null : (parseDelay(text) ?? parseDelay(`constant:${text}`));
   if (parsed === undefined) context.addIssue('invalid delay');
   return parsed ?? null;
 });
@@ -181,7 +181,7 @@ export const variables = {
   PING_MS: { type: integer(10, 60_000).prefault('500'), allowed: 'milliseconds, 10 to 60000' },
   LINK_DELAY: {
     type: delay.prefault('uniform:2ms:8ms'),
-    allowed: `none, ${delayExamples}, with any durations`,
+    allowed: `10ms (a constant delay), none, ${delayExamples}, with any durations`,
   },
   LINK_LOSS: { type: decimal(0, 1).prefault('0'), allowed: 'a probability, 0 to 1' },
   LINKS: {

@@ -191,6 +191,11 @@ describe('a valid configuration', () => {
   });
 
   it('has no link rules with LINK_DELAY=none', () => expect(config({ LINK_DELAY: 'none' }).rules).toEqual([]));
+  it.each(['50ms', '0.05s', '50MS'])('reads LINK_DELAY=%s as a constant delay', (LINK_DELAY) =>
+    expect(config({ LINK_DELAY }).rules).toEqual([
+      { does: 'delay', delay: { distribution: 'constant', value: 50_000 } },
+    ]),
+  );
   it('treats an empty variable as unset', () => expect(config({ LINK_DELAY: '', SEED: '' }).rules).toHaveLength(1));
   it('ignores a Windows line ending', () => expect(config({ CLOCK: 'cristian\r' }).node.clock).toBe('cristian'));
   it('creates the state directory if its parent exists', () =>
@@ -246,6 +251,8 @@ describe('an invalid configuration', () => {
     ['MUTEX_TREE', 'oak', /MUTEX_TREE=oak .* star, binary or line/],
     ['FENCING', '1', /FENCING=1 .* on or off/],
     ['LINK_DELAY', 'uniform:8ms:2ms', /LINK_DELAY=uniform:8ms:2ms .* none, constant:10ms/],
+    ['LINK_DELAY', '-5ms', /LINK_DELAY=-5ms/],
+    ['LINK_DELAY', '2ms:8ms', /LINK_DELAY=2ms:8ms/],
     ['LINK_DELAY', '5', /LINK_DELAY=5/],
     ['LINK_LOSS', '1.1', /LINK_LOSS=1.1 .* 0 to 1/],
     ['LINKS', 'delay kmc/nobody constant:5ms', /LINKS=.* is invalid: there is no node nobody/],
