@@ -106,6 +106,10 @@ describe('one image', () => {
 describe('lockstep compose', () => {
   const env = readFileSync(new URL('../../ten.env', import.meta.url), 'utf8');
 
+  test('ten.env can be appended to a file that has no final newline', () => {
+    expect(`CONSOLE_PORT=18080${env}`.split('\n')[0]).toBe('CONSOLE_PORT=18080');
+  });
+
   test('generates the committed file, and the CLUSTER of the profile `ten`', () => {
     expect(generateComposeFile(text, { members: 5, spare: 5 })).toBe(text);
     expect(env).toContain(`\nCLUSTER=${formatClusterVariable(clusterOf(10))}\n`);
