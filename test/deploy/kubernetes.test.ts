@@ -86,7 +86,12 @@ describe('monitoring', () => {
         entrypoint,
         command: command.map((word) => word.replace(/\$\{\w+:-([\w-]+)\}/, '$1')),
         // Only Compose mixes Grafana's log with the nodes' lines.
-        environment: { ...environment, GF_LOG_MODE: undefined },
+        environment: {
+          ...environment,
+          GF_LOG_MODE: undefined,
+          GF_LOG_FILE_MAX_SIZE_SHIFT: undefined,
+          GF_LOG_FILE_MAX_DAYS: undefined,
+        },
       });
       expect(services.key.command.at(-1)).toContain(initContainers[0].command.join(' ').replace(/^bash -c /, ''));
     },

@@ -244,6 +244,12 @@ describe('provisioning', () => {
     });
   });
 
+  test("has room for several of Grafana's log files", () => {
+    const { tmpfs, environment } = services.grafana;
+    const [, mebibytes] = /\/var\/log\/grafana:size=(\d+)m/.exec(tmpfs.join(' '));
+    expect((Number(mebibytes) * 2 ** 20) / 2 ** environment.GF_LOG_FILE_MAX_SIZE_SHIFT).toBeGreaterThanOrEqual(4);
+  });
+
   test.each(['alerting', 'dashboards', 'datasources', 'plugins'])(
     'has the folder %s, with only files that Grafana reads without a warning',
     (name) => {
