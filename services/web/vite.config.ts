@@ -20,13 +20,20 @@ const allExercises = { ...exercises, ...calculations };
 const policy =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; frame-src 'self'; base-uri 'none'";
 
-/** Makes `site.tsx` the entry point, adds the policy, and removes the mention of the console's API. */
+/** A browser runs no module from a file, or with a wrong content type. `site.tsx` removes this text. */
+const loadingText =
+  '<p class="waiting not-started">Lockstep has not started yet. If this text stays, open the site through a web server, not as a file. The server must send .js files with the type text/javascript.</p>';
+
+/** Makes `site.tsx` the entry point, adds the policy and `loadingText`, and removes the mention of the console's API. */
 const site: Plugin = {
   name: 'site',
   transformIndexHtml: {
     order: 'pre',
     handler: (html) => ({
-      html: html.replace('/main.tsx', '/site.tsx').replace(/ The same data is at .*?(?=<)/, ''),
+      html: html
+        .replace('/main.tsx', '/site.tsx')
+        .replace('<div id="app">', `$&${loadingText}`)
+        .replace(/ The same data is at .*?(?=<)/, ''),
       tags: [
         { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: policy }, injectTo: 'head-prepend' },
       ],

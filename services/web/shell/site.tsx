@@ -7,4 +7,5 @@ import { workerStarted } from '../data/simulation/opening.ts';
 import '../styles/all.css';
 import { start } from './start-simulation.tsx';
 
+document.querySelector('.not-started')?.remove();
 void workerStarted.then(() => start(document.getElementById('app') as HTMLElement));

@@ -1,9 +1,10 @@
-/** What the web UI does in an old browser and on a Mac. */
+/** What the web UI does in an old browser, without a suitable web server, and on a Mac. */
+import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startChromium } from '../../helpers/browser/chromium.ts';
 import { type SimulatedLab, startSimulated } from '../../helpers/browser/simulated.ts';
-import { type Site, serveSite } from '../../helpers/browser/site.ts';
+import { folder, type Site, serveSite } from '../../helpers/browser/site.ts';
 
 let site: Site;
 let lab: SimulatedLab;
@@ -36,6 +37,25 @@ it.each([
   expect(await page.locator('body > *').filter({ visible: true }).allTextContents()).toEqual([
     'This browser is too old for Lockstep. Please use Chrome or Edge 117, Firefox 125, Safari 17.4, or a newer version.',
   ]);
+});
+
+it('the static site says what it needs if its scripts do not run', async () => {
+  const page = await newPage('');
+  const advice = page.getByText(/web server.*text\/javascript/);
+  await page.goto(pathToFileURL(`${folder}/index.html`).href);
+  await advice.waitFor();
+  await page.route(/\.js$/, async (route) =>
+    route.fulfill({ response: await route.fetch(), contentType: 'text/plain' }),
+  );
+  await page.goto(site.url);
+  await advice.waitFor();
+});
+
+it('the static site removes that advice when it starts', async () => {
+  const page = await newPage('');
+  await page.goto(site.url);
+  await page.getByRole('button', { name: 'Kill the leader' }).waitFor();
+  expect(await page.getByText('text/javascript').count()).toBe(0);
 });
 
 it('names the keys of a Mac', async () => {
