@@ -7,7 +7,7 @@ import { gzipSync, Inflate, strFromU8 } from 'fflate';
 /** Its message is a clause that names the cause. */
 export class Refusal extends Error {}
 
-export const zipLimits = { files: 200, mebibytes: 16 } as const;
+const zipLimits = { files: 200, mebibytes: 16 } as const;
 const maxBytes = zipLimits.mebibytes * 2 ** 20;
 
 const [localSignature, directorySignature, endSignature] = [0x04034b50, 0x02014b50, 0x06054b50];
