@@ -11,6 +11,7 @@ import { countDecimals, dayUs, fitsPage, formatClock, formatTwelveHourClock } fr
 import { inBothWordings, withTypedDate } from './lines.ts';
 import { type BerkeleyQuestion, type Clock, readBerkeley } from './reader/berkeley.ts';
 import { readQuestion } from './reader/index.ts';
+import { restateBerkeley } from './sentences/readings.ts';
 import type { Answer, Exercise } from './types.ts';
 import { formatMean, type Units, unitsOf } from './units.ts';
 
@@ -67,6 +68,7 @@ export const berkeley: Exercise = {
     return {
       input,
       remarks,
+      readings: restateBerkeley(question),
       given: [
         ...clocks.map((clock, i) => [i === 0 ? `${clock.name} (master)` : clock.name, clock.text] as const),
         ...(limit === undefined ? [] : [['Limit', describeLimit(limit, units)] as const]),

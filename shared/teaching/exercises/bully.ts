@@ -1,12 +1,12 @@
 /** The Bully election. */
 
 import { decodeReason } from '../../core/reasons.ts';
-import { formatAll } from '../../core/text/plural.ts';
+import { formatAll, pluralise } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { formatBullySheet } from '../../simulation/scenario/catalog/election/sheet.ts';
 import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
 import type { Run } from '../../simulation/scenario/scenario.ts';
-import { deliveriesOf, eventsOf } from './cluster.ts';
+import { deliveriesOf, eventsOf, messageEventsOf } from './cluster.ts';
 import {
   addDelay,
   countRunning,
@@ -26,6 +26,7 @@ import { describeIds, processNamer } from './processes.ts';
 import { readBully } from './reader/election.ts';
 import { readQuestion } from './reader/index.ts';
 import { addRecoveries, formatAnswers, formatRecovery, splitRun } from './recovery.ts';
+import { restateElection } from './sentences/readings.ts';
 import type { Answer, Exercise } from './types.ts';
 
 const title = 'The Bully election';
@@ -44,6 +45,7 @@ export const bully: Exercise = {
     return {
       input,
       remarks,
+      readings: restateElection(question),
       given: [
         ['Processes', describeIds(election)],
         ...describeElection(election),
@@ -66,7 +68,12 @@ function answerOf(election: Election, run: Run): Answer | undefined {
     outcome && {
       summary: summaryOf(election, outcome),
       ...inBothWordings((wording) => linesOf(election, outcome, run, wording)),
-      working: [...explainCrash(election, outcome), ...workingOf(election, outcome), ...formatCases(election)],
+      working: [
+        ...explainCrash(election, outcome),
+        ...workingOf(election, outcome),
+        ...formatCases(election),
+        ...formatLowerOnly([outcome]),
+      ],
       result: resultOf(election, outcome),
       diagram: { ...diagramOf(election, outcome), prefersGroups: true },
     }
@@ -104,6 +111,7 @@ function answerWithRecoveries(election: Election, run: Run): Answer | undefined 
         '',
       ]),
       `Delivered in all elections: ${formatTotal(parts.map(({ outcome }) => outcome.total))}`,
+      ...formatLowerOnly(parts.map(({ outcome }) => outcome)),
     ],
     result: { ...resultOf(election, whole), elections: parts.map(({ outcome }) => resultOf(election, outcome)) },
     diagram: {
@@ -122,19 +130,30 @@ function linesOf(election: Election, outcome: Outcome, run: Run, wording: SheetW
   const [{ down, crashing, initiators }, nameOf] = [election, processNamer(election)];
   if (crashing.length === 0) return formatBullySheet(run, nameOf, wording);
   const crash = outcome.history.findLastIndex(({ kind }) => kind === 'node.stopped');
-  const [first, second] = [outcome.history.slice(0, crash), outcome.history.slice(crash)];
-  const answers = formatAnswers(outcome, nameOf);
-  const before = formatAnswers({ ...outcome, history: first }, nameOf).length;
+  const second = outcome.history.slice(crash);
+  const lost = listLostAnswers(outcome);
+  const isLost = (event: Outcome['history'][number]): boolean =>
+    event.kind === 'message.sent' && lost.some(({ node, to }) => node === event.to && to === event.node);
+  const formatPart = (history: Outcome['history']): readonly string[] =>
+    formatAnswers({ ...outcome, history: history.filter((event) => !isLost(event)) }, nameOf);
+  const [answers, before] = [formatPart(outcome.history), formatPart(outcome.history.slice(0, crash)).length];
   return [
     ...down.map((id) => `Process ${nameOf(id)} is crashed`),
     ...initiators.map((id) => `Process ${nameOf(id)} is initiating the election`),
     ...answers.slice(0, before),
     ...crashing.map((id) => `Process ${nameOf(id)} is crashed`),
+    ...lost.map(
+      ({ node, to }) => `Message from process ${nameOf(node)} to ${nameOf(to)} is OK, but ${nameOf(to)} is crashed`,
+    ),
     ...listRestarts(second).map((id) => `Process ${nameOf(id)} is initiating the election`),
     ...answers.slice(before),
     `Process ${nameOf(outcome.winner)} ${wording.coordinator}`,
   ];
 }
+
+/** The answers to a process that has crashed since it asked. */
+const listLostAnswers = ({ history }: Outcome) =>
+  eventsOf(messageEventsOf(history, ['bully.ok']), 'message.unanswered');
 
 /** The processes that start again because no COORDINATOR has come. */
 const listRestarts = (history: Outcome['history']): readonly number[] =>
@@ -152,6 +171,15 @@ function explainCrash(election: Election, { history }: Outcome): readonly string
       ? 'A higher process is still running, so the election goes on.'
       : `No COORDINATOR arrives, so ${formatAll(waiting.map(nameOf))} ${waiting.length === 1 ? 'starts' : 'start'} again after a timeout. The counts include both elections.`,
   ];
+}
+
+/** In some courses the winner sends no COORDINATOR to the higher processes, which it has found to be crashed. */
+function formatLowerOnly(outcomes: readonly Outcome[]): readonly string[] {
+  const sent = outcomes.flatMap(({ history }) => eventsOf(messageEventsOf(history, kinds), 'message.sent'));
+  const upwards = sent.filter(({ message, node, to }) => message.kind === 'bully.coordinator' && to > node).length;
+  if (upwards === 0) return [];
+  const rest = pluralise(sent.length - upwards, 'message is', 'messages are');
+  return [`If the winner tells only the lower processes, ${sent.length} - ${upwards} = ${rest} sent in all.`];
 }
 
 function formatCases(election: Election): readonly string[] {
@@ -175,13 +203,15 @@ function workingOf(election: Election, outcome: Outcome): readonly string[] {
     .filter((id) => askers.includes(id))
     .map(nameOf)
     .join(', ');
+  const lost = listLostAnswers(outcome).length;
+  const exception = lost === 0 ? '' : `, but ${pluralise(lost, 'goes', 'go')} to a crashed process`;
   const rows = [
     [
       'ELECTION',
       formatSum(perProcess(askers)),
       askers.length === 0 ? 'no higher process is running' : `from ${askerIds} to every higher running process`,
     ],
-    ['OK', formatSum(perProcess(asked)), 'one answer to each ELECTION'],
+    ['OK', formatSum(perProcess(asked)), `one answer to each ELECTION${exception}`],
     ['COORDINATOR', `${counts['bully.coordinator']}`, `from ${winner} to the other running processes`],
   ];
   const table = formatTable(rows, { leftColumns: 3 });

@@ -31,8 +31,10 @@ import { baseScenario, eventsOf, limitOffset, maxRealOffset, messageEventsOf, ne
 import type { Flag } from './fields.ts';
 import { countDecimals, dayUs, describeOffset, formatClock, formatTwelveHourClock, halfDay } from './format.ts';
 import { inBothWordings, withTypedDate } from './lines.ts';
+import { splitMinDelays } from './min-delays.ts';
 import type { Exchange, GivenTimes } from './reader/cristian.ts';
 import type { Reading } from './reader/form.ts';
+import { restateTimes } from './sentences/readings.ts';
 import type { Answer, Task } from './types.ts';
 import { unitsOf } from './units.ts';
 
@@ -66,6 +68,7 @@ export function prepareQuestion(
   return {
     input,
     remarks,
+    readings: restateTimes(question),
     given: labels.flatMap(([flag, label]) => {
       const text = input[flag];
       return text === undefined ? [] : [[label, text.replaceAll(/, ?/g, ', ')] as const];
@@ -76,18 +79,9 @@ export function prepareQuestion(
   };
 }
 
-/**
- * The algorithm knows one minimum delay. Two different ones give the accuracy of their mean, and move the estimate by
- * half their difference.
- */
-function splitMinDelays({ minDelays: [request, reply] = [none, none] }: GivenTimes) {
-  const mean = microseconds(Math.floor((request + reply) / 2));
-  return { mean, shift: minus(mean, request) };
-}
-
 function scenarioOf(question: GivenTimes, title: string, isRealTime: boolean): Scenario {
   const clients = clientsOf(question);
-  const { mean: minDelay, shift } = splitMinDelays(question);
+  const { mean: minDelay, shift } = splitMinDelays(question.minDelays);
   const requestDelayOf = ({ roundTrip }: Exchange): Duration =>
     microseconds(Math.min(roundTrip, half(roundTrip) - shift));
   const replyDelayOf = (exchange: Exchange): Duration => minus(exchange.roundTrip, requestDelayOf(exchange));
@@ -165,7 +159,7 @@ function outcomeOf(question: GivenTimes, { id, name, exchanges }: Client, run: R
   if (read === undefined || compared === undefined || chosen === undefined || rows.length < exchanges.length)
     return undefined;
   const { sample, serverUs } = chosen;
-  const newUs = sample.clockUs + read.by + (serverUs - sample.server) + splitMinDelays(question).shift;
+  const newUs = sample.clockUs + read.by + (serverUs - sample.server) + splitMinDelays(question.minDelays).shift;
   return { id, name, exchanges, rows, chosen, newUs, accuracy: compared.minRttError - roundingUs };
 }
 
@@ -228,7 +222,7 @@ function answerOf(question: GivenTimes, run: Run): Answer | undefined {
   const { names, hasServerTime, isPlain } = question;
   const summary = names === undefined ? summaryOf(question, first) : summaryOfClients(question, outcomes);
   // The lab sheet's lines have dates and seconds, and always add half the round trip.
-  const fitsSheet = hasServerTime && !isPlain && splitMinDelays(question).shift === 0;
+  const fitsSheet = hasServerTime && !isPlain && splitMinDelays(question.minDelays).shift === 0;
   const listEach = (heading: (name: string) => string, write: (outcome: Outcome) => readonly string[]) =>
     outcomes.length === 1
       ? write(first)

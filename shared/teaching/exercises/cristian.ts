@@ -17,6 +17,7 @@ import { describeOffset, formatClock, formatLength, formatSigned } from './forma
 import { inBothWordings } from './lines.ts';
 import { readCristian } from './reader/cristian.ts';
 import { readQuestion } from './reader/index.ts';
+import { restateOffsets } from './sentences/readings.ts';
 import type { Answer, Exercise } from './types.ts';
 
 const title = "Cristian's algorithm";
@@ -45,6 +46,7 @@ export const cristian: Exercise = {
     return {
       input,
       remarks,
+      readings: restateOffsets(question),
       given: [
         ...clients.map(({ name, offset }) => [name, describeStart(offset)] as const),
         ['Network', 'a message takes 5 to 25 ms'],

@@ -8,6 +8,7 @@ import { type Flag, fieldOf } from './fields.ts';
 import { formatLength } from './format.ts';
 import { type DriftQuestion, type Rate, readDrift } from './reader/drift.ts';
 import { readQuestion } from './reader/index.ts';
+import { restateDrift } from './sentences/readings.ts';
 import type { Calculation, Solution } from './types.ts';
 
 /** Removes the error of floating-point arithmetic. */
@@ -116,6 +117,7 @@ export const drift: Calculation = {
     return {
       input,
       remarks,
+      readings: restateDrift(question, formatRate),
       given: Object.entries(input).map(([flag, text]) => [fieldOf('drift', flag as Flag).label, text]),
       summary,
       lines: summary,

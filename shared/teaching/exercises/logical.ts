@@ -14,6 +14,7 @@ import type { LogicalEvent } from './reader/events.ts';
 import { InputError, type Reading } from './reader/form.ts';
 import { readQuestion } from './reader/index.ts';
 import { type LogicalQuestion, listEvents, readLogical } from './reader/logical.ts';
+import { restateLogical } from './sentences/readings.ts';
 import type { Calculation, Solution } from './types.ts';
 import { type Comparison, compareVectors, formatVector } from './vector-comparison.ts';
 
@@ -109,6 +110,7 @@ export const logical: Calculation = {
     return {
       input,
       remarks,
+      readings: restateLogical(question),
       given: describeInput(question, input),
       summary: [...answers, totalOrder, ...timestamps],
       lines: [...timestamps, totalOrder, ...answers],
@@ -142,6 +144,7 @@ function solveVectors({ question, input, remarks }: Reading<LogicalQuestion>): S
   return {
     input,
     remarks,
+    readings: restateLogical(question),
     given: groups.map((vectors) => ['Vectors', vectors.map(formatVector).join(', ')]),
     summary: answers,
     lines: answers,

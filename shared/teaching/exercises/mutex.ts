@@ -2,6 +2,7 @@
 
 import { type BuiltInLock, kindsOf, lockNames, locks } from '../../algorithms/locks/index.ts';
 import { quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
+import { pathBetween, type TreeShape } from '../../algorithms/locks/raymond/trees.ts';
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
@@ -15,6 +16,8 @@ import { formatLength, formatTotal, messageName } from './format.ts';
 import { describeIds, idToJson, type Namer, processNamer } from './processes.ts';
 import { readQuestion } from './reader/index.ts';
 import { type MutexQuestion, readMutex } from './reader/mutex.ts';
+import { restateMutex } from './sentences/readings.ts';
+import type { RemarkDetail } from './sentences/remarks.ts';
 import type { Answer, Exercise } from './types.ts';
 
 const title = 'Mutual exclusion';
@@ -54,12 +57,15 @@ export const mutex: Exercise = {
     const realSpan = milliseconds((250 + 2 * gapMs) * requesters.length + 40 * ids.length + 3_000);
     // The heartbeats of many processes are most of the simulator's work, so the run ends soon after the last turn.
     const simulatedSpan = milliseconds(
-      100 + turnMs(algorithm) * requesters.length + (algorithm === 'token-ring' ? 40 * ids.length : 200),
+      100 +
+        turnMs(algorithm) * requesters.length +
+        (algorithm === 'token-ring' || question.isLine ? 40 * ids.length : 200),
     );
     const when = gapMs === 0 ? 'at the same time' : `${gapMs} ms apart`;
     return {
       input,
-      remarks,
+      remarks: [...remarks, ...listAssumptions(question).map((each) => ({ flag: 'algorithm' as const, ...each }))],
+      readings: restateMutex(question),
       given: [
         ['Algorithm', `${locks[algorithm].title}: ${locks[algorithm].idea}`],
         ['Processes', describeIds(question)],
@@ -70,7 +76,11 @@ export const mutex: Exercise = {
         ...baseScenario('mutex', title),
         nodes: ids.map(processNode),
         election: { begins: 'when-told' },
-        mutex: { algorithm, workload: { think: 'off', shortest: holdTime, longest: holdTime } },
+        mutex: {
+          algorithm,
+          tree: treeOf(question),
+          workload: { think: 'off', shortest: holdTime, longest: holdTime },
+        },
         timeline: inOrder.map((id, i) => ({
           at: sum(requestsAt, milliseconds(i * gapMs)),
           verb: 'enter',
@@ -87,6 +97,38 @@ export const mutex: Exercise = {
     };
   },
 };
+
+const treeOf = ({ isLine }: MutexQuestion): TreeShape => (isLine ? 'line' : 'binary');
+const gridWidthOf = (ids: readonly NodeId[]): number => Math.ceil(Math.sqrt(ids.length));
+
+/** What decides the answer, although no field gives it. The highest process is the first leader. */
+function listAssumptions(question: MutexQuestion): readonly RemarkDetail[] {
+  const [{ algorithm, ids, isLine }, nameOf] = [question, processNamer(question)];
+  const name = nameOf(Math.max(...ids));
+  switch (algorithm) {
+    case 'token-ring':
+      return [{ kind: 'token-ring', names: ids.map(nameOf) }];
+    case 'suzuki-kasami':
+      return [{ kind: 'token', name }];
+    case 'raymond': {
+      const edges = ids.slice(1).map((id) =>
+        pathBetween(treeOf(question), ids, ids[0] ?? id, id)
+          .slice(-2)
+          .map(nameOf),
+      );
+      return [
+        { kind: 'tree', isLine, edges },
+        { kind: 'token', name },
+      ];
+    }
+    case 'maekawa':
+      return [{ kind: 'grid', width: gridWidthOf(ids) }];
+    case 'roucairol-carvalho':
+      return [{ kind: 'permissions' }];
+    default:
+      return locks[algorithm].basis === 'coordinator' ? [{ kind: 'coordinator', name }] : [];
+  }
+}
 
 /** A node reads the student's timestamp from its Lamport clock when it is told to request. */
 const withTimestamps = (protocol: Protocol<Node>, timestamps: ReadonlyMap<NodeId, number>): Protocol<Node> => ({
@@ -146,7 +188,7 @@ function explainTimestamps(
 /** Maekawa's grid, and the quorum of each requester in it. Other locks have neither. */
 function explainQuorums({ algorithm, ids, requesters }: MutexQuestion, nameOf: Namer) {
   if (algorithm !== 'maekawa') return { grid: [], quorums: [] };
-  const [all, width] = [quorumsOf('grid', ids), Math.ceil(Math.sqrt(ids.length))];
+  const [all, width] = [quorumsOf('grid', ids), gridWidthOf(ids)];
   const rows = ids.flatMap((_, i) => (i % width === 0 ? [ids.slice(i, i + width).map(nameOf)] : []));
   return {
     grid: ["A process's quorum is its row and its column of this grid:", ...formatTable(rows).map((row) => `  ${row}`)],
@@ -191,6 +233,7 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
     .replace(`process ${ids.length}`, `process ${nameOf(Math.max(...ids))}`);
   const stamps = turns.map(({ requested }) => `(${requested.timestamp}, ${nameOf(requested.node)})`).join(' < ');
   const total = counts.reduce((all, [, count]) => all + count, 0);
+  const token = algorithm === 'token-ring' ? locateToken(turns, deliveriesOf(events, 'token-ring.token'), nameOf) : [];
   const { grid, quorums } = explainQuorums(question, nameOf);
   return {
     summary: [
@@ -200,6 +243,7 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
         .join(', then ')}.`,
       `${pluralise(total, 'message is', 'messages are')} delivered.`,
       ...quorums,
+      ...token,
     ],
     lines: formatMutexSheet(run, nameOf),
     working: [
@@ -207,13 +251,7 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
       ...(timestamps === undefined ? [] : explainTimestamps(turns, timestamps, run, nameOf)),
       ...grid,
       ...quorums,
-      ...(algorithm === 'token-ring'
-        ? locateToken(
-            turns,
-            kindsOf(algorithm).flatMap((kind) => deliveriesOf(events, kind)),
-            nameOf,
-          )
-        : []),
+      ...token,
       `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${cost}.`,
       ...formatTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
       `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,

@@ -14,6 +14,7 @@ import { InputError } from './reader/form.ts';
 import { readQuestion } from './reader/index.ts';
 import { type NtpQuestion, readNtp, type Times } from './reader/ntp.ts';
 import { ntpOrder } from './sentences/mistakes.ts';
+import { restateNtp } from './sentences/readings.ts';
 import type { Calculation } from './types.ts';
 
 interface Estimate {
@@ -104,6 +105,7 @@ export const ntp: Calculation = {
     return {
       input,
       remarks,
+      readings: restateNtp(question, (value) => withoutBrackets(format.time(value))),
       given: isTable
         ? texts.map((row, i) => [`Exchange ${i + 1}`, row.join(', ')])
         : labels.map((label, i) => [label, texts[0]?.[i] ?? '']),

@@ -16,6 +16,8 @@ export const processNamer = ({ areLetters }: Pick<Processes, 'areLetters'>): Nam
 export const idToJson = (processes: Processes, id: NodeId): string | number =>
   processes.areLetters ? processNamer(processes)(id) : id;
 
+export const ascending = (ids: readonly NodeId[]): readonly NodeId[] => ids.toSorted((a, b) => a - b);
+
 export const isRange = (ids: readonly number[]): boolean => ids.every((id, i) => id === (ids[0] ?? 0) + i);
 
 /** The text that is read as these processes. */

@@ -51,7 +51,11 @@ export const writeInput = ({ exercise, given, remarks }: Omit<WorkedAnswer, 'sec
   '<h2>Input</h2>',
   writeGiven(given),
   ...remarks.map((remark) =>
-    tag('p', `${fieldOf(exercise, remark.flag).label}: ${describeRemark(remark, labelVoice(exercise))}`, 'note'),
+    tag(
+      'p',
+      `${fieldOf(exercise, remark.flag).label}: ${describeRemark(remark, labelVoice(exercise), 'report')}`,
+      'note',
+    ),
   ),
 ];
 

@@ -29,6 +29,7 @@ import { type Namer, processNamer } from './processes.ts';
 import { readRing, ringAlgorithms } from './reader/election.ts';
 import { readQuestion } from './reader/index.ts';
 import { formatPhases, listPhases } from './ring-phases.ts';
+import { restateElection } from './sentences/readings.ts';
 import type { Exercise, Message } from './types.ts';
 
 const title = 'The ring election';
@@ -84,6 +85,7 @@ export const ring: Exercise = {
     return {
       input,
       remarks,
+      readings: restateElection(question),
       given: [
         ...(input.algorithm === undefined ? [] : [['Algorithm', description] as const]),
         ['Ring', [...names, names[0]].join(' -> ')],

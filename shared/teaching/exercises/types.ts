@@ -10,6 +10,7 @@ import type { StepDiagram } from '../../simulation/diagram/types.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
 import type { AnyExerciseName, Input } from './fields.ts';
 import type { Mistake } from './sentences/mistakes.ts';
+import type { Readings } from './sentences/readings.ts';
 import type { Remark } from './sentences/remarks.ts';
 
 export interface ExerciseDescription {
@@ -31,7 +32,7 @@ export interface Calculation extends ExerciseDescription {
 }
 
 /** The input of an exercise and its answer. */
-export interface Solution extends Pick<Task, 'input' | 'remarks' | 'given'>, Omit<Answer, 'diagram'> {
+export interface Solution extends Pick<Task, 'input' | 'remarks' | 'readings' | 'given'>, Omit<Answer, 'diagram'> {
   /** A question without events has none. */
   readonly diagram: Diagram | StepDiagram | SkewChart | undefined;
 }
@@ -49,6 +50,8 @@ export interface Task {
   readonly input: Input;
   /** What the reader assumed, and how it read a doubtful value. */
   readonly remarks: readonly Remark[];
+  /** What each list holds. A reading applies only to a field that was given or assumed. */
+  readonly readings: Readings;
   /** The input in words: pairs of a label and a value. */
   readonly given: readonly (readonly [string, string])[];
   readonly scenario: Scenario;

@@ -55,6 +55,9 @@ it('shows a doubt and a default beside their fields, and only the fields that a 
   await fieldOf(page, 'Crashed').fill('none');
   expect(await answerOn(page)).toContain('Process 27 wins');
   expect(await page.locator('.remark').count()).toBe(0);
+  expect(await page.locator('#field-order-note:visible').textContent()).toBe('4 processes: 14 → 9 → 27 → 3 → 14');
+  await open('exercise=mutex&algorithm=suzuki-kasami&nodes=4&requests=4');
+  await page.locator('#field-algorithm-note', { hasText: '4, has the token' }).waitFor();
 
   await open('exercise=cristian&task=task-2');
   await fieldOf(page, 'Clients').fill('MOBILE=10:00:05\nLAPTOP=9:59:58');

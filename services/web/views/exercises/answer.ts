@@ -17,6 +17,9 @@ export type Question = Pick<ExerciseUrl, 'exercise' | 'input'>;
 export interface Answered extends Pick<Solution, 'input' | 'summary' | 'lines' | 'working'> {
   readonly is: 'answered';
   readonly difference: string;
+  /** For each list that was given or assumed. */
+  readonly readings: Solution['readings'];
+  /** The text is empty if the reading says it all. */
   readonly remarks: readonly (Pick<Remark, 'flag' | 'kind'> & { readonly text: string })[];
   /** In the colours of the page. */
   readonly svg: string | undefined;
@@ -37,6 +40,18 @@ export type Reply =
 /** About 1,000 messages. Laying out more would block the page while the student types. */
 const maxDrawnEvents = 2_000;
 
+/** An empty field keeps its hint, unless the answer depends on what is assumed for it. */
+function chooseReadings({ readings, remarks }: Solution, typed: Question['input']): Solution['readings'] {
+  const entries = Object.entries(readings).flatMap(([flag, words]) => {
+    const kinds = remarks.flatMap((remark) => (remark.flag === flag ? remark.kind : []));
+    const isTyped = /[^\s,;]/.test(typed[flag as Flag] ?? '');
+    const isAssumed = kinds.some((kind) => kind === 'default' || kind === 'highest-down' || kind === 'no-messages');
+    if (isAssumed) return [[flag, `${isTyped ? 'Partly assumed' : 'Assumed'}: ${words}`]];
+    return isTyped ? [[flag, words]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
 export function answerQuestion({ exercise: name, input: typed }: Question): Reply {
   const voice = labelVoice(name);
   try {
@@ -53,7 +68,12 @@ export function answerQuestion({ exercise: name, input: typed }: Question): Repl
       lines: solution.workedLines ?? solution.lines,
       working,
       difference: description.difference,
-      remarks: remarks.map((remark) => ({ flag: remark.flag, kind: remark.kind, text: describeRemark(remark, voice) })),
+      readings: chooseReadings(solution, typed),
+      remarks: remarks.map((remark) => ({
+        flag: remark.flag,
+        kind: remark.kind,
+        text: describeRemark(remark, voice, 'field'),
+      })),
       isDiagramLarge,
       svg: isDiagramLarge ? undefined : diagram && drawDiagram(diagram, (colour) => `var(--${colour})`),
       worked: writeWorkedAnswer(description, solution),

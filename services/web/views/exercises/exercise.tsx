@@ -78,7 +78,7 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
     return [flagsOf[exercise].filter(isMain), more.filter((flag) => !isMain(flag))];
   }, [edits.current.opened]);
   // A list of algorithms shows its default itself.
-  const remarks = answer?.remarks.filter(({ flag }) => flag !== 'algorithm') ?? [];
+  const remarks = answer?.remarks.filter(({ flag, kind }) => flag !== 'algorithm' || kind !== 'default') ?? [];
   const marked = [refusal, ...remarks].flatMap((each) => each?.flag ?? []);
   const fold = useRef<HTMLDetailsElement>(null);
   useLayoutEffect(() => {
@@ -95,6 +95,8 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
       flag={flag}
       field={fieldOf(exercise, flag)}
       remarks={remarks.flatMap((remark) => (remark.flag === flag ? remark.text : []))}
+      reading={answer?.readings[flag]}
+      isBusy={reply === undefined}
       value={input[flag] ?? ''}
       assumed={answer?.input[flag]}
       mistake={refusal?.flag === flag ? refusal.reason : undefined}

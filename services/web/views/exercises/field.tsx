@@ -9,12 +9,30 @@ interface Props {
   /** What the answer assumes while the field is empty. */
   readonly assumed: string | undefined;
   readonly mistake: string | undefined;
+  readonly reading: string | undefined;
+  /** Set while the question is being read. */
+  readonly isBusy: boolean;
   readonly remarks: readonly string[];
   readonly choices: readonly string[] | undefined;
   readonly onChange: (value: string) => void;
 }
 
-export function ExerciseField({ flag, field, value, assumed, mistake, remarks, choices, onChange }: Props) {
+type NoteProps = Pick<Props, 'field' | 'mistake' | 'reading' | 'remarks' | 'isBusy'> & { readonly id: string };
+
+/** The last note keeps its place until the next is known. Otherwise the fields would jump at each key. */
+function Note(props: NoteProps) {
+  const last = useRef(props);
+  if (!props.isBusy) last.current = props;
+  const { id, field, mistake, reading, remarks } = last.current;
+  const kind = mistake !== undefined ? 'mistake' : remarks.length > 0 ? 'remark' : reading ? 'field-reading' : 'soft';
+  return (
+    <p id={id} class={kind} aria-live="polite" aria-busy={props.isBusy}>
+      {mistake ?? ([reading, ...remarks].filter(Boolean).join('\n') || field.hint)}
+    </p>
+  );
+}
+
+export function ExerciseField({ flag, field, value, assumed, choices, onChange, ...note }: Props) {
   const { label, hint, separator } = field;
   const id = `field-${flag}`;
   const area = useRef<HTMLTextAreaElement>(null);
@@ -23,7 +41,7 @@ export function ExerciseField({ flag, field, value, assumed, mistake, remarks, c
     area.current.style.height = 'auto';
     area.current.style.height = `${area.current.scrollHeight + 2}px`;
   });
-  const common = { id, 'aria-describedby': `${id}-note`, 'aria-invalid': mistake !== undefined };
+  const common = { id, 'aria-describedby': `${id}-note`, 'aria-invalid': note.mistake !== undefined };
   const chosen = value || assumed || choices?.[0];
   // Rows from a URL are shown on lines of their own. Replacing a semicolon that was just typed would move the cursor.
   const shown = separator === ';' && area.current?.value !== value ? value.replaceAll(/; ?/g, '\n') : value;
@@ -37,6 +55,7 @@ export function ExerciseField({ flag, field, value, assumed, mistake, remarks, c
           rows={1}
           value={shown}
           placeholder={assumed}
+          title={hint}
           spellcheck={false}
           autocapitalize="off"
           autocomplete="off"
@@ -49,13 +68,7 @@ export function ExerciseField({ flag, field, value, assumed, mistake, remarks, c
           ))}
         </select>
       )}
-      <p
-        id={`${id}-note`}
-        class={mistake === undefined ? (remarks.length > 0 ? 'remark' : 'soft') : 'mistake'}
-        aria-live="polite"
-      >
-        {mistake ?? (remarks.join('\n') || hint)}
-      </p>
+      <Note id={`${id}-note`} field={field} {...note} />
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { type Duration, half, microseconds, sum } from '../../../core/time.ts';
 import { chooseLimit, type Limit } from '../clock-limit.ts';
 import { dayUs, halfDay } from '../format.ts';
+import { parseLength, parseOffset, parsePlainNumber } from './duration.ts';
 import { type Form, InputError, maxNodes, mismatch, type Read, requireCount, textOr } from './form.ts';
 import {
   differenceOf,
@@ -16,14 +17,12 @@ import {
   arePlain,
   joinValues,
   matchLabels,
-  parseLength,
   parseNames,
-  parseOffset,
-  parsePlainNumber,
   readValue,
   readValues,
   remarkOnDecimals,
   splitNumberError,
+  toName,
   withoutSpaces,
 } from './values.ts';
 
@@ -59,10 +58,9 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
     throw new InputError('clocks', { kind: 'unnamed', found: unnamed.text });
   if (unnamed !== undefined && entries.some(({ label }) => label !== undefined))
     throw mismatch('clocks', unnamed.text, 'named-clock');
-  if (/^[+-]?\d+,\d+(?:,[+-]?\d+,\d+)+$/.test(typed)) form.remark('clocks', { kind: 'comma', count: texts.length });
   remarkOnDecimals(form, 'clocks', texts);
   const labels = entries.map(({ label }, i) => label ?? `${String.fromCodePoint(65 + (i % 26))}${i < 26 ? '' : 2}`);
-  return parseNames('clocks', labels).map((name, i) => ({ name, text: texts[i] ?? '' }));
+  return parseNames('clocks', labels.map(toName)).map((name, i) => ({ name, text: texts[i] ?? '' }));
 }
 
 /**

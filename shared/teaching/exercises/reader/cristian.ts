@@ -6,6 +6,8 @@ import { type Duration, half, magnitude, milliseconds, none, seconds, sum } from
 import { formatExact } from '../../../simulation/scenario/text.ts';
 import { maxRealOffset } from '../cluster.ts';
 import type { Flag } from '../fields.ts';
+import { splitMinDelays } from '../min-delays.ts';
+import { parseLength, parseOffset } from './duration.ts';
 import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
 import {
   differenceOf,
@@ -23,12 +25,11 @@ import {
   isNumber,
   joinValues,
   matchLabels,
-  parseLength,
   parseNames,
-  parseOffset,
   readValues,
   remarkOnDecimals,
   splitNumberError,
+  toName,
   type Values,
   withoutSpaces,
 } from './values.ts';
@@ -69,10 +70,8 @@ const defaultOffsetsMs = [480, -310, 750, -620, 260];
 function readClients(form: Form, typed: string) {
   const { entries } = readValues(form, 'clients', typed);
   requireCount('clients', entries.length, 'clients', 1, maxNodes - 1);
-  const names = parseNames(
-    'clients',
-    entries.map(({ label, text }) => label ?? text),
-  );
+  const labels = entries.map(({ label, text }) => (label === undefined ? text : toName(label)));
+  const names = parseNames('clients', labels);
   if (names.includes('SERVER')) throw new InputError('clients', { kind: 'reserved', name: 'SERVER' });
   return entries.map(({ label, text }, i) => ({ name: names[i] ?? '', text: label === undefined ? undefined : text }));
 }
@@ -99,7 +98,8 @@ function readColumn(form: Form, flag: Flag, typed: string, names: readonly strin
   const label = labels.find((each) => /^t\d$/i.test(each) && each.toLowerCase() !== flag);
   if (label !== undefined) form.remark(flag, { kind: 'label', label });
   requireCount(flag, values.texts.length, 'values', 1, names === undefined ? maxExchanges : maxNodes);
-  if (names === undefined) return values;
+  const inOrder = values.entries.toSorted((a, b) => Number(a.label) - Number(b.label));
+  if (names === undefined) return { ...values, texts: inOrder.map(({ text }) => text) };
   if (values.doubt !== undefined && names.length === 1) throw splitNumberError(flag, values.doubt);
   const isShared = values.texts.length === 1 && labels.every((each) => /^(?:t|ts|t\d|rtt)$/i.test(each));
   if (isShared && names.length > 1) form.remark(flag, { kind: 'for-all' });
@@ -109,29 +109,23 @@ function readColumn(form: Form, flag: Flag, typed: string, names: readonly strin
   return { ...values, texts };
 }
 
-/**
- * `40,1` may be one number or two rows. It is two rows only if the whole table could have been measured: every round
- * trip takes time, and the clocks advance from one request to the next.
- */
-function settleCommas(form: Form, columns: ReadonlyMap<Flag, Values>, isOneClient: boolean): void {
+/** `40,1` may be one number or two rows. It is two rows if every column has two, and every round trip takes time. */
+function settleCommas(form: Form, columns: ReadonlyMap<Flag, Values>): void {
   const [flag, values] = [...columns].find(([, { doubt }]) => doubt !== undefined) ?? [];
   if (flag === undefined || values?.doubt === undefined) return;
   const all = [...columns.values()];
   if (all.some(({ texts, doubt }) => doubt === undefined && texts.length === values.texts.length)) return;
-  const [sent = [], received = [], trips = [], server = []] = columnFlags.map((each) =>
-    columns.get(each)?.texts.map(Number),
-  );
-  const ascends = (times: readonly number[]): boolean => times.every((time, i) => time > (times[i - 1] ?? -Infinity));
+  const [sent = [], received = [], trips = []] = columnFlags.map((each) => columns.get(each)?.texts.map(Number));
   const isTable =
     all.every(({ texts }) => texts.length === values.texts.length) &&
-    [...trips, ...sent.map((time, i) => (received[i] ?? Infinity) - time)].every((trip) => trip > 0) &&
-    (!isOneClient || [sent, received, server].every(ascends));
+    [...trips, ...sent.map((time, i) => (received[i] ?? Infinity) - time)].every((trip) => trip > 0);
   if (!isTable) throw splitNumberError(flag, values.doubt);
   form.remark(flag, { kind: 'comma', count: values.texts.length });
 }
 
 /** `stated` is the round trip, if the student gave it as well. */
-function roundTripOf(t0: Time, t1: Time, stated: Duration | undefined, isPlain: boolean): Duration {
+function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duration | undefined, isPlain: boolean) {
+  if (t0 === undefined || t1 === undefined) return stated ?? none;
   const [us, sent, received] = [differenceOf(t1, t0), t0.text, t1.text];
   if (us < 0) throw new InputError('t1', { kind: 'early-reply', sent, received, noon: findNoonDoubt(t0, t1) });
   if (stated !== undefined && stated !== us)
@@ -139,13 +133,14 @@ function roundTripOf(t0: Time, t1: Time, stated: Duration | undefined, isPlain: 
   return us;
 }
 
-function readMinDelays(form: Form, typed: string, shortest: number, isPlain: boolean) {
-  const values = readValues(form, 'min-delay', typed);
+function readMinDelays(form: Form, shortest: number, isPlain: boolean) {
+  if (form.typed['min-delay'] === undefined) return undefined;
+  const values = readValues(form, 'min-delay', form.typed['min-delay']);
   const { texts, doubt } = values;
   requireCount('min-delay', texts.length, 'delays', 1, 2);
   const [request = none, reply = request] = texts.map((text) => parseLength('min-delay', text, isPlain, 'min-delay'));
   const fits = request + reply <= shortest;
-  if (doubt !== undefined && (request === 0 || !fits)) throw splitNumberError('min-delay', doubt);
+  if (doubt !== undefined && !fits) throw splitNumberError('min-delay', doubt);
   if (!fits) throw new InputError('min-delay', { kind: 'long-delays', request, reply, shortest, isPlain });
   if (doubt !== undefined) form.remark('min-delay', { kind: 'comma', count: 2 });
   return { delays: [request, reply] as const, text: joinValues(values) };
@@ -160,7 +155,7 @@ function readTimes(form: Form): Read<GivenTimes> {
   const columns = new Map(
     columnFlags.flatMap((flag) => (typed[flag] ? [[flag, readColumn(form, flag, typed[flag], names)]] : [])),
   );
-  settleCommas(form, columns, names === undefined);
+  settleCommas(form, columns);
   const [other = 't0', { texts: rows } = { texts: [] }] = [...columns].at(-1) ?? [];
   for (const [flag, { texts }] of columns)
     if (texts.length !== rows.length)
@@ -184,39 +179,30 @@ function readTimes(form: Form): Read<GivenTimes> {
     return { offset: isPlain ? parseTime(form, 'clients', text, true).us : parseOffset('clients', text, 'offset') };
   });
   const notation = notationOf([...sent, ...received, ...own.flatMap(({ clock }) => clock ?? []), ...server]);
-  const exchanges = rows.map((_, i): Exchange => {
+  const roundTrips = rows.map((_, i) => roundTripOf(sent[i], received[i], trips[i], isPlain));
+  const min = readMinDelays(form, Math.min(...roundTrips), isPlain);
+  const { shift } = splitMinDelays(min?.delays);
+  const exchanges = roundTrips.map((roundTrip, i): Exchange => {
     const [t0, t1, reply, offset] = [sent[i], received[i] ?? own[i]?.clock, server[i], own[i]?.offset];
-    const roundTrip = t0 && t1 ? roundTripOf(t0, t1, trips[i], isPlain) : (trips[i] ?? none);
-    if (reply === undefined) return { sentUs: t0?.us, roundTrip, serverUs: 0, midnightUs: undefined };
+    if (reply === undefined)
+      return { sentUs: t0?.us ?? (t1 && t1.us - roundTrip), roundTrip, serverUs: 0, midnightUs: undefined };
     const client = t1 ?? t0;
     if (client !== undefined) remarkOnNoon(form, client, reply);
-    const ahead = offset === undefined ? client && differenceOf(client, reply) : offset + half(roundTrip);
+    const ahead = offset === undefined ? client && differenceOf(client, reply) : offset + half(roundTrip) + shift;
     const sentUs = ahead === undefined ? undefined : reply.us + ahead - (t0 && !t1 ? 0 : roundTrip);
     return { sentUs, roundTrip, serverUs: reply.us, midnightUs: findMidnight(reply, [t1, t0, ...server]) };
   });
-  const roundTrips = exchanges.map(({ roundTrip }) => roundTrip);
   // Every client runs until the slowest has its reply.
   const total = names === undefined ? sum(...roundTrips) : names.length * Math.max(...roundTrips);
   const max = seconds(isRealTime ? 60 : 1_800);
   if (total > max)
     throw new InputError(trips.length > 0 ? 'round-trip' : 't1', { kind: 'long-run-time', total, max, isPlain });
-  const min = typed['min-delay']
-    ? readMinDelays(form, typed['min-delay'], Math.min(...roundTrips), isPlain)
-    : undefined;
+  const named = clients?.map(({ name, text }) => (text ? `${name}=${withoutSpaces(text)}` : name));
+  const hasServerTime = server.length > 0;
   return {
-    question: {
-      form: 'times',
-      names,
-      exchanges,
-      hasServerTime: server.length > 0,
-      minDelays: min?.delays,
-      notation,
-      isPlain,
-    },
+    question: { form: 'times', names, exchanges, hasServerTime, minDelays: min?.delays, notation, isPlain },
     input: {
-      ...(clients && {
-        clients: clients.map(({ name, text }) => (text ? `${name}=${withoutSpaces(text)}` : name)).join(),
-      }),
+      ...(named && { clients: named.join() }),
       ...Object.fromEntries([...columns].map(([flag, values]) => [flag, joinValues(values)])),
       ...(min && { 'min-delay': min.text }),
     },

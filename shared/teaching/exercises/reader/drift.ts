@@ -1,7 +1,6 @@
 /** Reads a question on drift. A rate is `40 ppm`, `0.1%`, `10^-6`, `2 s a day`, or the ticks beside a nominal number. */
-import { parseDuration } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
-import { dayUs } from '../format.ts';
+import { parseSpan } from './duration.ts';
 import { type Form, InputError, mismatch, type Read, requireCount, textOr } from './form.ts';
 import { readValue, readValues, splitNumberError } from './values.ts';
 
@@ -24,46 +23,33 @@ export interface DriftQuestion {
   readonly residualUs: number;
 }
 
+const directed = /\b(?:gains|loses|fast|slow) [\d.].*/i;
 const maxClocks = 10;
 const fractions: Readonly<Record<string, number>> = { '': 1, '%': 1e-2, percent: 1e-2, ppm: 1e-6, ppb: 1e-9 };
-const otherUnits: Readonly<Record<string, number>> = {
-  ns: 1e-3,
-  nanosecond: 1e-3,
-  d: dayUs,
-  day: dayUs,
-  week: 7 * dayUs,
-};
 
-/** Splits off `5`, `5e-6`, `10^-6` or `5 x 10^-6`. Text that is copied from a PDF has lost the `^`. */
-function splitNumber(text: string): readonly [value: number | undefined, rest: string] {
-  const [power, factor = 1, exponent] =
-    /^(?:([\d.]+) ?[x×*·] ?)?10(?:\^|\*\*|(?=-\d(?!\d)))[({]?([+-]?\d+)[)}]?/.exec(text) ?? [];
-  const [number] = power === undefined ? (/^\d*\.?\d+(?:e[+-]?\d+)?/i.exec(text) ?? []) : [`${factor}e${exponent}`];
-  return [
-    number === undefined ? undefined : Number(number),
-    text
-      .slice((power ?? number ?? '').length)
-      .trim()
-      .toLowerCase(),
-  ];
+/** Writes `10^-6` or `5 x 10^-6` as `5e-6`. Text that is copied from a PDF has lost the `^`. */
+const power = /^(?:([\d.]+) ?[x×*·] ?)?10(?:\^|\*\*|(?=-\d(?!\d)))[({]?([+-]?\d+)[)}]?/;
+const withExponent = (text: string): string => text.replace(power, (_, factor = 1, n) => `${factor}e${n}`);
+
+function splitNumber(text: string): readonly [value: number, rest: string] {
+  const [, number, rest = ''] = /^(\d*\.?\d+(?:e[+-]?\d+)?)? ?(.*)$/s.exec(withExponent(text).toLowerCase()) ?? [];
+  return [Number(number), rest];
 }
 
-/** `2 min`, `every 10 days` or `once a minute`. Returns `NaN` for other text. */
-function parseSpan(text: string): number {
-  const [count = 1, unit] = splitNumber(text.replace(/^(?:once )?(?:(?:every|each|per|an?) )?/i, ''));
-  const [name = ''] = Object.keys(otherUnits).filter((each) => unit === each || unit === `${each}s`);
-  return count * (otherUnits[name] ?? (/^\p{L}+$/u.test(unit) ? parseDuration(`1${unit}`) : undefined) ?? Number.NaN);
-}
+/** `2 min`, `every 10 days` or `once a minute`. */
+const parsePeriod = (text: string): number =>
+  parseSpan(withExponent(text.replace(/^(?:once )?(?:(?:every|each|per|an?) )?/i, '')).replace(/^(?=\p{L})/u, '1'));
 
 function parseRate(text: string): Rate & { readonly hasSign: boolean } {
-  const [, sign, amount = '', word] = /^(±|\+\/?-|[+-]|gains|loses)? ?(.*?)(?: (fast|slow))?$/is.exec(text) ?? [];
+  const [, sign, amount = '', word] =
+    /^(±|\+\/?-|[+-]|gains|loses|fast|slow)? ?(.*?)(?: (fast|slow))?$/is.exec(text) ?? [];
   const [gain = '', span] = amount.split(/ ?\/ ?| (?:per|an?|every|each|in) /i);
-  const [count = Number.NaN, unit] = splitNumber(gain);
+  const [count, unit] = splitNumber(gain);
   // "0.1% a day" is 0.1% of any length of time.
-  const isFraction = span === undefined || (unit !== '' && Object.hasOwn(fractions, unit) && parseSpan(span) > 0);
-  const size = isFraction ? count * (fractions[unit] ?? Number.NaN) : parseSpan(gain) / parseSpan(span);
+  const isFraction = span === undefined || (unit !== '' && Object.hasOwn(fractions, unit) && parsePeriod(span) > 0);
+  const size = isFraction ? count * (fractions[unit] ?? Number.NaN) : parsePeriod(gain) / parsePeriod(span);
   if (size >= 1 && unit === '') throw new InputError('nominal', { kind: 'no-nominal', found: text });
-  if (!(size < 1)) throw mismatch('rates', text, 'rate');
+  if (!(size >= 0 && size < 1)) throw mismatch('rates', text, 'rate');
   const direction = (sign ?? word ?? '').toLowerCase();
   const isBound = !['+', '-', 'gains', 'loses', 'fast', 'slow'].includes(direction) && size > 0;
   return { text, drift: ['-', 'loses', 'slow'].includes(direction) ? -size : size, isBound, hasSign: direction !== '' };
@@ -85,7 +71,7 @@ function parseRates(form: Form, texts: readonly string[]): readonly Rate[] {
 function parseTicks(form: Form, nominalText: string, texts: readonly string[]) {
   const all = [nominalText, ...texts].map(splitNumber);
   const unit = all.find(([, rest]) => rest !== '')?.[1] ?? '';
-  const [nominal = 1, ...ticks] = all.map(([count = 0, rest], i) => {
+  const [nominal = 1, ...ticks] = all.map(([count, rest], i) => {
     if (count > 0 && count < 1e15 && ['', unit].includes(rest) && /^(?:$|ticks?|times?|[kmg]?hz$|\/|per )/.test(rest))
       return count;
     throw mismatch(i === 0 ? 'nominal' : 'rates', texts[i - 1] ?? nominalText, 'ticks');
@@ -102,7 +88,9 @@ function parseTicks(form: Form, nominalText: string, texts: readonly string[]) {
 export function readDrift(form: Form): Read<DriftQuestion> {
   const isEmpty = Object.keys(form.typed).length === 0;
   const typed = { ...form.typed, ...(isEmpty && { limit: textOr(form, 'limit', '1ms') }) };
-  const { texts, doubt } = readValues(form, 'rates', textOr(form, 'rates', '50ppm'));
+  const { entries, doubt } = readValues(form, 'rates', textOr(form, 'rates', '50ppm'));
+  // In "loses 30 ppm", the first word is no name.
+  const texts = entries.map(({ label, text }) => (!typed.nominal && directed.exec(`${label} ${text}`)?.[0]) || text);
   // Only ticks are whole numbers, and those are close to the nominal number.
   if (doubt !== undefined && !texts.every((text) => Number(text) > Number.parseFloat(typed.nominal ?? '') / 2))
     throw splitNumberError('rates', doubt);
@@ -116,10 +104,10 @@ export function readDrift(form: Form): Read<DriftQuestion> {
       : parseTicks(form, input.nominal, texts);
   const [intervalUs, limitUs, residualUs = 0] = (['interval', 'limit', 'residual'] as const).map((flag) => {
     const found = input[flag];
-    if (found === undefined || (flag === 'residual' && found === '0')) return undefined;
-    const us = parseSpan(found);
-    if (us < 1e15 && (us > 0 || flag === 'residual')) return us;
-    throw new InputError(flag, { kind: 'not-a-duration', found, decimal: found, expected: 'span' });
+    if (found === undefined) return undefined;
+    const us = parsePeriod(found);
+    if (us < 1e15 && (us > 0 || (us === 0 && flag === 'residual'))) return us;
+    throw new InputError(flag, { kind: 'not-a-duration', found, value: found, expected: 'span' });
   });
   if (intervalUs === undefined && limitUs === undefined) throw new InputError('limit', { kind: 'no-drift-question' });
   if (limitUs !== undefined && residualUs >= limitUs) throw new InputError('residual', { kind: 'large-residual' });

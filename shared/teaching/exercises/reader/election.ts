@@ -1,9 +1,9 @@
 /** Reads an election: its processes, those that crash or recover, and those that start it. */
 import type { NodeId } from '../../../core/protocol.ts';
 import type { Flag, Input } from '../fields.ts';
-import { formatNodes, type Processes, processNamer } from '../processes.ts';
-import { type Form, InputError, type Read, requireCount, textOr } from './form.ts';
-import { splitList } from './list.ts';
+import { ascending, formatNodes, type Processes, processNamer } from '../processes.ts';
+import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
+import { type Item, kindOf, splitList } from './list.ts';
 import { checkProcesses, parseAlgorithm, parseCount, parseIds, readProcesses, requireKnown } from './processes.ts';
 
 export const ringAlgorithms = ['ring', 'chang-roberts', 'hirschberg-sinclair'] as const;
@@ -25,12 +25,22 @@ const labSheetInitiator = 5;
 const maxRecoveries = 3;
 const nobody: Processes = { ids: [], areLetters: false };
 const afterOk = / (?:crashes )?after (?:its |sending )?ok$/i;
-const ascending = (ids: readonly NodeId[]): readonly NodeId[] => ids.toSorted((a, b) => a - b);
+
+/** Whether a process without "after OK" may be meant to crash later: 6 in `7, then 6` and in `8, 6 and 7 after OK`. */
+function mayCrashLater(item: Item, i: number, items: readonly Item[]): boolean {
+  const [next, followsThen] = [items[i + 1], items.slice(1, i + 1).some(({ joiner }) => /then/i.test(joiner))];
+  const closenessOf = (each: Item): number => [',', '&', 'and'].indexOf(kindOf(each).toLowerCase());
+  const joinsLate = next !== undefined && afterOk.test(next.text) && closenessOf(next) > closenessOf(item);
+  return i > 0 && !afterOk.test(item.text) && (joinsLate || followsThen);
+}
 
 /** The processes that the fields name, before it is known which processes there are. */
 function parseMentions({ down, initiator, recover }: Input, hasLateCrashes: boolean) {
   const parse = (flag: Flag, text = ''): Processes => (/^(?:none)?$/i.test(text) ? nobody : parseIds(flag, text));
   const items = splitList(down ?? '').map(({ text }) => text);
+  requireCount('down', items.length, 'processes', 0, maxNodes);
+  const doubts = splitList(down ?? '').map(mayCrashLater);
+  if (hasLateCrashes && doubts.includes(true)) throw new InputError('down', { kind: 'crash-time', items, doubts });
   const late = items.filter((text) => hasLateCrashes && afterOk.test(text));
   return {
     down: parse('down', late.length === 0 ? down : items.filter((text) => !late.includes(text)).join()),
@@ -65,14 +75,9 @@ function readElection<Algorithm extends ElectionQuestion['algorithm']>(
   const usual = [running.find((id) => id === labSheetInitiator && !all.areLetters) ?? running.slice(0, 1)].flat();
   const text = textOr(form, 'initiator', algorithm === 'hirschberg-sinclair' ? 'all' : list(usual));
   const initiators = /^all$/i.test(text) ? running : ascending(known('initiator', parseIds('initiator', text)));
-  const crashed = initiators.find((id) => down.includes(id));
-  if (crashed !== undefined)
-    throw new InputError('initiator', {
-      kind: 'initiator-down',
-      name: nameOf(crashed),
-      running: running.map(nameOf),
-      isAssumed,
-    });
+  const [name] = initiators.filter((id) => down.includes(id)).map(nameOf);
+  if (name !== undefined)
+    throw new InputError('initiator', { kind: 'initiator-down', name, running: running.map(nameOf), isAssumed });
   const [crashing, recovering] = [ascending(known('down', typed.crashing)), known('recover', typed.recovering)];
   for (const id of crashing) {
     if (form.isRealTime) throw new InputError('down', { kind: 'real-crash' });
@@ -103,13 +108,9 @@ export function readBully(form: Form): Read<ElectionQuestion<'bully'>> {
 export function readRing(form: Form): Read<ElectionQuestion<(typeof ringAlgorithms)[number]>> {
   const { nodes, order } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ring'), ringAlgorithms);
+  const mentioned = Object.values(parseMentions(form.typed, false));
   if (nodes !== undefined && order === undefined)
-    return readElection(
-      form,
-      algorithm,
-      readProcesses(form, nodes, Object.values(parseMentions(form.typed, false))),
-      'nodes',
-    );
+    return readElection(form, algorithm, readProcesses(form, nodes, mentioned), 'nodes');
   const ring = parseIds('order', textOr(form, 'order', '1-8'), 2);
   const count = nodes === undefined ? ring.ids.length : parseCount(nodes);
   const agrees =

@@ -1,6 +1,6 @@
 /** Reads the events of each process: `P1: a b c`, `P2: d . . e`, `P3: e1 to e4` or `X: send M1, receive M2`. */
-import { type Form, mismatch, requireCount, requireDistinct } from './form.ts';
-import { splitRows, splitWords } from './list.ts';
+import { type Form, InputError, mismatch, requireCount, requireDistinct } from './form.ts';
+import { groupItems, type Item, splitRows, splitWords } from './list.ts';
 
 export interface LogicalEvent {
   /** It keeps its case, so a process `A` can have an event `a`. */
@@ -52,13 +52,8 @@ function listNamesBetween(first: string, last: string): readonly string[] | unde
  * Writes out `e1..e4` and `e1 to e4`. Dots that stand alone are ticks. But `e1 ... e4` is a range if it skips numbers
  * that no other event has, and if the question has no rates: questions with rates are those that need ticks.
  */
-function expandWord(
-  form: Form,
-  word: string,
-  first: string | undefined,
-  last: string | undefined,
-  named: ReadonlySet<string>,
-): readonly string[] {
+function expandWord(form: Form, words: readonly string[], i: number, named: readonly string[]): readonly string[] {
+  const [first, word = '', last] = [words[i - 1], words[i], words[i + 1]];
   const [, from, to = ''] = /^([^.]+(?:\.[^.]+)?)\.{2,3}([^.]+(?:\.[^.]+)?)$/.exec(word) ?? [];
   if (from !== undefined) {
     const between = listNamesBetween(from, to);
@@ -67,32 +62,43 @@ function expandWord(
   }
   if (first === undefined || last === undefined || !['to', '...'].includes(word)) return [word];
   const names = listNamesBetween(first, last);
-  const areTicks = form.typed.rates || !/\d$/.test(first) || !names?.length || names.some((name) => named.has(name));
+  const areTicks =
+    form.typed.rates || !/\d$/.test(first) || !names?.length || names.some((name) => named.includes(name));
   if (word === '...' && areTicks) return [word];
   form.remark('events', { kind: 'range', name: first, word, between: names, last });
   return names ?? [word];
 }
 
+/** Beside commas, a space separates only what cannot be one name: `a2 a3`, but not `event p` or `read x`. */
+function splitEvents(list: string, nextNumber: () => number): readonly string[] {
+  const isName = ({ text }: Item): boolean => !/^(?:\.+|to)$/.test(text);
+  const groups = groupItems(splitWords(list), (word, before) => word.joiner === ' ' && isName(word) && isName(before));
+  return groups.flatMap((group) => {
+    const words = group.map(({ text }) => text);
+    const found = words.join(' ');
+    const [, kind, name = kind && kind + nextNumber()] = /^(?:(local|internal) )?event(?: (\S+))?$/i.exec(found) ?? [];
+    const areAlike = [/^(?:\p{L}['′]*|[^(]*[\d.][^(]*)$/u, /\(/].some((form) => words.every((each) => form.test(each)));
+    if (name !== undefined || words.length < 2 || areAlike || !list.includes(',')) return name ?? words;
+    throw new InputError('events', { kind: 'event-words', found, words });
+  });
+}
+
 export function readEvents(form: Form, text: string) {
+  let unnamed = 0;
   const typed = splitRows(joinActions(text));
   requireCount('events', typed.length, 'processes', 0, maxProcesses);
   const rows = typed.map((row) => {
     const [, name, list = ''] = /^([^:=\t]*?)(?:[:=\t]| has(?: the)?(?: events?)?\b:?)(.*)$/s.exec(row) ?? [];
     if (name === undefined) throw mismatch('events', row, 'process-events');
-    const process = parseName(
-      name
-        .trim()
-        .replace(/^(?:process|node) (?=\p{L})/iu, '')
-        .replace(/ (?=\d+$)/, ''),
-    );
-    return { process, words: splitWords(list.trim()).map((item) => item.text) };
+    const process = parseName(name.trim().replaceAll(/^(?:process|node) (?=\p{L})| (?=\d+$)/giu, ''));
+    return { process, words: splitEvents(list.trim(), () => ++unnamed) };
   });
   const all = rows.flatMap(({ words }) => words).filter((word) => !/^(?:\.+|to)$/.test(word));
   requireCount('events', all.length, 'events', 1, maxEvents);
   const events: LogicalEvent[] = [];
   for (const [processIndex, { process, words }] of rows.entries()) {
     let [ticks, previous]: [number, LogicalEvent | undefined] = [1, undefined];
-    for (const word of words.flatMap((each, i) => expandWord(form, each, words[i - 1], words[i + 1], new Set(all)))) {
+    for (const word of words.flatMap((_, i) => expandWord(form, words, i, all))) {
       if (/^\.+$/.test(word)) {
         ticks += word.length;
         continue;
@@ -107,11 +113,7 @@ export function readEvents(form: Form, text: string) {
   requireCount('events', events.length, 'events', 1, maxEvents);
   const processes = rows.map(({ process }) => process);
   requireCount('events', processes.length, 'processes', 2, maxProcesses);
-  requireDistinct('events', processes);
-  requireDistinct(
-    'events',
-    events.map(({ name }) => name),
-  );
+  for (const names of [processes, events.map(({ name }) => name)]) requireDistinct('events', names);
   if (events.some(({ ticks }) => ticks > 1)) form.remark('events', { kind: 'dots' });
   return { processes, events };
 }

@@ -1,6 +1,7 @@
 /** The one reader of a question. The web UI, the command line and a URL all give it their text as it was typed. */
 
 import type { Flag, Input } from '../fields.ts';
+import { withTypedRefusal } from '../refusal.ts';
 import type { Remark } from '../sentences/remarks.ts';
 import { type Form, InputError, type Read, type Reading, requireCount } from './form.ts';
 import { normalise } from './list.ts';
@@ -14,11 +15,12 @@ function cleanField(flag: Flag, raw: string): string {
   const run = text.match(/\d+|\s+|-+/g)?.find(({ length }) => length > maxRun);
   if (run !== undefined) throw new InputError(flag, { kind: 'long-run', run, max: maxRun });
   requireCount(flag, text.length, 'characters', 0, maxLength);
-  return text;
+  // A dash before a number is a bullet only if every line has one. Before a drift, it is always a minus sign.
+  const isDashed = /^- .*(?:\n\s*- .*)+$/.test(text) && !(flag === 'rates' && /^- [\d.]+[^\d\n]/.test(text));
+  return text.replaceAll(isDashed ? /^\s*- /gm : /^[ \t]*(?:[•◦▪■‣●○·*\uf0b7]|-(?=\s\p{L}|\t))[ \t]*/gmu, '');
 }
 
-/** `read` is the reader of one exercise. Throws an `InputError` for a question that cannot be read in just one way. */
-export function readQuestion<Q>(read: (form: Form) => Read<Q>, input: Input, isRealTime = false): Reading<Q> {
+function readFields<Q>(read: (form: Form) => Read<Q>, input: Input, isRealTime: boolean): Reading<Q> {
   const fields = Object.entries(input).map(([flag, raw]) => [flag, cleanField(flag as Flag, raw)] as const);
   const remarks = new Map<string, Remark>();
   const reading = read({
@@ -31,3 +33,7 @@ export function readQuestion<Q>(read: (form: Form) => Read<Q>, input: Input, isR
   });
   return { ...reading, remarks: [...remarks.values()] };
 }
+
+/** `read` is the reader of one exercise. Throws an `InputError` for a question that cannot be read in just one way. */
+export const readQuestion = <Q>(read: (form: Form) => Read<Q>, input: Input, isRealTime = false): Reading<Q> =>
+  withTypedRefusal((each) => readFields(read, each, isRealTime), input);

@@ -75,21 +75,58 @@ export interface Entry extends Item {
   readonly label: string | undefined;
 }
 
-/** `X=6:10`, `X: 6:10`, `X:6:10`, `X(6:10)` and `Node 1 6:10`. In `Node 1`, the number is part of the name. */
+/** `X=6:10`, `X: 6:10`, `P1:10`, `X(6:10)`, `X - 6:10` and `Node 1 6:10`. In `Node 1`, the number is part of the name. */
 const labelled = [
   /^([^=]+?) ?= ?(.*)$/s,
-  /^(\p{L}[^:]*?|\d+) ?: (.*)$/su,
-  /^(\p{L}+):(.*)$/su,
+  /^(\p{L}[^:]*?(?= ?: )|\d+(?= ?: )|\p{L}+(?=:)|\p{L}+\d+(?=:(?!0\d$).)) ?:(.*)$/su,
   /^(\p{L}[^(]*?) ?\(([+-]?\d.*)\)$/su,
-  /^(\p{L}[\p{L}\d]*(?: \d+| \p{L})?) ([+-]?\d[\d.]*(?::\d| ?\p{L}).*)$/su,
+  /^(\p{L}[\p{L}\d]*(?: \d+| \p{L})?) (?:- (?=\d+:))?([+-]?\d[\d.]*(?::\d| ?\p{L}).*)$/su,
   /^(\p{L}|\p{L}+\d+) ([+-]?\d.*)$/su,
 ];
 
-/** Splits a list whose items may have labels. The label may also be the cell before the value, in a row of a table. */
-export function splitEntries(text: string): readonly Entry[] {
-  const withLabels = text.replaceAll(/^(\p{L}[^\t\n=:]*):? ?\t+ ?(?=[+-]?\d[^\t\n]*\t*$)/gmu, '$1=');
-  return splitList(withLabels).map(({ text: item, joiner }) => {
+/** Splits a list whose items may have labels. */
+export const splitEntries = (text: string): readonly Entry[] =>
+  splitList(text.replaceAll(/ ?[:=] ?\t+ ?/g, '=')).map(({ text: item, joiner }) => {
     const [, label, value = item] = labelled.map((form) => form.exec(item)).find(Boolean) ?? [];
     return { label: label?.trim(), text: value.trim(), joiner };
   });
+
+/** A comma at the end of a line, or before "and", is still a comma. */
+export const kindOf = ({ joiner }: Item): string =>
+  isArrow(joiner) ? '>' : ([';', ',', '\n\n', '\n', '\t'].find((mark) => joiner.includes(mark)) ?? joiner.trim());
+
+/** Two items without labels: a whole number and any value, or a name and a value that is no name. */
+const canBePair = (pair: readonly Entry[]): boolean =>
+  pair.every(({ label }) => label === undefined) &&
+  /^(?:\d{1,4}\n.+|\p{L}.*\n\P{L}.*)$/u.test(pair.map(({ text }) => text).join('\n'));
+
+const countUp = (all: readonly string[]): boolean => [0, 1].some((n) => all.every((_, i) => all.includes(`${n + i}`)));
+
+/**
+ * A second kind of separator means structure. Finds the kind that divides a list into groups of a label and its value.
+ * That reading is certain if the labels cannot be values, or if an arrow or a tab follows numbers that identify the
+ * groups. Numbers do so if they count the groups, or if the labels of the field `areIds`. A new line is
+ * no second kind if nothing suggests a table, or if all the numbers count up, as in `1, 2` above `3, 4`.
+ */
+export function findPairs(items: readonly Entry[], areIds = false) {
+  const kinds = new Set(items.slice(1).map(kindOf));
+  const hasOneMark = [...kinds].filter((kind) => !kind.includes('\n')).length < 2;
+  for (const kind of kinds) {
+    const groups = groupItems(items, (item) => kindOf(item) === kind);
+    const pairs = groups.filter(({ length }) => length > 1);
+    const keys = pairs.map(([key]) => key?.text ?? '');
+    if (!pairs.every(canBePair)) continue;
+    const [binds, areNames] = [['>', '\t'].includes(kind), keys.some((key) => /^\D/.test(key))];
+    const identify = keys.length > 1 && (areIds || countUp(keys));
+    const isRegular = keys.length > 1 && (binds ? keys.length : new Set(keys).size) === groups.length;
+    const areTimes = pairs.every(([, value]) => /:|^(?!,\d).*\d ?\p{L}/su.test(`${value?.joiner}${value?.text}`));
+    const isCertain = (binds && (areNames || identify)) || (isRegular && (areNames || areTimes));
+    const mayBeTable =
+      kind === '\t' || (binds && pairs.every(([, value]) => keys.every((key) => +key < Number(value?.text))));
+    const runsOverLines = hasOneMark && (countUp(items.map(({ text }) => text)) || !(identify || mayBeTable));
+    if (!isCertain && (!isRegular || runsOverLines)) continue;
+    const entries = groups.flatMap(([a, b]) => (a && b ? { ...a, label: a.text, text: b.text } : (a ?? [])));
+    return { entries, isCertain, isLikely: (isCertain || identify) && !(runsOverLines && identify) };
+  }
+  return undefined;
 }

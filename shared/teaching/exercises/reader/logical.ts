@@ -77,16 +77,14 @@ function remarkOnMessages(form: Form, { events, senders }: Pick<LogicalQuestion,
   const used = new Set([...senders].flat());
   const local = events.filter((event) => !used.has(event));
   const pairs = local
-    .flatMap((from) =>
-      local.filter((to) => to.processIndex !== from.processIndex).map((to) => `${from.name}>${to.name}`),
-    )
+    .flatMap((a) => local.filter((b) => b.processIndex !== a.processIndex).map((b) => `${a.name}>${b.name}`))
     .filter((pair) => /^(?:s|snd|send)(.*)>(?:r|rcv|recv?|receive)\1$/i.test(pair));
   if (pairs.length > 0) form.remark('messages', { kind: 'named-like-messages', pairs });
 }
 
 /** A number for each process: `6,8,10`, `P2=8` or one number for all. A process that is not named gets `min`. */
 function readClockValues(form: Form, flag: Flag, names: readonly string[], min: number) {
-  const values = readValues(form, flag, form.typed[flag] ?? `${min}`, true);
+  const values = readValues(form, flag, form.typed[flag] ?? `${min}`, { isWhole: true });
   const texts =
     matchLabels(flag, values, names) ?? (values.texts.length === 1 ? names.map(() => values.texts[0]) : values.texts);
   if (texts.length !== names.length) throw new InputError(flag, { kind: 'one-for-each', count: texts.length, names });
@@ -102,7 +100,7 @@ function parseVectors(form: Form, row: string): readonly Vector[] | undefined {
   if (!lists.some((list) => /^\d/.test(list ?? ''))) return undefined;
   return lists.map((list) => {
     if (list === undefined) throw mismatch('compare', row, 'vectors');
-    const entries = /,/.test(list) ? readValues(form, 'compare', list, true).entries : splitList(list);
+    const entries = /,/.test(list) ? readValues(form, 'compare', list, { isWhole: true }).entries : splitList(list);
     requireCount('compare', entries.length, 'entries', 2, maxProcesses);
     return entries.map(({ text }) => parseInteger('compare', text, 0, maxValue, 'whole-number'));
   });
@@ -127,15 +125,9 @@ function readCompared(form: Form, events: readonly LogicalEvent[]): readonly Com
     if (sizes.length > 1) throw new InputError('compare', { kind: 'vector-sizes', sizes });
     return [{ vectors }];
   });
-  const pairsOf = (each: Compared): number =>
-    'vectors' in each ? (each.vectors.length * (each.vectors.length - 1)) / 2 : 1;
-  requireCount(
-    'compare',
-    compared.reduce((all, each) => all + pairsOf(each), 0),
-    'comparisons',
-    0,
-    maxComparisons,
-  );
+  const counts = compared.map((each) => ('vectors' in each ? each.vectors.length : 2));
+  const pairs = counts.reduce((all, n) => all + (n * (n - 1)) / 2, 0);
+  requireCount('compare', pairs, 'comparisons', 0, maxComparisons);
   return compared;
 }
 
@@ -156,30 +148,24 @@ export const listEvents = ({ processes, events }: LogicalQuestion): readonly str
 
 export function readLogical(form: Form): Read<LogicalQuestion> {
   const { compare, ...others } = form.typed;
-  if (
-    compare !== undefined &&
-    Object.keys(others).length === 0 &&
-    splitRows(compare).every((row) => /[[(<⟨{] ?\d/.test(row))
-  ) {
+  const hasOnlyVectors = compare !== undefined && splitRows(compare).every((row) => /[[(<⟨{] ?\d/.test(row));
+  if (hasOnlyVectors && Object.keys(others).length === 0) {
     const compared = readCompared(form, []);
     const question = { processes: [], events: [], senders: new Map(), starts: [], rates: [], compared };
     return { question, input: { compare: formatCompared(compared) } };
   }
   const { processes, events } = readEvents(form, textOr(form, 'events', 'P1: a b c; P2: d e f; P3: g h'));
-  const senders = readMessages(
-    others.events ? (others.messages ?? 'none') : textOr(form, 'messages', 'b>e,f>h'),
-    events,
-  );
+  const messages = others.events ? (others.messages ?? 'none') : textOr(form, 'messages', 'b>e,f>h');
+  const senders = readMessages(messages, events);
   const [starts, rates] = [readClockValues(form, 'start', processes, 0), readClockValues(form, 'rates', processes, 1)];
   const compared = readCompared(form, events);
   const question = { processes, events, senders, starts: starts.numbers, rates: rates.numbers, compared };
   remarkOnMessages(form, question);
+  const rows = listEvents(question).map((list, i) => `${processes[i]}: ${list}`.trim());
   return {
     question,
     input: {
-      events: listEvents(question)
-        .map((list, i) => `${processes[i]}: ${list}`.trim())
-        .join('; '),
+      events: rows.join('; '),
       messages: [...senders].map(([to, from]) => `${from.name}>${to.name}`).join() || 'none',
       ...starts.input,
       ...rates.input,

@@ -1,29 +1,25 @@
 /** Reads the requests for a lock: `1,3`, or with timestamps, `0=8,2=12` and `(8,0), (12,2)`. */
 import { type BuiltInLock, lockNames, locks } from '../../../algorithms/locks/index.ts';
 import type { NodeId } from '../../../core/protocol.ts';
-import { formatNodes, type Processes, processNamer } from '../processes.ts';
-import { type Form, InputError, maxNodes, mismatch, type Read, requireCount, requireDistinct, textOr } from './form.ts';
-import { type Entry, insideBrackets, splitEntries, splitList, unwrap } from './list.ts';
-import {
-  checkProcesses,
-  idRange,
-  parseAlgorithm,
-  parseId,
-  parseIds,
-  readProcesses,
-  requireAlike,
-  requireKnown,
-} from './processes.ts';
+import { ascending, formatNodes, type Processes, processNamer } from '../processes.ts';
+import { type Form, InputError, maxNodes, mismatch, type Read, textOr } from './form.ts';
+import { type Entry, findPairs, insideBrackets, isArrow, splitEntries, splitList, unwrap } from './list.ts';
+import { checkProcesses, idRange, parseAlgorithm, parseIds, readProcesses, requireKnown } from './processes.ts';
 import { parseInteger, readValues } from './values.ts';
 
 /** The ids are ascending. */
 export interface MutexQuestion extends Processes {
   readonly algorithm: BuiltInLock;
+  /** Whether Raymond's tree is a line from the lowest id to the highest. */
+  readonly isLine: boolean;
   readonly requesters: readonly NodeId[];
   /** The Lamport time of each request, if the student gave them. */
   readonly timestamps: ReadonlyMap<NodeId, number> | undefined;
 }
 
+const ordered = lockNames.filter((name) => locks[name].fairness === 'request-order');
+/** An id and a timestamp with something else than `=` between them: `P3 at T=9`, `P3 9`, `P3 - 9`, `3@9` or `3:9`. */
+const otherNotation = /^[\w ]*(?:\d (?!to |through )\w| at |@)|^\d+:\d|^[a-z]\d+ - \d/i;
 const minSize = 5;
 const maxTimestamp = 999_999_999;
 
@@ -37,20 +33,19 @@ function splitRequest(form: Form, { label, text }: Entry): readonly [id: string,
   return [second, first];
 }
 
-function readRequests(form: Form, typed: string): Processes & Pick<MutexQuestion, 'timestamps'> {
+function readRequests(form: Form, typed: string, isOrdered = false): Processes & Pick<MutexQuestion, 'timestamps'> {
   const isOnePair = /^[(<⟨]/.test(typed) && splitList(insideBrackets(typed) ?? '').length === 2;
   const text = isOnePair ? `{${typed}}` : typed;
-  const hasTimestamps = splitEntries(unwrap(text)).some(
-    (entry) => (entry.label !== undefined && /[=:(\t]/.test(text)) || insideBrackets(entry.text) !== undefined,
-  );
-  if (!hasTimestamps && /[:@]/.test(text)) throw mismatch('requests', text, 'timestamps');
+  const [entries, items] = [splitEntries(unwrap(text)), splitList(unwrap(text)).map((item) => item.text)];
+  if (items.some((item) => otherNotation.test(item)) && !/^\w+ - \d+$/.test(text))
+    throw new InputError('requests', { kind: 'request', items });
+  const hasTimestamps =
+    findPairs(entries, isOrdered) !== undefined ||
+    entries.some((each) => (each.label !== undefined && /[=:(]/.test(text)) || insideBrackets(each.text) !== undefined);
   if (!hasTimestamps) return { ...parseIds('requests', text), timestamps: undefined };
-  const pairs = readValues(form, 'requests', text, true).entries.map((entry) => splitRequest(form, entry));
-  requireCount('requests', pairs.length, 'requests', 1, maxNodes);
-  const ids = pairs.map(([id]) => parseId('requests', id));
-  requireAlike('requests', typed, ids);
-  const processes = { ids: ids.map(({ id }) => id), areLetters: ids.some(({ isLetter }) => isLetter) };
-  requireDistinct('requests', processes.ids.map(processNamer(processes)));
+  const pairs = readValues(form, 'requests', text, { isWhole: true }).entries.map((each) => splitRequest(form, each));
+  const processes = parseIds('requests', pairs.map(([id]) => id).join());
+  if (processes.ids.length !== pairs.length) throw mismatch('requests', typed, 'timestamps');
   const times = pairs.map(([, time]) => parseInteger('requests', time, 0, maxTimestamp, 'timestamp'));
   return { ...processes, timestamps: new Map(processes.ids.map((id, i) => [id, times[i] ?? 0])) };
 }
@@ -68,25 +63,28 @@ function assumeProcesses(form: Form, { ids, areLetters }: Processes): Processes 
 export function readMutex(form: Form): Read<MutexQuestion> {
   const { nodes, requests: typed } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ricart-agrawala'), lockNames);
-  const given = typed === undefined ? undefined : readRequests(form, typed);
+  const given = typed === undefined ? undefined : readRequests(form, typed, ordered.includes(algorithm));
   const listed = nodes === undefined ? undefined : readProcesses(form, nodes, given ? [given] : []);
   const unsorted = listed ?? assumeProcesses(form, given ?? { ids: [], areLetters: false });
-  const all = { ...unsorted, ids: unsorted.ids.toSorted((a, b) => a - b) };
+  const all = { ...unsorted, ids: ascending(unsorted.ids) };
   const nameOf = processNamer(all);
   const usual = all.ids.filter((_, i) => i === 0 || i === Math.min(2, all.ids.length - 1));
   const { timestamps, ...found } = given ?? readRequests(form, textOr(form, 'requests', usual.map(nameOf).join()));
   const requesters = requireKnown('requests', found, all, 'nodes');
   checkProcesses(form, 'nodes', all);
-  const ordered = lockNames.filter((name) => locks[name].fairness === 'request-order');
   if (timestamps !== undefined && !ordered.includes(algorithm))
     throw new InputError('requests', { kind: 'unordered-lock', algorithm, ordered });
   if (timestamps === undefined && ordered.includes(algorithm) && requesters.length > 1)
     form.remark('requests', { kind: 'no-timestamps', names: requesters.map(nameOf) });
+  const arrows = splitList(unwrap(nodes ?? '')).filter(({ joiner }) => isArrow(joiner));
+  const isLine = algorithm === 'raymond' && arrows.length > 0;
+  if (isLine && (arrows.length !== all.ids.length - 1 || `${unsorted.ids}` !== `${all.ids}`))
+    throw new InputError('nodes', { kind: 'tree', names: all.ids.map(nameOf) });
   return {
-    question: { ...all, algorithm, requesters, timestamps },
+    question: { ...all, algorithm, isLine, requesters, timestamps },
     input: {
       algorithm,
-      ...(nodes !== undefined && { nodes: formatNodes(all) }),
+      ...(nodes !== undefined && { nodes: isLine ? all.ids.map(nameOf).join('->') : formatNodes(all) }),
       requests: requesters.map((id) => (timestamps ? `${nameOf(id)}=${timestamps.get(id)}` : nameOf(id))).join(),
     },
   };

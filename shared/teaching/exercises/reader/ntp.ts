@@ -42,8 +42,8 @@ function orderTimes(form: Form, row: string, entries: readonly Entry[]): readonl
 function splitExchanges(form: Form, text: string): Rows {
   const rows = splitRows(text);
   if (rows.some((row) => splitList(row).length >= 4))
-    return rows.map((row) => orderTimes(form, row, readValues(form, 'times', row).entries));
-  const { entries } = readValues(form, 'times', text);
+    return rows.map((row) => orderTimes(form, row, readValues(form, 'times', row, { count: 4 }).entries));
+  const { entries } = readValues(form, 'times', text, { count: 4 });
   const size = entries.every(({ label }) => label !== undefined) ? 4 : entries.length;
   return entries.flatMap((_, i) => (i % size === 0 ? [orderTimes(form, text, entries.slice(i, i + size))] : []));
 }

@@ -2,23 +2,16 @@
 import { type NodeId, nodeId } from '../../../core/protocol.ts';
 import { matchName } from '../../../core/text/names.ts';
 import type { Flag } from '../fields.ts';
-import { isRange, type Processes, processNamer } from '../processes.ts';
+import { ascending, isRange, type Processes, processNamer } from '../processes.ts';
 import { type Form, InputError, maxNodes, mismatch, requireCount, requireDistinct } from './form.ts';
-import { isArrow, splitList, unwrap } from './list.ts';
+import { findPairs, isArrow, splitList, unwrap } from './list.ts';
 import { parseInteger } from './values.ts';
 
 const maxId = 9_999;
 const consoleId = 100;
 
-export interface Id {
-  /** The letter A is 1. */
-  readonly id: NodeId;
-  readonly isLetter: boolean;
-  /** The first letter of what stands before a number. */
-  readonly prefix?: string | undefined;
-}
-
-export function parseId(flag: Flag, text: string): Id {
+/** The letter A is 1. `prefix` is the letter that stands before a number. */
+function parseId(flag: Flag, text: string): { id: NodeId; isLetter: boolean; prefix?: string | undefined } {
   const [, prefix, digits, letter] =
     /^(?:(?:process|node|site|server|machine|peer|id)(?:e?s)? ?#?)?(?:(?:([a-z])_?)?(\d{1,9})|([a-z]))$/i.exec(text) ??
     [];
@@ -31,34 +24,26 @@ export function parseId(flag: Flag, text: string): Id {
 export const idRange = (first: number, last: number): readonly NodeId[] =>
   Array.from({ length: Math.abs(last - first) + 1 }, (_, i) => nodeId(first + i * Math.sign(last - first)));
 
-export function requireAlike(flag: Flag, text: string, ids: readonly Id[]): void {
-  const prefixes = new Set(ids.flatMap(({ prefix }) => prefix ?? []));
-  if (prefixes.size > 1 || new Set(ids.map(({ isLetter }) => isLetter)).size > 1)
-    throw mismatch(flag, text, 'alike-ids');
-}
-
 /** In the order in which they were typed. A ring of arrows may end with its first id again. */
 export function parseIds(flag: Flag, text: string, min = 1): Processes {
   const items = splitList(unwrap(text).replaceAll(/,? ?\.{2,} ?,? ?/g, '..'));
+  const pairs = findPairs(items.map((item) => ({ ...item, label: undefined })));
+  if (pairs?.isLikely) throw new InputError(flag, { kind: 'paired-ids', entries: pairs.entries });
   const isClosed = items.length > 2 && isArrow(items.at(-1)?.joiner ?? '') && items[0]?.text === items.at(-1)?.text;
   const ranges = items.slice(0, isClosed ? -1 : undefined).map((item) => {
     const [first = '', last = first, ...others] = item.text.split(/ ?(?:-|\.\.) ?| (?:to|through) /i);
     if (others.length > 0 || !first || !last) throw mismatch(flag, item.text, 'ids');
     return [parseId(flag, first), parseId(flag, last)] as const;
   });
-  requireAlike(flag, text, ranges.flat());
+  const prefixes = new Set(ranges.flat().flatMap(({ prefix }) => prefix ?? []));
+  if (prefixes.size > 1 || new Set(ranges.flat().map(({ isLetter }) => isLetter)).size > 1)
+    throw mismatch(flag, text, 'alike-ids');
   const count = ranges.reduce((all, [first, last]) => all + Math.abs(last.id - first.id) + 1, 0);
   requireCount(flag, count, 'processes', min, maxNodes);
+  const ids = ranges.flatMap(([first, last]) => idRange(first.id, last.id));
   // In "2, 4, ..., 10", the dots do not stand for every id.
-  if (
-    /, ?\.\./.test(text) &&
-    !isRange(ranges.flatMap(([first, last]) => idRange(first.id, last.id)).toSorted((a, b) => a - b))
-  )
-    throw mismatch(flag, text, 'ids');
-  const processes = {
-    ids: ranges.flatMap(([a, b]) => idRange(a.id, b.id)),
-    areLetters: ranges[0]?.[0].isLetter ?? false,
-  };
+  if (/, ?\.\./.test(text) && !isRange(ascending(ids))) throw mismatch(flag, text, 'ids');
+  const processes = { ids, areLetters: ranges[0]?.[0].isLetter ?? false };
   requireDistinct(flag, processes.ids.map(processNamer(processes)));
   return processes;
 }

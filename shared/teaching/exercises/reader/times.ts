@@ -3,9 +3,10 @@ import { type Duration, microseconds } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
 import { dayUs, halfDay } from '../format.ts';
 import type { NoonDoubt } from '../sentences/remarks.ts';
+import { parseLength, parsePlainNumber } from './duration.ts';
 import { type Form, InputError } from './form.ts';
 import { type CalendarDate, expandTimestamp, isTimestamp, splitDate } from './timestamp.ts';
-import { parseLength, parsePlainNumber, withoutSpaces } from './values.ts';
+import { withoutSpaces } from './values.ts';
 
 export interface Time {
   readonly flag: Flag;

@@ -1,11 +1,10 @@
 /** Reads lists of numbers, times and durations. In these, a comma may also be meant as part of a number. */
 import { matchName } from '../../../core/text/names.ts';
-import { type Duration, isTimeUnit, magnitude, microseconds, none, parseDuration, sum } from '../../../core/time.ts';
+import { isTimeUnit } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
-import { halfDay } from '../format.ts';
 import type { Expected } from '../sentences/expected.ts';
 import { type Form, InputError, mismatch, requireDistinct } from './form.ts';
-import { type Entry, groupItems, splitEntries, unwrap } from './list.ts';
+import { type Entry, findPairs, groupItems, splitEntries, unwrap } from './list.ts';
 import { isTimestamp } from './timestamp.ts';
 
 export const isNumber = (text: string): boolean => /^[+-]?\d+(?:\.\d+)?$/.test(text);
@@ -47,13 +46,6 @@ export interface Values {
   readonly doubt: string | undefined;
 }
 
-/** A column may come with a heading such as `Round trip (ms)`, or with the format of its times. */
-function splitHeading(text: string): { readonly unit: string | undefined; readonly body: string } {
-  const [heading = '', unit = ''] = /^\p{L}[^\d\n(]*\(([\p{L}:]+)\):?\s+/u.exec(text) ?? [];
-  if (isTimeUnit(unit)) return { unit, body: text.slice(heading.length) };
-  return { unit: undefined, body: unit.includes(':') ? text.slice(heading.length) : text };
-}
-
 /** A sentence names the unit only once, as in "22, 25 and 20 ms". */
 function findSharedUnit(entries: readonly Entry[]): string | undefined {
   const [, unit = ''] = /^[+-]?[\d.]+ ?(\p{L}+)$/u.exec(entries.at(-1)?.text ?? '') ?? [];
@@ -61,20 +53,26 @@ function findSharedUnit(entries: readonly Entry[]): string | undefined {
   return isTimeUnit(unit) && others.every(isNumber) && others.some(Number) ? unit : undefined;
 }
 
-/** With `isWhole`, the numbers have no decimals, and a label may be a number too. */
-export function readValues(form: Form, flag: Flag, text: string, isWhole = false): Values {
-  const heading = splitHeading(text);
-  const typed = splitEntries(unwrap(heading.body));
-  const split = findSplitNumber(typed, isWhole);
+/** With `isWhole`, the numbers have no decimals. If a field needs `count` values, that many items are those values. */
+export function readValues(form: Form, flag: Flag, text: string, { isWhole = false, count = 0 } = {}): Values {
+  // A column may come with a heading such as `Round trip (ms)`, or with the format of its times.
+  const [heading = '', note = ''] = /^\p{L}[^\d\n(]*\(([\p{L}:]+)\):?\s+/u.exec(text) ?? [];
+  const items = splitEntries(unwrap(isTimeUnit(note) || note.includes(':') ? text.slice(heading.length) : text));
+  const pairs = items.length === count ? undefined : findPairs(items, flag === 'requests');
+  const typed = pairs?.isCertain ? pairs.entries : items;
+  const split = items.length === count && !text.includes(',') ? undefined : findSplitNumber(typed, isWhole);
   if (split?.isLikely) throw splitNumberError(flag, split.found);
+  if (pairs?.isCertain === false) throw new InputError(flag, { kind: 'pairs', entries: pairs.entries });
   if (typed.some(({ joiner }) => /^ ?\t[\t ]*$/.test(joiner)) && typed.some(({ joiner }) => joiner.includes('\n')))
     throw mismatch(flag, text, 'one-column');
   for (const { label = '', text: found } of typed) {
-    if (!isWhole && /^\d/.test(label)) throw mismatch(flag, label, 'name');
+    // `10 : 30` may be a time of day.
+    if (!isWhole && /^\d/.test(label) && (!isNumber(label) || /\d ?: /.test(text))) throw mismatch(flag, label, 'name');
+    if (/^\p{L}.* - \d/u.test(found)) throw new InputError(flag, { kind: 'dash', found });
     if (/^[+-]?\d+(?:[ '’]\d{3})+(?!\d)/.test(found)) throw splitNumberError(flag, found);
     if (/^[+-]?[1-9]\d{0,2}\.\d{3}(?![\d.])/.test(found)) form.remark(flag, { kind: 'decimal-point', found });
   }
-  const unit = heading.unit ?? findSharedUnit(typed);
+  const unit = isTimeUnit(note) ? note : findSharedUnit(typed);
   if (unit !== undefined) form.remark(flag, { kind: 'shared-unit', unit });
   const entries = typed.map((each) => (unit && isNumber(each.text) ? { ...each, text: each.text + unit } : each));
   return { entries, texts: entries.map((entry) => entry.text), doubt: split?.found };
@@ -99,18 +97,19 @@ export function joinValues({ texts, doubt }: Pick<Values, 'texts' | 'doubt'>): s
 /** The value for each of `names`, if the values have labels. */
 export function matchLabels(flag: Flag, { entries }: Values, names: readonly string[]) {
   if (entries.every(({ label }) => label === undefined)) return undefined;
-  const pairs = entries.map(({ label, text }) => {
+  const owners = entries.map(({ label, text }) => {
     if (label === undefined) throw new InputError(flag, { kind: 'unnamed', found: text });
-    const name = matchName(label.replaceAll(' ', '-'), names) ?? matchName(label.replaceAll(' ', ''), names);
+    const forms = [label.replaceAll(' ', '-'), label.replaceAll(' ', ''), toName(label)];
+    const name = forms.map((each) => matchName(each, names)).find(Boolean);
     if (name === undefined) throw new InputError(flag, { kind: 'unknown-name', noun: 'process', found: label, names });
-    return [name, text] as const;
+    return name;
   });
-  requireDistinct(
-    flag,
-    pairs.map(([name]) => name),
-  );
-  return names.map((name) => new Map(pairs).get(name));
+  requireDistinct(flag, owners);
+  return names.map((name) => entries[owners.indexOf(name)]?.text);
 }
+
+/** The name of a node begins with a letter, so the label 2 is called P2. */
+export const toName = (text: string): string => (isNumber(text) ? `P${text}` : text);
 
 /** In capital letters, as on the lab sheet. Every name that this function returns is also valid for a real node. */
 export function parseNames(flag: Flag, texts: readonly string[]): readonly string[] {
@@ -138,41 +137,4 @@ export function remarkOnDecimals(form: Form, flag: Flag, texts: readonly string[
   const found = texts.find((text) => text.includes('.'));
   if (found !== undefined && texts.every((text) => /^(?:[01]?\d|2[0-3])(?:\.[0-5]\d)?$/.test(text)))
     form.remark(flag, { kind: 'decimal-time', found });
-}
-
-export function parsePlainNumber(flag: Flag, text: string): Duration {
-  if (!isNumber(text)) throw mismatch(flag, text, 'plain-number');
-  if (/\d{10}|\.\d{7}/.test(text)) throw mismatch(flag, text, 'fewer-digits');
-  return microseconds(Number(text) * 1e6);
-}
-
-/** Parses `-350ms`, `0`, `1 min 30 s` or, as Python prints a short time, `7.5e-05 s`. */
-function requireDuration(flag: Flag, found: string, expected: Expected): Duration {
-  if (/^[+-]?0$/.test(found)) return none;
-  const decimal = found.replace(/^[+-]?\d(?:\.\d+)?e-\d+/i, (number) =>
-    Number(number)
-      .toFixed(12)
-      .replace(/\.?0+$/, ''),
-  );
-  const sign = decimal.startsWith('-') ? '-' : '';
-  const parts = decimal.split(/(?<=\p{L}) ?(?=\d)/u).map((part, i) => parseDuration(i === 0 ? part : sign + part));
-  const sizes = parts.map((part) => Math.abs(part ?? Number.NaN));
-  const units = decimal.match(/\p{L}+/gu)?.map((unit) => parseDuration(`1${unit}`) ?? 0) ?? [];
-  if (
-    !sizes.every((size, i) => size < (units[i - 1] ?? Number.POSITIVE_INFINITY) && units.indexOf(units[i] ?? 0) === i)
-  )
-    throw new InputError(flag, { kind: 'not-a-duration', found, decimal, expected });
-  return sum(...parts.map((part) => part ?? none));
-}
-
-export function parseOffset(flag: Flag, text: string, expected: Expected): Duration {
-  const offset = requireDuration(flag, text, expected);
-  if (magnitude(offset) > halfDay) throw mismatch(flag, text, 'offset-range');
-  return offset;
-}
-
-export function parseLength(flag: Flag, text: string, isPlain: boolean, expected: Expected = 'duration'): Duration {
-  const length = isPlain ? parsePlainNumber(flag, text) : requireDuration(flag, text, expected);
-  if (length < 0 || length > 2 * halfDay) throw mismatch(flag, text, isPlain ? 'plain-range' : 'duration-range');
-  return length;
 }

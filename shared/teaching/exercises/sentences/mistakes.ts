@@ -42,7 +42,44 @@ function formatLimit(us: number): string {
   return `${us / length}${unit}`;
 }
 
+type Pairs = { entries: readonly { label: string | undefined; text: string }[] };
+
+const formatFlat = ({ entries }: Pairs): string =>
+  entries.flatMap(({ label, text }) => (label === undefined ? text : [label, text])).join(', ');
+
+/** In some fields a note changes the question, so the same text without it would be bad advice. */
+function describeNote({ found, rest }: Found & { rest: string }, voice: Voice, flag: Flag): string {
+  const { literal, setting } = voice;
+  const examples: Partial<Record<Flag, string>> = {
+    clocks: `write only names and times, with the master first, as in ${literal('L=7:10, K=7:16')}`,
+    events: `write ${literal('X: a, send m; Y: receive m')}, or name the events and add ${setting('messages', 'b>e')}`,
+    down: `write only ids, as in ${literal('7, 6')}. In the Bully election, ${literal('7, 6 after OK')} is a second crash`,
+    requests: `write each id with its timestamp, as in ${literal('3=9, 4=6')}, or only the ids`,
+  };
+  const advice = `write ${literal(rest.replaceAll(/\s*\n\s*/g, '; '))}`;
+  return `found ${quote(found)}, but a note in brackets is not read: ${examples[flag] ?? advice}`;
+}
+
+/** Rewrites the requests if each is an id, some words and a number. */
+function describeRequests({ items }: { items: readonly string[] }, voice: Voice): string {
+  const pairs = items.map((item) => /^(?:[pns]|process |node |site )?(\d+)\b\D+(?<!-)(\d+)$/i.exec(item));
+  const found = items.find((item) => !/^\w+(?: ?= ?\d+)?$/.test(item)) ?? items[0] ?? '';
+  const rewritten = voice.literal(pairs.map((pair) => pair?.slice(1).join('=')).join(', '));
+  return `${describeMismatch({ found, expected: 'timestamps' }, voice)}${pairs.every(Boolean) ? `: write ${rewritten}` : ''}`;
+}
+
 const onLists = {
+  note: describeNote,
+  pairs: (m: Pairs, { literal }: Voice, flag: Flag) =>
+    `this list has two kinds of separator: write ${literal(m.entries.map(({ label, text }) => `${label}=${text}`).join(', '))} for ${m.entries.length} ${flag === 'requests' ? 'requests with timestamps' : 'values with labels'}, or ${literal(formatFlat(m))} for a list of ${2 * m.entries.length}`,
+  'paired-ids'(m: Pairs, { literal }: Voice) {
+    const numbers = new Set(m.entries.flatMap(({ label, text }) => [Number(label), Number(text)]));
+    const other =
+      numbers.size === 2 * m.entries.length ? `, or ${literal(formatFlat(m))} if the labels are ids too` : '';
+    return `this list looks like labels and values: write only the ids, as in ${literal(m.entries.map(({ text }) => text).join(', '))}${other}`;
+  },
+  dash: ({ found }: Found, { literal }: Voice) =>
+    `the dash in ${quote(found)} may be a minus sign: write ${literal(found.replace(' - ', '='))} or ${literal(found.replace(' - ', '=-'))}`,
   unexpected: describeMismatch,
   'out-of-range': (m: Found & { expected: Expected; min: number; max: number }, voice: Voice) =>
     `${describeMismatch(m, voice)} from ${m.min} to ${m.max}`,
@@ -66,8 +103,8 @@ const onLists = {
 };
 
 const onTimes = {
-  'not-a-duration'(m: Found & { decimal: string; expected: Expected }, voice: Voice) {
-    const cause = explainDuration(m.decimal);
+  'not-a-duration'(m: Found & { value: string; expected: Expected }, voice: Voice) {
+    const cause = explainDuration(m.value);
     return `${describeMismatch(m, voice)}${cause === undefined ? '' : ` (${cause})`}`;
   },
   'not-a-time'({ found, digits }: Found & { digits: string }) {
@@ -99,7 +136,7 @@ const onClocks = {
   columns: (m: { count: number; other: Flag; otherCount: number }, { field }: Voice) =>
     `the number of values is ${m.count}, but ${field(m.other)} has ${m.otherCount}: give each one value for each request`,
   'early-reply': (m: { sent: string; received: string; noon: NoonDoubt | undefined }, { field }: Voice) =>
-    `the reply arrives at ${m.received}, before the request is sent at ${m.sent}. ${m.noon ? describeNoon(m.noon) : `Give the time of the request in ${field('t0')}, and the time of the reply in ${field('t1')}.`}`,
+    `the reply arrives at ${m.received}, before the request is sent at ${m.sent}. ${m.noon ? describeNoon(m.noon).join(' ') : `Give the time of the request in ${field('t0')}, and the time of the reply in ${field('t1')}.`}`,
   'two-round-trips': (m: Plain & { stated: number; sent: string; received: string; us: number }, { omit }: Voice) =>
     `found ${unitsOf(m).length(m.stated)}, but ${m.received} - ${m.sent} = ${unitsOf(m).length(m.us)}: correct it, or ${omit('round-trip')}`,
   'long-run-time': (m: Plain & { total: number; max: number }) =>
@@ -146,6 +183,15 @@ export const ntpOrder =
   'T1 is when the client sends, T2 when the server receives, T3 when it replies, and T4 when the reply arrives';
 
 const onProcesses = {
+  request: describeRequests,
+  'crash-time'({ items, doubts }: { items: readonly string[]; doubts: readonly boolean[] }, { literal }: Voice) {
+    const late = items.map((item, i) => (doubts[i] ? `${item} after OK` : item));
+    return `${formatAll(items.filter((_, i) => doubts[i]))} may crash during the election or before it: write ${literal(late.join(', '))} for during, or ${literal(items.join(', '))} for before`;
+  },
+  tree: ({ names }: Names, { literal }: Voice) =>
+    `arrows can only make a line that ends at the highest process, which has the token: write ${literal(names.join(' -> '))} for that line, or ${literal(names.join(', '))} for a binary tree`,
+  'event-words': ({ found, words }: Found & { words: readonly string[] }, { literal }: Voice) =>
+    `${quote(found)} may be one event or ${words.length}: write one name, such as ${literal(words.find((word) => word.includes('(')) ?? words.join('_').slice(0, 12))}, or write ${literal(words.join(', '))}`,
   'unknown-process'(
     { id, isLetter, all, source }: { id: number; isLetter: boolean; all: Processes; source: Flag },
     { setting }: Voice,

@@ -1,5 +1,6 @@
 /** What the reader assumed, or how it read a doubtful value. A remark is data until a view asks for its sentence. */
 
+import { formatAll } from '../../../core/text/plural.ts';
 import type { Flag } from '../fields.ts';
 import { formatClock, formatLength, formatSigned, halfDay } from '../format.ts';
 import { describeIds, type Processes } from '../processes.ts';
@@ -12,19 +13,29 @@ export interface NoonDoubt {
   readonly apartUs: number;
 }
 
-export function describeNoon({ early, earlyUs, late, apartUs }: NoonDoubt): string {
+/** What Lockstep has done, and what to write for another reading. */
+type Advised = readonly [fact: string, advice: string];
+
+export function describeNoon({ early, earlyUs, late, apartUs }: NoonDoubt): Advised {
   const meant = early.replace(/\d+(?=:)/, formatClock(earlyUs + halfDay).slice(0, 2));
-  return `Times are on the 24-hour clock, so ${early} is ${formatLength(apartUs)} before ${late}. If you mean ${formatLength(halfDay - apartUs)} after it, write ${meant}.`;
+  return [
+    `Times are on the 24-hour clock, so ${early} is ${formatLength(apartUs)} before ${late}.`,
+    `If you mean ${formatLength(halfDay - apartUs)} after it, write ${meant}.`,
+  ];
 }
 
 type Found = { found: string };
 
 const writers = {
   default: (r: { value: string }, { literal }: Voice) => `Lockstep assumes ${literal(r.value)}.`,
-  comma: (r: { count: number }) =>
-    `A comma separates values, so these are ${r.count} values. A decimal number needs a point.`,
-  'decimal-time': (r: Found) =>
-    `${r.found} is read as a decimal number. A time of day needs a colon, as in ${r.found.replace('.', ':')}.`,
+  comma: (r: { count: number }) => [
+    `A comma separates values, so these are ${r.count} values.`,
+    'A decimal number needs a point.',
+  ],
+  'decimal-time': (r: Found) => [
+    `${r.found} is read as a decimal number.`,
+    `A time of day needs a colon, as in ${r.found.replace('.', ':')}.`,
+  ],
   'decimal-point': (r: Found) => `The point in ${r.found} is read as a decimal point.`,
   'shared-unit': (r: { unit: string }) => `A value without a unit is read in ${r.unit}.`,
   timestamp: (r: Found & { name: string; time: string }) =>
@@ -33,25 +44,43 @@ const writers = {
   noon: describeNoon,
   midnight: (r: Found & { name: string; offset: number }) =>
     `${r.name}'s ${r.found} is ${r.offset > 0 ? 'after' : 'before'} midnight, so its offset is ${formatSigned(r.offset)}.`,
-  master: (r: { first: string; likely: string }) =>
-    `${r.first} is the master, because its clock is the first. If ${r.likely} is the master, write its time first.`,
+  master: (r: { first: string; likely: string }) => [
+    `${r.first} is the master, because its clock is the first.`,
+    `If ${r.likely} is the master, write its time first.`,
+  ],
   label: (r: { label: string }, { field }: Voice, flag: Flag) =>
     `Your ${r.label} is read as the value of ${field(flag)}.`,
   'for-all': () => 'This value is used for every client.',
   'client-clock': () => "A time is read as the client's clock when the reply arrives.",
   'client-offset': () => "An offset is read as the client's clock minus its new time.",
   'from-t0': () => 'Your T0, T1, T2 and T3 are called T1, T2, T3 and T4 here.',
-  epochs: (r: { seconds: number }) =>
-    `One clock seems to count from 1900, as NTP does, and the other from 1970, as Unix does. If so, add ${r.seconds} to the smaller times.`,
-  numbered: (r: Processes) =>
-    `The processes are ${describeIds(r)}.${r.ids[0] === 1 && !r.areLetters ? ` To count from 0, write 0-${r.ids.length - 1}.` : ''}`,
+  epochs: (r: { seconds: number }) => [
+    'One clock seems to count from 1900, as NTP does, and the other from 1970, as Unix does.',
+    `If so, add ${r.seconds} to the smaller times.`,
+  ],
+  numbered: (r: Processes) => [
+    `The processes are ${describeIds(r)}.`,
+    r.ids[0] === 1 && !r.areLetters ? `To count from 0, write 0-${r.ids.length - 1}.` : '',
+  ],
   letters: () => 'A later letter counts as a higher id.',
-  'highest-down': (r: { name: string }) =>
-    `The highest process, ${r.name}, is taken as crashed. If no process has crashed, write none.`,
+  'highest-down': (r: { name: string }) => [
+    `The highest process, ${r.name}, is taken as crashed.`,
+    'If no process has crashed, write none.',
+  ],
   pair: (r: Found & { id: string; timestamp: string }) =>
     `A pair is read as (timestamp, id), so ${r.found} is process ${r.id} with timestamp ${r.timestamp}.`,
-  'no-timestamps': (r: { names: readonly string[] }, { literal }: Voice) =>
-    `The timestamps come from the run, in which heartbeats advance the clocks. To choose them, write ${literal(r.names.map((name, i) => `${name}=${8 + 4 * i}`).join())}.`,
+  'no-timestamps': (r: { names: readonly string[] }, { literal }: Voice) => [
+    'The timestamps come from the run, in which heartbeats advance the clocks.',
+    `To choose them, write ${literal(r.names.map((name, i) => `${name}=${8 + 4 * i}`).join())}.`,
+  ],
+  coordinator: (r: { name: string }) => `The highest process, ${r.name}, is the coordinator.`,
+  token: (r: { name: string }) => `The highest process, ${r.name}, has the token at first.`,
+  tree: (r: { isLine: boolean; edges: readonly (readonly string[])[] }) =>
+    `The processes form a ${r.isLine ? 'line' : 'binary tree'}, with the ${r.edges.length === 1 ? 'edge' : 'edges'} ${formatAll(r.edges.map((edge) => edge.join('-')))}.`,
+  'token-ring': (r: { names: readonly string[] }) =>
+    `The token travels in the order of the ids: ${[...r.names, r.names[0]].join(' -> ')}.`,
+  grid: (r: { width: number }) => `A quorum is a row and a column of a grid with ${r.width} columns.`,
+  permissions: () => 'At first, each process has the permission of every higher process.',
   range: ({
     name,
     word,
@@ -65,13 +94,20 @@ const writers = {
   }) =>
     word === 'to'
       ? `${name} to ${last} is read as the events ${[name, ...(between ?? ['"to"']), last].join(', ')}.`
-      : `${name} ... ${last} is read as ${(between?.length ?? 0) + 2} events. For three ticks without an event, write ${name} . . . ${last}.`,
-  dots: () =>
-    'Each dot is read as a tick without an event. If you mean events, name them, or write a range such as e1 to e4.',
+      : [
+          `${name} ... ${last} is read as ${(between?.length ?? 0) + 2} events.`,
+          `For three ticks without an event, write ${name} . . . ${last}.`,
+        ],
+  dots: () => [
+    'Each dot is read as a tick without an event.',
+    'If you mean events, name them, or write a range such as e1 to e4.',
+  ],
   'not-received': (r: { name: string }) => `No event receives the message of ${r.name}.`,
   'no-messages': () => 'No messages were given, so every event is local.',
-  'named-like-messages': (r: { pairs: readonly string[] }, { setting }: Voice) =>
-    `Some local events are named like sends and receipts. If that is what they are, add ${setting('messages', r.pairs.join())}.`,
+  'named-like-messages': (r: { pairs: readonly string[] }, { setting }: Voice) => [
+    'Some local events are named like sends and receipts.',
+    `If that is what they are, add ${setting('messages', r.pairs.join())}.`,
+  ],
   'both-drift': (r: Found) => `Each of two clocks may be up to ${r.found} fast or slow.`,
   'other-is-exact': (r: Found) => `The clock with ${r.found} is compared with an exact clock.`,
 };
@@ -79,5 +115,23 @@ const writers = {
 export type RemarkDetail = DetailOf<typeof writers>;
 export type Remark = RemarkDetail & { readonly flag: Flag };
 
-export const describeRemark = (remark: Remark, voice: Voice): string =>
-  writers[remark.kind](remark as never, voice, remark.flag);
+/** The reading of a field already gives the fact of these remarks. */
+const inReading: readonly Remark['kind'][] = [
+  'default',
+  'comma',
+  'shared-unit',
+  'for-all',
+  'numbered',
+  'highest-down',
+  'range',
+  'no-messages',
+  'both-drift',
+  'other-is-exact',
+];
+
+/** A report has no fields to change, so it gives no advice. Under a field, a remark does not repeat the reading. */
+export function describeRemark(remark: Remark, voice: Voice, place?: 'report' | 'field'): string {
+  const [fact, advice] = [writers[remark.kind](remark as never, voice, remark.flag)].flat();
+  const isRepeated = place === 'field' && inReading.includes(remark.kind);
+  return [!isRepeated && fact, place !== 'report' && advice].filter(Boolean).join(' ');
+}

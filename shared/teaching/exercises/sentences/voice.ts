@@ -33,7 +33,7 @@ export function labelVoice(exercise: AnyExerciseName): Voice {
 }
 
 /** For each kind, the function that writes its sentence. */
-type Writers = Readonly<Record<string, (detail: never, voice: Voice, flag: Flag) => string>>;
+type Writers = Readonly<Record<string, (detail: never, voice: Voice, flag: Flag) => string | readonly string[]>>;
 
 /** The union of the kinds, each with the data that its sentence needs. */
 export type DetailOf<W extends Writers> = {

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { calculations, formatCommand } from '../../../../shared/teaching/exercises/index.ts';
+import { calculations, exercises, formatCommand } from '../../../../shared/teaching/exercises/index.ts';
 import { formatExerciseUrl, parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { argumentsOf } from '../../../helpers/docs/chapters.ts';
 import { readInput, solve } from '../../../helpers/unit/solve.ts';
@@ -259,4 +259,77 @@ it.each(Object.entries(questions))(
     );
     expect(refusals).toBeGreaterThan(0);
   },
+);
+
+const between = [', ', ',', '; ', '\n', '\t', ' -> ', '→', ' and ', ' then ', ' '];
+/** Beside commas, a comma without a space is no second kind of separator, and nor is one arrow beside another. */
+const kindOf = (mark: string): string => mark.replace(', ', ',').replace('→', ' -> ');
+const separatorPairs = [...between, '=', ': ', ':', ' - '].flatMap((inner) =>
+  between.filter((outer) => kindOf(outer) !== kindOf(inner)).map((outer) => [inner, outer]),
+);
+
+/** For each list: its exercise, its flag, how it writes a value, and the other fields. */
+const lists: readonly (readonly [string, string, (n: number) => string, object?])[] = [
+  ['berkeley', 'clocks', String],
+  ['berkeley', 'clocks', (n) => clock(50_000_000 + n)],
+  ['berkeley', 'round-trip', String, { clocks: 'M=1, P1=2, P2=3, P3=4, P4=5' }],
+  ['cristian', 'clients', (n) => `+${n}ms`],
+  ['cristian', 'round-trip', String],
+  ['cristian', 'round-trip', (n) => `${n} ms`],
+  ...['t0', 't1', 'server-time'].map((flag) => ['cristian', flag, String, { 'round-trip': '4, 3, 2, 5' }] as const),
+  ['cristian', 'min-delay', String, { 'round-trip': '900' }],
+  ['ntp', 'times', String],
+  ['drift', 'rates', (n) => `+${n} ppm`, { limit: '1s' }],
+  ['drift', 'rates', (n) => `${900 + n}`, { nominal: '1000', limit: '1s' }],
+  ...['start', 'rates'].map((flag) => ['logical', flag, String, { events: 'P1: a; P2: b; P3: c; P4: d' }] as const),
+  ['mutex', 'requests', String],
+];
+
+/** Equal inputs have equal answers, so the simulator is not needed. */
+function readOnly(name, input) {
+  try {
+    return readInput(() => calculations[name]?.solve(input) ?? exercises[name].prepare(input, false)).input;
+  } catch (error) {
+    if (!error.message.startsWith('--')) throw error;
+    return undefined;
+  }
+}
+
+/**
+ * Two texts have a documented meaning of their own: `1:20` is a time of day, and numbers that count up over several
+ * lines are one list.
+ */
+const meansOther = (text: string): boolean =>
+  /^1:\d\d\b/.test(text) || (text.includes('\n') && text.match(/\w+/g).every((_, i, all) => all.includes(`${i + 1}`)));
+
+it.each(lists)('never gives another answer to %s with labels in %s', (name, flag, write, others) =>
+  fc.assert(
+    fc.property(list(integer(1, 400), 4), integer(2, 4), (numbers, drawnSize) => {
+      const size = flag === 'min-delay' ? 2 : others || name === 'ntp' ? 4 : drawnSize;
+      const values = (name === 'ntp' ? numbers.toSorted((a, b) => a - b) : numbers).slice(0, size).map(write);
+      const letter = name === 'ntp' ? 'T' : 'P';
+      const join = (prefix, inner, outer) => values.map((text, i) => `${prefix}${i + 1}${inner}${text}`).join(outer);
+      const expected = readOnly(name, { ...others, [flag]: join(letter, '=', ', ') });
+      expect(expected).toBeDefined();
+      expect(readOnly(name, { ...others, [flag]: join(letter, ' -> ', '\n') })).toEqual(expected);
+      const texts = ['', letter].flatMap((prefix) => separatorPairs.map((pair) => join(prefix, ...pair)));
+      const isMisread = (text: string): boolean =>
+        JSON.stringify(readOnly(name, { ...others, [flag]: text }) ?? expected) !== JSON.stringify(expected);
+      expect(texts.filter((text) => !meansOther(text) && isMisread(text))).toEqual([]);
+    }),
+    { ...options, numRuns: 4 },
+  ),
+);
+
+it.each(['nodes', 'order', 'down', 'initiator'])('refuses labels in the %s of a ring', (flag) =>
+  fc.assert(
+    fc.property(fc.uniqueArray(integer(2, 30), { minLength: 2, maxLength: 4 }), (all) => {
+      const others = { down: 'none', ...(['down', 'initiator'].includes(flag) && { nodes: '40' }) };
+      const texts = ['', 'P'].flatMap((prefix) =>
+        separatorPairs.map(([inner, outer]) => all.map((id, i) => `${prefix}${i + 1}${inner}${id}`).join(outer)),
+      );
+      expect(texts.filter((text) => !meansOther(text) && readOnly('ring', { ...others, [flag]: text }))).toEqual([]);
+    }),
+    { ...options, numRuns: 4 },
+  ),
 );

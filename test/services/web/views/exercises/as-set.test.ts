@@ -18,7 +18,7 @@ async function ask(exercise, input) {
   return { json, reply: answerQuestion(parseExerciseUrl(formatExerciseUrl({ exercise, input }))) };
 }
 
-/** `text` is in the answer, its remarks or its arithmetic. */
+/** `text` is in the answer, the terminal's remarks or its arithmetic. */
 async function expectAnswer(exercise, input, result, text = /./) {
   const { json, reply } = await ask(exercise, input);
   expect(json).toMatchObject({ result });
@@ -27,7 +27,7 @@ async function expectAnswer(exercise, input, result, text = /./) {
   expect(reply.remarks.map(({ flag, kind }) => [flag, kind])).toEqual(
     json.remarks.map(({ option, kind }) => [option, kind]),
   );
-  const remarks = reply.remarks.map((remark) => `${remark.flag}: ${remark.text}`);
+  const remarks = json.remarks.map((remark) => `${remark.option}: ${remark.text}`);
   expect([...remarks, ...reply.summary, ...reply.working].join('\n')).toMatch(text);
   expect((await inTerminal(...argumentsOf(formatCommand(exercise, json.input)))).result).toEqual(json.result);
 }
@@ -45,7 +45,7 @@ describe('a doubt', () => {
     ['berkeley', { clocks: '2,100, 2,160, 2,070' }, 'clocks', /as in 2100, or .*2, 100/],
     ['berkeley', { clocks: '2 100 2 160' }, 'clocks', /one number or several/],
     ['berkeley', { clocks: '20, 30', 'round-trip': '0,5' }, 'round-trip', /as in 0\.5/],
-    ['berkeley', { clocks: '1\t20\n2\t25' }, 'clocks', /one column/],
+    ['berkeley', { clocks: '1\t20\t5\n2\t25\t6' }, 'clocks', /one column/],
     ['ntp', { times: '10,5\n42,5\n44,5\n20,5' }, 'times', /as in 10\.5/],
     ['drift', { rates: '20 ppm, 30 ppm', limit: '1ms' }, 'rates', /\+20 ppm.*±20 ppm/],
     ['drift', { rates: '0,001', limit: '1ms' }, 'rates', /as in 0\.001/],
@@ -247,3 +247,101 @@ it.each([
 ])('%s refuses input past a limit before it expands it', (exercise, input, cause) =>
   expect(answerQuestion({ exercise, input }).reason).toContain(cause),
 );
+
+describe('a second kind of separator', () => {
+  const clocks = (text: string, endsAt: string) => ['berkeley', { clocks: text }, { endsAt }];
+  const events = (first: string) => [
+    'logical',
+    { events: `X: ${first}, send m; Y: receive m, q` },
+    lamports(1, 2, 3, 4),
+  ];
+
+  it.each([
+    clocks('1 -> 140, 2 -> 134, 3 -> 146', '140'),
+    clocks('1 -> 140\n2 -> 134\n3 -> 146', '140'),
+    clocks('1->140,2->134', '137'),
+    clocks('1\t20\n2\t24', '22'),
+    clocks('K -> 7:10, L -> 7:16', '7:13'),
+    clocks('Master - 3:00, A - 3:25', '3:12:30'),
+    clocks('P1:10, P2:12', '11'),
+    ...['• ', '- ', '* ', '\uf0b7\t'].map((bullet) => clocks(`${bullet}7:10\n${bullet}7:16`, '7:13')),
+    clocks('140, 134\n146, 148', '142'),
+    clocks('140 -> 134\n146 -> 148', '142'),
+    clocks('1, 5, 2 and 8', '4'),
+    ['ring', { order: '1 -> 3\n2 -> 4' }, { winner: 3, total: 6 }],
+    ['logical', { events: 'X: start . work, stop; Y: a' }, lamports(1, 3, 4, 1)],
+    ['cristian', { 'round-trip': '1 -> 22, 2 -> 25' }, { accuracyUs: 11e6 }],
+    ['cristian', { 'round-trip': '2 -> 20, 1 -> 22', 'server-time': '1 -> 500, 2 -> 600' }, { newTime: '610' }],
+    ['mutex', { requests: 'P1 -> 12, P3 -> 8' }, { order: [3, 1] }],
+    ['mutex', { requests: '1\t12\n3\t8' }, { order: [3, 1] }],
+    ['mutex', { requests: '1, 2\n3, 4' }, { total: 32 }],
+    ['ring', { order: '3 -> 5\n1 -> 4' }, { winner: 4, total: 6 }],
+    ['ntp', { times: '100 -> 150, 160 -> 130' }, { adjustmentUs: 40e6 }],
+    ['logical', { events: 'X: local event, local event; Y: local event' }, lamports(1, 2, 1)],
+    ...['event p', 'local event p', 'local event'].map(events),
+  ])('is read in %s with %j', (exercise, input, result) => expectAnswer(exercise, input, result));
+});
+
+it.each([
+  ['cristian', { t0: '100,100', t1: '120,130', 'server-time': '300,305' }, { newTime: '310' }, /./],
+  ['cristian', { 'round-trip': '22,20', 'server-time': '500,500' }, { newTime: '510' }, /./],
+  [
+    'cristian',
+    { clients: 'PC=+2s', 'server-time': '10:00:00', 'round-trip': '100ms', 'min-delay': '10ms, 30ms' },
+    { clients: [{ adjustmentUs: -2e6, newTime: '10:00:00.060' }] },
+    /./,
+  ],
+  ['cristian', { 'round-trip': '20', 'min-delay': '0,2' }, { accuracyUs: 9e6 }, /^min-delay: .*2 values/],
+  ['ntp', { times: '100 150 160 130' }, { adjustmentUs: 40e6, delayUs: 20e6 }, /./],
+  ['drift', { rates: 'gains 20 ppm, loses 30 ppm', interval: '1 min 30 s' }, { skewUs: 4_500 }, /./],
+  ['drift', { rates: '- 20 ppm\n- 30 ppm', interval: '1 s' }, { skewUs: 10 }, /./],
+  ['berkeley', { clocks: '10,12,15,7' }, { endsAt: '11' }, /^Every clock/],
+  ['bully', { nodes: '5', down: '5', initiator: '2' }, { total: 9 }, /only the lower processes, 13 - 1 = 12 /],
+  ['mutex', { algorithm: 'suzuki-kasami', nodes: 'S1, S2, S3, S4', requests: 'S4' }, { total: 0 }, /4, has the token/],
+  ['mutex', { algorithm: 'central', nodes: '2, 9, 4', requests: '9' }, { total: 0 }, /9, is the coordinator/],
+  ['mutex', { algorithm: 'raymond', nodes: 'K, L, M', requests: 'K' }, { total: 2 }, /K-L and K-M.*M, has the token/s],
+  ['mutex', { algorithm: 'raymond', nodes: 'K -> L -> M', requests: 'K' }, { total: 4 }, /line.*K-L and L-M/],
+  ['mutex', { algorithm: 'roucairol-carvalho', nodes: '4', requests: '2' }, { total: 2 }, /every higher process/],
+  ['mutex', { algorithm: 'token-ring', nodes: '3, 2, 1' }, {}, /1 -> 2 -> 3 -> 1/],
+])('gives the numbers and the assumptions of %s with %j', expectAnswer);
+
+it('shows an OK that comes after the crash of the process that asked', async () => {
+  const { json } = await ask('bully', { nodes: '1-6', down: '6, 4 after OK', initiator: '3' });
+  expect(json.lines.filter((line) => /5 to 4|4 is crashed/.test(line))).toEqual([
+    'Process 4 is crashed',
+    expect.stringContaining('5 to 4 is OK'),
+  ]);
+  expect(json.working.join('\n')).toMatch(/^OK +2 .*but 1 goes to a crashed process/m);
+});
+
+it.each([
+  ['berkeley', { clocks: '1, 140\n2, 134' }, /two kinds of separator/, [{ endsAt: '137' }, { endsAt: '69.25' }]],
+  ['berkeley', { clocks: '3 -> 140\n7 -> 134' }, /two kinds of separator/, [{ endsAt: '137' }, { endsAt: '71' }]],
+  ['berkeley', { clocks: 'K: 7:16, L (master): 7:10' }, /note in brackets/, [{ endsAt: '7:13' }]],
+  ['cristian', { clients: 'PC - 2 s' }, /minus sign/, [2e6, -2e6].map((offsetUs) => ({ clients: [{ offsetUs }] }))],
+  ['ntp', { times: 'T1 = 200 (client), T2 = 300, T3 = 310, T4 = 250' }, /note in brackets/, [{ adjustmentUs: 80e6 }]],
+  ['logical', { events: 'X: a, b (send m); Y: c (receive m)' }, /note in brackets/, [lamports(1, 2, 3)]],
+  ['logical', { events: 'X: a, b send m; Y: receive m' }, /one event or 2/, []],
+  ['logical', { events: 'X send m; Y: receive m' }, /a process and its events/, []],
+  ['logical', { messages: 'a → d → g' }, /the event that sends/, []],
+  ['mutex', { requests: 'P3 at T=9, P4 at T=6' }, /"P3 at T=9"/, [{ order: [4, 3] }]],
+  ['mutex', { requests: 'P1 - 2, P3 - 1' }, /timestamp/, [{ order: [3, 1] }]],
+  ['mutex', { nodes: 'L -> K -> M', algorithm: 'raymond', requests: 'K' }, /arrows/, [{ total: 4 }, { total: 2 }]],
+  ['ring', { order: '1 -> 14, 2 -> 9', down: 'none' }, /labels and values/, [{ total: 4 }, { total: 8 }]],
+  ['bully', { down: '7, then 6', nodes: '1-7', initiator: '3' }, /6 may crash/, [{ total: 22 }, { total: 10 }]],
+  [
+    'bully',
+    { down: '8, 6 and 7 after OK', nodes: '1-8', initiator: '3' },
+    /6 may crash/,
+    [{ total: 29 }, { total: 22 }],
+  ],
+])('%s refuses %j, quotes only what was typed, and advises what works', async (exercise, input, cause, results) => {
+  const [{ json, reply }, [[flag, typed]]] = [await ask(exercise, input), Object.entries(input)];
+  const quotesIn = (text: string): string[] => [...text.matchAll(/"(.*?)"/g)].map(([, inside]) => inside);
+  expect(reply).toEqual({ is: 'refused', flag, reason: expect.stringMatching(cause) });
+  expect(json.error).toMatch(cause);
+  for (const quoted of quotesIn(reply.reason)) expect(typed).toContain(quoted);
+  // The terminal also puts its advice in quotes.
+  const advice = quotesIn(json.error).slice(quotesIn(reply.reason).length);
+  for (const [i, result] of results.entries()) await expectAnswer(exercise, { ...input, [flag]: advice[i] }, result);
+});

@@ -1,0 +1,135 @@
+/**
+ * Says in a few words what each list of a question holds. The words come from the question that is answered, and never
+ * from the text of a field, so a student sees it if that text was misread.
+ */
+import { formatAll, pluralise } from '../../../core/text/plural.ts';
+import { half, none } from '../../../core/time.ts';
+import type { Flag } from '../fields.ts';
+import { countDecimals, describeOffset, formatClock, formatTwelveHourClock } from '../format.ts';
+import { describeIds, type Processes, processNamer } from '../processes.ts';
+import type { BerkeleyQuestion } from '../reader/berkeley.ts';
+import type { Exchange, GivenOffsets, GivenTimes } from '../reader/cristian.ts';
+import type { DriftQuestion } from '../reader/drift.ts';
+import type { ElectionQuestion } from '../reader/election.ts';
+import type { LogicalQuestion } from '../reader/logical.ts';
+import type { MutexQuestion } from '../reader/mutex.ts';
+import type { NtpQuestion } from '../reader/ntp.ts';
+import { unitsOf } from '../units.ts';
+
+export type Readings = Readonly<Partial<Record<Flag, string>>>;
+
+const maxShown = 12;
+const shorten = (items: readonly string[]): readonly string[] =>
+  items.length > maxShown ? items.toSpliced(maxShown - 2, items.length - maxShown + 1, '…') : items;
+
+/** `3 clocks: 140, 134, 146`. */
+const countAndList = (items: readonly string[], noun: string, joiner = ', '): string =>
+  items.length === 0 ? `no ${noun}s` : `${pluralise(items.length, noun)}: ${shorten(items).join(joiner)}`;
+
+function formatTime(question: Pick<GivenTimes, 'notation' | 'isPlain'>, us: number): string {
+  if (question.notation === 'duration') return `${us < 0 ? '-' : ''}${unitsOf(question).length(us)}`;
+  return (question.notation === '12-hour' ? formatTwelveHourClock : formatClock)(us, countDecimals([us]) || undefined);
+}
+
+export function restateBerkeley(question: BerkeleyQuestion): Readings {
+  const { clocks, masterUs } = question;
+  const times = clocks.map(
+    ({ name, offset, roundTrip = none }, i) =>
+      `${name} = ${formatTime(question, masterUs + offset - half(roundTrip))}${i === 0 && name !== 'MASTER' ? ' (master)' : ''}`,
+  );
+  const trips = clocks.flatMap(({ name, roundTrip }) =>
+    roundTrip === undefined ? [] : `${name} = ${unitsOf(question).length(roundTrip)}`,
+  );
+  return { clocks: countAndList(times, 'clock'), 'round-trip': countAndList(trips, 'round trip') };
+}
+
+export function restateOffsets({ clients }: GivenOffsets): Readings {
+  const offsets = clients.map(({ name, offset }) => `${name} is ${describeOffset(offset, 'the server')}`);
+  return { clients: countAndList(offsets, 'client') };
+}
+
+export function restateTimes(question: GivenTimes): Readings {
+  const { names, exchanges, minDelays: [request, reply] = [none, none] } = question;
+  const [{ length }, time] = [unitsOf(question), (us: number) => formatTime(question, us)];
+  const column = (noun: string, write: (exchange: Exchange) => string): string =>
+    countAndList(
+      exchanges.map((each, i) => `${names === undefined ? '' : `${names[i]} = `}${write(each)}`),
+      noun,
+    );
+  const clients = exchanges.map(({ sentUs, roundTrip }, i) =>
+    sentUs === undefined ? `${names?.[i]}` : `${names?.[i]} with T1 = ${time(sentUs + roundTrip)}`,
+  );
+  return {
+    ...(names && { clients: countAndList(clients, 'client') }),
+    t0: column('time', ({ sentUs = 0 }) => time(sentUs)),
+    t1: column('time', ({ sentUs = 0, roundTrip }) => time(sentUs + roundTrip)),
+    'round-trip': column('round trip', ({ roundTrip }) => length(roundTrip)),
+    'server-time': column('time', ({ serverUs }) => time(serverUs)),
+    'min-delay':
+      request === reply
+        ? `${length(request)} in each direction`
+        : `${length(request)} for the request, ${length(reply)} for the reply`,
+  };
+}
+
+export function restateNtp({ exchanges }: NtpQuestion, time: (value: bigint) => string): Readings {
+  const rows = exchanges.map((times) => times.map((each, i) => `T${i + 1} = ${time(each)}`).join(', '));
+  return { times: countAndList(rows, 'exchange', ';\n') };
+}
+
+export function restateDrift({ rates }: DriftQuestion, formatNumber: (value: number) => string): Readings {
+  const clocks = rates.map(({ drift, isBound }) => {
+    const size = `${formatNumber(Math.abs(drift) * 1e6)} ppm`;
+    return drift === 0 ? 'exact' : isBound ? `up to ${size} fast or slow` : `${size} ${drift > 0 ? 'fast' : 'slow'}`;
+  });
+  return {
+    rates: new Set(clocks).size === 1 ? `${clocks.length} clocks, each ${clocks[0]}` : countAndList(clocks, 'clock'),
+  };
+}
+
+const countProcesses = (all: Processes): string => `${all.ids.length} processes: ${describeIds(all)}`;
+
+export function restateElection(question: ElectionQuestion): Readings {
+  const [{ algorithm, ids, down, crashing, initiators, recovering }, nameOf] = [question, processNamer(question)];
+  const say = (some: readonly number[], singular: string, plural: string): string =>
+    `${formatAll(shorten(some.map(nameOf))) || 'no process'} ${some.length > 1 ? plural : singular}`;
+  const ring = `${ids.length} processes: ${shorten([...ids, ...ids.slice(0, 1)].map(nameOf)).join(' → ')}`;
+  const later = crashing.length === 0 ? '' : `; ${say(crashing, 'crashes after its OK', 'crash after their OK')}`;
+  return {
+    ...(algorithm === 'bully' ? { nodes: countProcesses(question) } : { nodes: ring, order: ring }),
+    down: `${say(down, 'is', 'are')} down from the start${later}`,
+    initiator: say(initiators, 'starts the election', 'start at the same time'),
+    recover: say(recovering, 'recovers after the election', 'recover, in this order'),
+  };
+}
+
+export function restateMutex(question: MutexQuestion): Readings {
+  const [{ requesters, timestamps }, nameOf] = [question, processNamer(question)];
+  const requests = requesters.map(
+    (id) => `process ${nameOf(id)}${timestamps ? ` with timestamp ${timestamps.get(id)}` : ''}`,
+  );
+  return { nodes: countProcesses(question), requests: countAndList(requests, 'request') };
+}
+
+export function restateLogical({ processes, events, senders, starts, rates, compared }: LogicalQuestion): Readings {
+  const rows = processes.map((owner, i) => {
+    const own = events.filter(({ processIndex }) => processIndex === i).map(({ name }) => name);
+    return `${owner} has ${countAndList(own, 'event')}`;
+  });
+  const messages = [...senders].map(([to, from]) => `from ${from.name} to ${to.name}`);
+  const questions = compared.map((each) =>
+    'vectors' in each
+      ? countAndList(
+          each.vectors.map((vector) => `(${vector})`),
+          'vector',
+        )
+      : `${each.events[0].name} with ${each.events[1]?.name ?? 'every other event'}`,
+  );
+  return {
+    events: rows.join('\n'),
+    messages: countAndList(messages, 'message'),
+    start: processes.map((name, i) => `${name} starts at ${starts[i]}`).join(', '),
+    rates: processes.map((name, i) => `${name} adds ${rates[i]}`).join(', '),
+    compare: shorten(questions).join('\n'),
+  };
+}

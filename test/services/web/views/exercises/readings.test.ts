@@ -1,0 +1,66 @@
+/** Under each list, the page says what it has read. */
+import { expect, it } from 'vitest';
+import { answerQuestion } from '../../../../../services/web/views/exercises/answer.ts';
+import { examples } from '../../../../../shared/teaching/exercises/examples.ts';
+import { fields } from '../../../../../shared/teaching/exercises/fields.ts';
+import { writeInput } from '../../../../../shared/teaching/exercises/report.ts';
+
+it.each(examples)('has a reading for each list of "$title", and for no empty field', ({ exercise, input }) =>
+  expect(Object.keys(answerQuestion({ exercise, input }).readings).toSorted()).toEqual(
+    Object.keys(input)
+      .filter((flag) => fields[flag].separator)
+      .toSorted(),
+  ),
+);
+
+it.each([
+  [
+    'berkeley',
+    { clocks: '1 -> 140, 2 -> 134', 'round-trip': '2=6' },
+    { clocks: /^2 clocks: P1 = 140 \(master\), P2 = 134$/, 'round-trip': /P2 = 6$/ },
+  ],
+  ['cristian', { clients: 'A=-2s, B' }, { clients: /^Partly assumed: 2 clients: A is 2 s behind/ }],
+  [
+    'cristian',
+    { t1: '3:00:05, 3:00:09', 'round-trip': '22 and 20 ms', 'min-delay': '8ms, 6ms' },
+    { t1: /3:00:05, 3:00:09$/, 'round-trip': /22 ms, 20 ms$/, 'min-delay': /^8 ms for the request, 6 ms/ },
+  ],
+  ['ntp', { times: 'T3=4, T2=6, T1=5, T0=1' }, { times: /T1 = 1, T2 = 5, T3 = 6, T4 = 4$/ }],
+  ['drift', { rates: '501, 498', nominal: '500', limit: '1s' }, { rates: /2000 ppm fast, 4000 ppm slow$/ }],
+  [
+    'bully',
+    { nodes: '7', down: '7, 6, 5 after OK', initiator: '2, 3', recover: '7, 5' },
+    {
+      nodes: /1 to 7$/,
+      down: /^6 and 7 are down from the start; 5 crashes/,
+      initiator: /^2 and 3/,
+      recover: /^7 and 5/,
+    },
+  ],
+  ['ring', { order: 'C, A, B' }, { order: /C → A → B → C$/, down: /^Assumed: C is down/, initiator: /^Assumed: A/ }],
+  ['mutex', { requests: '(8, 1)' }, { nodes: /^Assumed: 5 processes/, requests: /process 1 with timestamp 8$/ }],
+  [
+    'logical',
+    { events: 'X: event p, q; Y: e1..e20', messages: 'q>e1', start: 'Y=4', rates: '2, 3', compare: 'p' },
+    {
+      events: /^X has 2 events: p, q\nY has 20 events: e1, .*…, e20$/,
+      messages: /from q to e1$/,
+      start: /X starts at 0, Y starts at 4/,
+      rates: /X adds 2, Y adds 3/,
+      compare: /^p with every/,
+    },
+  ],
+])('says what %s has read in %j', (exercise, input, expected) =>
+  expect(answerQuestion({ exercise, input }).readings).toEqual(
+    Object.fromEntries(Object.entries(expected).map(([flag, words]) => [flag, expect.stringMatching(words)])),
+  ),
+);
+
+it('gives the advice of a remark under the field, and its fact in the report', () => {
+  const { remarks, worked } = answerQuestion({ exercise: 'bully', input: { nodes: '7' } });
+  const [underFields, inReport] = [remarks.map(({ text }) => text).join(), writeInput(worked).join()];
+  expect(underFields).toMatch(/write 0-6.*write none/);
+  expect(underFields).not.toMatch(/7|assumes/);
+  expect(inReport).toMatch(/1 to 7.*7, is taken as crashed.*assumes 5/);
+  expect(inReport).not.toContain('write');
+});
