@@ -204,7 +204,7 @@ function workingOf(election: Election, outcome: Outcome): readonly string[] {
     .map(nameOf)
     .join(', ');
   const lost = listLostAnswers(outcome).length;
-  const exception = lost === 0 ? '' : `, but ${pluralise(lost, 'goes', 'go')} to a crashed process`;
+  const exception = lost === 0 ? '' : `; ${pluralise(lost, 'is', 'are')} not delivered`;
   const rows = [
     [
       'ELECTION',

@@ -71,11 +71,11 @@ function describeRequests({ items }: { items: readonly string[] }, voice: Voice)
 const onLists = {
   note: describeNote,
   pairs: (m: Pairs, { literal }: Voice, flag: Flag) =>
-    `this list has two kinds of separator: write ${literal(m.entries.map(({ label, text }) => `${label}=${text}`).join(', '))} for ${m.entries.length} ${flag === 'requests' ? 'requests with timestamps' : 'values with labels'}, or ${literal(formatFlat(m))} for a list of ${2 * m.entries.length}`,
+    `this list has two kinds of separator. For ${m.entries.length} ${flag === 'requests' ? 'requests with timestamps' : 'values with labels'}, write ${literal(m.entries.map(({ label, text }) => `${label}=${text}`).join(', '))}. For a list of ${2 * m.entries.length}, write ${literal(formatFlat(m))}`,
   'paired-ids'(m: Pairs, { literal }: Voice) {
     const numbers = new Set(m.entries.flatMap(({ label, text }) => [Number(label), Number(text)]));
     const other =
-      numbers.size === 2 * m.entries.length ? `, or ${literal(formatFlat(m))} if the labels are ids too` : '';
+      numbers.size === 2 * m.entries.length ? `. If the labels are ids too, write ${literal(formatFlat(m))}` : '';
     return `this list looks like labels and values: write only the ids, as in ${literal(m.entries.map(({ text }) => text).join(', '))}${other}`;
   },
   dash: ({ found }: Found, { literal }: Voice) =>
@@ -186,10 +186,10 @@ const onProcesses = {
   request: describeRequests,
   'crash-time'({ items, doubts }: { items: readonly string[]; doubts: readonly boolean[] }, { literal }: Voice) {
     const late = items.map((item, i) => (doubts[i] ? `${item} after OK` : item));
-    return `${formatAll(items.filter((_, i) => doubts[i]))} may crash during the election or before it: write ${literal(late.join(', '))} for during, or ${literal(items.join(', '))} for before`;
+    return `${formatAll(items.filter((_, i) => doubts[i]))} may crash at two times. For a crash during the election, write ${literal(late.join(', '))}. For a crash before it, write ${literal(items.join(', '))}`;
   },
   tree: ({ names }: Names, { literal }: Voice) =>
-    `arrows can only make a line that ends at the highest process, which has the token: write ${literal(names.join(' -> '))} for that line, or ${literal(names.join(', '))} for a binary tree`,
+    `arrows can only make a line that ends at the highest process, which has the token. For that line, write ${literal(names.join(' -> '))}. For a binary tree, write ${literal(names.join(', '))}`,
   'event-words': ({ found, words }: Found & { words: readonly string[] }, { literal }: Voice) =>
     `${quote(found)} may be one event or ${words.length}: write one name, such as ${literal(words.find((word) => word.includes('(')) ?? words.join('_').slice(0, 12))}, or write ${literal(words.join(', '))}`,
   'unknown-process'(

@@ -42,7 +42,7 @@ it('calculates the skew and the interval', () =>
           [{ rates: `${bound}ppm` }, [bound, -bound]],
         ];
         for (const [input, drifts] of questions) {
-          const { result, summary, working } = drift.solve({
+          const { result, summary, working, diagram } = drift.solve({
             ...input,
             interval: `${Math.floor(interval / 60)} min ${interval % 60} s`,
             limit: `${limitMs}ms`,
@@ -57,6 +57,7 @@ it('calculates the skew and the interval', () =>
           );
           expect(summary.map(secondsIn)).toEqual([near(skew), near(limit, longest), ...withExact]);
           const [relative, largest, most] = working.slice(-3).map((line) => numbersIn(line));
+          expect([diagram.lowShare]).toEqual(near(left / skew));
           const shown = left === 0 ? [] : [left];
           expect(relative).toEqual(near(fast, slow, apart));
           expect(largest.slice(0, 3 + shown.length)).toEqual(near(...shown, apart, interval, skew));

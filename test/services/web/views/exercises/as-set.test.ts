@@ -259,6 +259,7 @@ describe('a second kind of separator', () => {
   it.each([
     clocks('1 -> 140, 2 -> 134, 3 -> 146', '140'),
     clocks('1 -> 140\n2 -> 134\n3 -> 146', '140'),
+    clocks('0 -> 140\n1 -> 134', '137'),
     clocks('1->140,2->134', '137'),
     clocks('1\t20\n2\t24', '22'),
     clocks('K -> 7:10, L -> 7:16', '7:13'),
@@ -292,11 +293,21 @@ it.each([
     /./,
   ],
   ['cristian', { 'round-trip': '20', 'min-delay': '0,2' }, { accuracyUs: 9e6 }, /^min-delay: .*2 values/],
+  ['cristian', { 'round-trip': '20', 'min-delay': '4' }, { accuracyUs: 6e6 }, /without Tmin.*±10$/m],
+  ['drift', { rates: 'loses 2 s a day', interval: '1 week' }, { skewUs: 14e6 }, /./],
+  ['bully', { nodes: '1-8', down: '8, 6, 7 after OK', initiator: '3' }, { total: 22 }, /./],
+  // Five passes that end at process 1 reach 2, 3, 4, 5 and 1.
+  ['mutex', { algorithm: 'token-ring' }, { order: [3, 1], total: 5 }, /first reaches process 2/],
   ['ntp', { times: '100 150 160 130' }, { adjustmentUs: 40e6, delayUs: 20e6 }, /./],
   ['drift', { rates: 'gains 20 ppm, loses 30 ppm', interval: '1 min 30 s' }, { skewUs: 4_500 }, /./],
   ['drift', { rates: '- 20 ppm\n- 30 ppm', interval: '1 s' }, { skewUs: 10 }, /./],
   ['berkeley', { clocks: '10,12,15,7' }, { endsAt: '11' }, /^Every clock/],
-  ['bully', { nodes: '5', down: '5', initiator: '2' }, { total: 9 }, /only the lower processes, 13 - 1 = 12 /],
+  [
+    'bully',
+    { nodes: '5', down: '5', initiator: '2' },
+    { total: 9 },
+    /n - 1 = 3,.*only the lower processes, 13 - 1 = 12 /s,
+  ],
   ['mutex', { algorithm: 'suzuki-kasami', nodes: 'S1, S2, S3, S4', requests: 'S4' }, { total: 0 }, /4, has the token/],
   ['mutex', { algorithm: 'central', nodes: '2, 9, 4', requests: '9' }, { total: 0 }, /9, is the coordinator/],
   ['mutex', { algorithm: 'raymond', nodes: 'K, L, M', requests: 'K' }, { total: 2 }, /K-L and K-M.*M, has the token/s],
@@ -311,7 +322,7 @@ it('shows an OK that comes after the crash of the process that asked', async () 
     'Process 4 is crashed',
     expect.stringContaining('5 to 4 is OK'),
   ]);
-  expect(json.working.join('\n')).toMatch(/^OK +2 .*but 1 goes to a crashed process/m);
+  expect(json.working.join('\n')).toMatch(/^OK +2 .*1 is not delivered/m);
 });
 
 it.each([
