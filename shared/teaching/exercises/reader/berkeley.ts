@@ -111,8 +111,10 @@ function readClocks(form: Form): BerkeleyQuestion {
 
 /** A reading is half a round trip old when it reaches the master. The master's own round trip may be given as 0. */
 function addRoundTrips(form: Form, text: string, { clocks, isPlain }: BerkeleyQuestion) {
-  const values = readValues(form, 'round-trip', text);
-  if (values.doubt !== undefined && clocks.length === 2) throw splitNumberError('round-trip', values.doubt);
+  const values = readValues(form, 'round-trip', text, { count: clocks.length - 1 });
+  const doubt = clocks.length === 2 ? values.doubt : undefined;
+  if (doubt !== undefined && values.texts[0] !== '0') throw splitNumberError('round-trip', doubt);
+  if (doubt !== undefined) form.remark('round-trip', { kind: 'comma', count: 2 });
   const names = clocks.map(({ name }) => name);
   const [own = '0', ...others] =
     matchLabels('round-trip', values, names) ??

@@ -44,7 +44,7 @@ describe('a doubt', () => {
     ['cristian', { t0: '1,900', t1: '2,100', 'server-time': '5,300' }, 't0', /as in 1900/],
     ['berkeley', { clocks: '2,100, 2,160, 2,070' }, 'clocks', /as in 2100, or .*2, 100/],
     ['berkeley', { clocks: '2 100 2 160' }, 'clocks', /one number or several/],
-    ['berkeley', { clocks: '20, 30', 'round-trip': '0,5' }, 'round-trip', /as in 0\.5/],
+    ['berkeley', { clocks: '20, 30', 'round-trip': '1,5' }, 'round-trip', /as in 1\.5/],
     ['berkeley', { clocks: '1\t20\t5\n2\t25\t6' }, 'clocks', /one column/],
     ['ntp', { times: '10,5\n42,5\n44,5\n20,5' }, 'times', /as in 10\.5/],
     ['drift', { rates: '20 ppm, 30 ppm', limit: '1ms' }, 'rates', /\+20 ppm.*±20 ppm/],
@@ -298,6 +298,8 @@ it.each([
   ['bully', { nodes: '1-8', down: '8, 6, 7 after OK', initiator: '3' }, { total: 22 }, /./],
   // Five passes that end at process 1 reach 2, 3, 4, 5 and 1.
   ['mutex', { algorithm: 'token-ring' }, { order: [3, 1], total: 5 }, /first reaches process 2/],
+  ['berkeley', { clocks: '20, 30', 'round-trip': '0,8' }, { endsAt: '27' }, /^round-trip: .*2 values/],
+  ['berkeley', { clocks: '1,1,1,1,1', 'round-trip': '2, 4; 6, 8' }, { endsAt: '3' }, /./],
   ['ntp', { times: '100 150 160 130' }, { adjustmentUs: 40e6, delayUs: 20e6 }, /./],
   ['drift', { rates: 'gains 20 ppm, loses 30 ppm', interval: '1 min 30 s' }, { skewUs: 4_500 }, /./],
   ['drift', { rates: '- 20 ppm\n- 30 ppm', interval: '1 s' }, { skewUs: 10 }, /./],
