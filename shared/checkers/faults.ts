@@ -225,6 +225,12 @@ export class Faults {
     return !this.isComplete || this.#timeline.some((one) => from + one.at <= at && isWipe(one as FaultAction<string>));
   }
 
+  /** Whether the timeline calls an election during the period. A node may wait before it records the start. */
+  callsElection({ since, at }: Period): boolean {
+    const from = this.#plan.from ?? 0;
+    return this.#timeline.some((one) => one.verb === 'elect' && from + one.at > since && from + one.at <= at);
+  }
+
   /** A link that loses frames during the period, however few. Devices do not count. */
   findLoss(period: Period): BrokenAssumption | undefined {
     const nodes = this.#cluster.membersAndLedger;

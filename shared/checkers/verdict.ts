@@ -74,6 +74,8 @@ export interface VerdictFacts extends Judgement {
   /** A sentence that every summary shows, even if the invariant holds: which clock is still far, and for how long. */
   readonly outlook?: string | undefined;
   readonly outlookParts?: SentenceData['parts'];
+  /** The verdict was taken during an election that still had time to finish. */
+  readonly isCutShort?: true;
   /** The algorithm that was judged, if a switch has replaced it. */
   readonly under?: string | undefined;
   /** The events that show the violation and the broken assumption that explains it, earliest first. */

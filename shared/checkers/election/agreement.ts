@@ -102,7 +102,13 @@ export function agreement(
     if (live.length === 0) return agreed.verdicts(at, 0, 'no node is up');
     const { leader, isMinority, dissenting } = findDissent();
     const violations = findViolations(at, observer.isWatched);
-    if (violations.length > 0) return [agreed.verdict(at, '', violations)];
+    if (violations.length > 0) {
+      const found = agreed.verdict(at, '', violations);
+      const isCalled =
+        algorithm !== 'program' && observer.faults.callsElection({ since: (at - settle()) as TrueTime, at });
+      const isCutShort = found.cause?.assumption === 'stable-membership' && (isCalled || hasTimeLeft(at, false));
+      return [{ ...found, ...(isCutShort && { isCutShort }) }];
+    }
     if (dissenting.length > 0) return agreed.verdicts(at, 0, 'the first election has not finished yet');
     const following = live.length === 1 ? 'the only running node follows' : `all ${live.length} running nodes follow`;
     const summary = isMinority ? 'only a minority is up, and there is no leader' : clause`${following} ${name(leader)}`;
@@ -110,7 +116,7 @@ export function agreement(
   }
 
   /**
-   * Whether an election on command still has time. At the end of a run, a retry gets no time of its own, or an algorithm
+   * Whether an election still has time. At the end of a run, a retry gets no time of its own, or an algorithm
    * that retries for ever would pass. A user's program must finish within its run, whose span is the stage's limit.
    */
   function hasTimeLeft(at: TrueTime, goesOn: boolean): boolean {

@@ -62,24 +62,31 @@ export interface CountedElections {
   readonly runs: number;
   /** Why the formulas do not apply, if they do not. */
   readonly broken: BrokenAssumption | undefined;
+  /** Whether the run ended before the election did. A count can then be too high, but not too low. */
+  readonly isCutShort?: boolean;
 }
 
 /** Compares measured and expected counts. A wrong count is a bug only if the cluster was calm `during` the election. */
 export function checkElectionCounts(
   findings: Findings,
-  { expected, measured, runs, broken }: CountedElections,
+  { expected, measured, runs, broken, isCutShort = false }: CountedElections,
   during: Period = { since: 0 as TrueTime, at: 0 as TrueTime },
 ): Verdict {
   const wrong = (Object.entries(expected ?? {}) as [string, ExpectedCount][]).flatMap(([kind, limits]) =>
     (['attempted', 'delivered'] as const).flatMap((outcome) =>
-      describeMismatch(clause`${messageName(kind)} ${outcome}`, measured[kind]?.[outcome] ?? 0, limits[outcome], runs),
+      describeMismatch(
+        clause`${messageName(kind)} ${outcome}`,
+        measured[kind]?.[outcome] ?? 0,
+        { ...limits[outcome], ...(isCutShort && { least: 0 }) },
+        runs,
+      ),
     ),
   );
   const sum = total(Object.keys(expected ?? measured).map((kind) => measured[kind]?.delivered ?? 0));
   const predicted = expected && `, and the formula predicts ${formatLimits(totalDelivered(expected), runs)}`;
   const description = clause`these counts differ from the formula: ${joinClauses(wrong, '; ')}`;
   return findings.verdictOnCase(
-    `${pluralise(sum, 'message was', 'messages were')} delivered${predicted ?? ''}`,
+    `${pluralise(sum, 'message was', 'messages were')} delivered${isCutShort ? ', and then the run ended before the election did' : (predicted ?? '')}`,
     wrong.length === 0 ? undefined : { kind: 'wrong-count', ...during, calm: 'quiet', description, proof: [] },
     expected && broken,
   );
@@ -93,6 +100,8 @@ export interface CountedSeries {
   /** The most severe verdict, and which election has it, from 1. */
   readonly worst: Verdict;
   readonly worstIndex: number;
+  /** Whether a run ended during one of them. */
+  readonly isCutShort: boolean;
 }
 
 const maxListed = 10;
@@ -100,7 +109,9 @@ const maxListed = 10;
 export const addToSeries = (
   series: CountedSeries | undefined,
   { verdict, delivered }: { readonly verdict: Verdict; readonly delivered: number },
-): CountedSeries => joinSeries(series, { elections: 1, delivered: [delivered], worst: verdict, worstIndex: 1 });
+  isCutShort = false,
+): CountedSeries =>
+  joinSeries(series, { elections: 1, delivered: [delivered], worst: verdict, worstIndex: 1, isCutShort });
 
 export function joinSeries(first: CountedSeries | undefined, second: CountedSeries): CountedSeries {
   if (first === undefined) return second;
@@ -110,6 +121,7 @@ export function joinSeries(first: CountedSeries | undefined, second: CountedSeri
     delivered: [...first.delivered, ...second.delivered].slice(0, maxListed),
     worst,
     worstIndex: worst === first.worst ? first.worstIndex : first.elections + second.worstIndex,
+    isCutShort: first.isCutShort || second.isCutShort,
   };
 }
 
@@ -118,14 +130,15 @@ export interface CountVerdict extends Verdict {
   readonly elections?: number;
 }
 
-export function verdictOnSeries({ elections, delivered, worst, worstIndex }: CountedSeries): CountVerdict {
-  if (elections === 1) return worst;
+export function verdictOnSeries({ elections, delivered, worst, worstIndex, isCutShort }: CountedSeries): CountVerdict {
+  const ending = isCutShort && { isCutShort };
+  if (elections === 1) return { ...worst, ...ending };
   const summary = `${elections} elections delivered ${delivered.join(' + ')}${elections > maxListed ? ' + …' : ''} messages`;
   const finding = worst.isViolated
     ? clause`in election ${worstIndex}, ${clauseOf(worst.finding, worst.parts)}`
-    : `${summary}, as the formula predicts for each`;
+    : `${summary}, ${isCutShort ? 'but not every election finished before its run ended' : 'as the formula predicts for each'}`;
   const facts = { finding: String(finding), ...dataOf(finding), ...(worst.isViolated && { summary }) };
-  return { ...verdictOf({ ...worst, ...facts }), elections };
+  return { ...verdictOf({ ...worst, ...facts }), ...ending, elections };
 }
 
 const describeMismatch = (what: Text, n: number, limits: Limits, runs: number): readonly Text[] =>

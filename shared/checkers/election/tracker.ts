@@ -88,8 +88,6 @@ const formulaAssumptions: readonly Assumption[] = [
   'stable-membership',
 ];
 
-const runEndedEarly = exemption('bounded-delay', 'the run ended before the election did');
-
 /** An election in progress. */
 interface RunningElection {
   readonly config: ElectionConfig;
@@ -154,9 +152,10 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   /** All elections of a run that has ended at `end`. */
   function series(end: TrueTime): CountedSeries | undefined {
     const whole = last(forever);
-    const isCutShort = running !== undefined && !isOver(running, end) && !isComplete(running);
-    const election = running && isCutShort && whole?.verdict.isViolated ? summarise(running, runEndedEarly) : whole;
-    return election && addToSeries(earlier, election);
+    if (running === undefined || !whole?.verdict.isViolated) return whole && addToSeries(earlier, whole);
+    // A lost message would be missing from a longer run too.
+    const isCutShort = !isOver(running, end) && !isComplete(running) && running.messages.total('dropped') === 0;
+    return addToSeries(earlier, summarise(running, isCutShort), isCutShort);
   }
 
   function latest(at: TrueTime): LatestElection | undefined {
@@ -351,7 +350,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   }
 
   /** Returns the reason why the formulas do not apply, or nothing if they apply. */
-  function findExemption(election: RunningElection, during: Period): BrokenAssumption | undefined {
+  function findExemption(election: RunningElection, during: Period, isCutShort: boolean): BrokenAssumption | undefined {
     const { config, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
     const { algorithm, mode } = config;
     const descriptor = electionDescriptorOf(algorithm, mode);
@@ -380,7 +379,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     if (minority !== undefined) return minority;
     // A delay is known only when the message arrives, and a pause only when it ends. Both may happen after the election
     // has ended.
-    if (outstanding > 0) return exemption('bounded-delay', 'messages are still in flight');
+    if (outstanding > 0 && !isCutShort) return exemption('bounded-delay', 'messages are still in flight');
     if (election.hasCopy) return exemption('no-duplication', 'messages arrived twice');
     if (election.hasOverdueMessage) return exemption('bounded-delay', 'messages arrived after the election had ended');
     if (election.isContinuation) return exemption('one-election', 'an earlier election had not finished');
@@ -397,8 +396,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       : undefined;
   }
 
-  /** `otherwise` exempts an election for which the history shows no reason. */
-  function summarise(election: RunningElection, otherwise?: BrokenAssumption): FinishedElection {
+  function summarise(election: RunningElection, isCutShort = false): FinishedElection {
     const { config, began, starts, present } = election;
     const { algorithm, mode } = config;
     const { ids: members, live } = cluster;
@@ -420,11 +418,11 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       suspected: crashed.filter((id) => live.some((by) => cluster.detectorStateOf(by).get(id) === 'suspected')),
       equalDelays,
       together: initiators.length === 1,
-      confirmed: !election.hasNewTerm,
+      confirmed: !election.hasNewTerm && !isCutShort,
     });
     // A fault that ended before the election began did not affect it.
     const during = { since: later(began, limits.aftermath), at: election.last };
-    const counts = { measured: messages, runs: 1, broken: findExemption(election, during) ?? otherwise };
+    const counts = { measured: messages, runs: 1, broken: findExemption(election, during, isCutShort), isCutShort };
     const verdict = checkElectionCounts(
       findings,
       { ...counts, expected: algorithm === 'program' ? undefined : expected },

@@ -18,7 +18,7 @@ import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../core/time.ts';
-import { type Cause, sortedPair } from '../broken-assumptions.ts';
+import { type Cause, forever, sortedPair } from '../broken-assumptions.ts';
 import type { Elected } from '../cluster.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf, switchAssumptions } from '../invariant-assumptions.ts';
@@ -89,10 +89,19 @@ export function checkExclusion(
       return { ...general, of: [a.entered.node, a.term.node], or: general };
     }
     const [earlier, next] = order < 0 ? [a, b.term] : [b, a.term];
-    const began = hasLeases(algorithm) ? undefined : leaderships.find(({ term }) => compareTerms(term, next) === 0);
-    const skippedGrace =
-      began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
-    return skippedGrace ? { ...when, assumptions: [] } : { ...when, of, assumptions };
+    const began = leaderships.find(({ term }) => compareTerms(term, next) === 0);
+    const wasInside = began !== undefined && earlier.entered.trueUs < began.trueUs;
+    const general = { ...when, of, assumptions };
+    if (!hasLeases(algorithm))
+      return wasInside && !hasWaited(began.trueUs, when.at) ? { ...when, assumptions: [] } : general;
+    // A new coordinator waits for the leases from before its term. Any other lease is no protection against two
+    // coordinators, so it does not matter what else has happened to its holder.
+    const expiry = brokenAssumptions.findExplanation(['unexpired-lease'], { ...when, of: [earlier.entered.node] });
+    const coordinators = [a.term.node, b.term.node];
+    const bothLead = a.term.node !== b.term.node && coordinators.every((id) => cluster.leaders.includes(id));
+    return bothLead && !(wasInside && expiry?.until === forever)
+      ? { ...when, of: coordinators, assumptions: ['no-long-pause', 'one-coordinator'], or: general }
+      : general;
   }
 
   /** Finds the token that was regenerated while the old one still existed and admitted a node. */

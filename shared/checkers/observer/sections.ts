@@ -5,7 +5,7 @@
 
 import { isLease, locks } from '../../algorithms/locks/index.ts';
 import { kindFor } from '../../core/descriptor.ts';
-import type { NodeId } from '../../core/protocol.ts';
+import { compareTerms, type NodeId } from '../../core/protocol.ts';
 import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { later, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
@@ -78,8 +78,18 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
       if (why !== undefined)
         tracker.recordBroken(entered, 'unexpired-lease', [entered.node], description, { from, until: forever });
     }
-    // A coordinator grants its own request without a message, so its lease is recorded when it enters.
-    if (token !== null && !leases.has(node)) recordLease(node, at);
+    // A coordinator grants and renews its own lease without a message, for as long as its term lasts.
+    if (token?.term.node === node) leases.set(node, forever);
+    else if (token !== null && !leases.has(node)) recordLease(node, at);
+  }
+
+  function handleTermEnd(_: HistoryEvent, node: NodeId, at: TrueTime): void {
+    if (leases.get(node) === forever) recordLease(node, at);
+  }
+
+  function recordOwnExpiry(holder: NodeId, at: TrueTime): void {
+    if (cluster.inside.get(holder)?.token?.term.node === holder && (leases.get(holder) ?? at) > at)
+      leases.set(holder, at);
   }
 
   function handleExit(_: HistoryEvent, node: NodeId, at: TrueTime): void {
@@ -120,6 +130,13 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
     'message.received': trackTransit,
     'mutex.entered': handleEntry,
     'mutex.exited': handleExit,
+    'mutex.lapsed': (_event, node, at) => recordOwnExpiry(node, at),
+    'mutex.reclaimed': ({ from, why }, _node, at) => why === 'lapsed' && recordOwnExpiry(from, at),
+    'election.stepped-down': handleTermEnd,
+    'election.elected': (event, node, at) => {
+      const term = cluster.inside.get(node)?.token?.term;
+      if (term !== undefined && compareTerms(term, event.term) !== 0) handleTermEnd(event, node, at);
+    },
     'mutex.regenerated': (_event, _node, at) => calm.noteChange(at),
     'mutex.skipped': (event) => {
       const { node, past: skipped } = event;

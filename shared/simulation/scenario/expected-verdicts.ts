@@ -81,10 +81,14 @@ export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Rea
     // Earlier releases counted several elections as one, which never fitted the formula, and files expect that.
     if (expected === 'expected-violation' && 'elections' in found && !isViolated && verdict !== 'inconclusive')
       return scenario.isBeforeVersion4 ?? scenario.hasJointElectionCount ?? false;
+    // Earlier releases counted the messages that an unfinished election had not yet sent as missing.
+    if (expected === 'expected-violation' && found.isCutShort && !isViolated) return verdict !== 'inconclusive';
     // No file of an earlier release could name these invariants, and every long fault keeps some node from the others.
     if (rule === 'clock.convergence' || rule === 'switch.agreement')
       return expected === undefined && isViolated && verdict !== 'bug';
     if (verdict !== 'expected-violation') return false;
+    // The nodes cannot agree on a leader before their election has ended.
+    if (expected === undefined && rule === 'election.agreement' && found.isCutShort) return true;
     // `scramble` chooses its own steps, so a file cannot know whether one of them sets a clock back.
     if (
       expected === undefined &&

@@ -2,14 +2,40 @@
 import { expect, it } from 'vitest';
 import { describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
-import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
 import { measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 
 const verdictOn = (rule, fields) => verdictsOf(runScenario(scenarioOf(fields))).find((found) => found.rule === rule);
+const findUnexpected = (fields) => checkRun(runScenario(scenarioOf(fields))).unexpected;
+
+const leasedSides = (timeline) => ({
+  election: 'bully',
+  mutex: { algorithm: 'central-lease', hold: '4s' },
+  timeline: ['5s partition kmc,mit,tapmi/sols,master', ...timeline, '7.5s enter mit'],
+  span: '10s',
+});
 
 it.each([
+  [
+    'two leaders, not the lease that one of them renews for itself',
+    'mutex.exclusion',
+    leasedSides(['4.5s enter master']),
+    /both leader/,
+  ],
+  [
+    'two leaders, not the frozen clock of a holder',
+    'mutex.exclusion',
+    leasedSides(['4.5s enter sols', '6s freeze sols']),
+    /both leader/,
+  ],
+  [
+    'the lease of a holder that was cut off, not the two leaders',
+    'mutex.exclusion',
+    leasedSides(['4.5s enter kmc']),
+    /^kmc .* lease expired/,
+  ],
   [
     'a long outage, not the switch that the node learns of when it is back',
     'mutex.progress',
@@ -80,6 +106,8 @@ it.each(['ring', 'bully'])(
       down: [5],
       initiators: [1],
       loss: 0.3,
+      // The run ends before heartbeats have repaired the loss.
+      config: { answerWithin: 30_000, coordinatorWithin: 60_000 },
       runs: 1,
       seed: 1,
     };
@@ -136,3 +164,26 @@ it.each(['bully', 'ring', 'chang-roberts', 'hirschberg-sinclair', 'timed'])(
         );
   },
 );
+
+it.each(['bully', 'ring', 'chang-roberts', 'hirschberg-sinclair', 'timed'])(
+  'does not fail a run because it ends during a manual election of %s',
+  (algorithm) => {
+    const run = { lockstep: 5, nodes: ['p1', 'p2', 'p3', 'p4'], election: { algorithm, begins: 'manual' } };
+    for (const timeline of [['1s kill p4', '2s elect p2'], ['2s elect p1']])
+      for (const span of ['2001ms', '2010ms', '2030ms', '2060ms', '2110ms', '2200ms'])
+        expect(findUnexpected({ ...run, timeline, span }), `${timeline}, ${span}`).toEqual([]);
+  },
+);
+
+it('passes a run that ends during an automatic election, but not one that ends in a partition', () => {
+  const run = { lockstep: 5, nodes: 3, election: 'bully', span: '5.7s' };
+  const killed = { ...run, timeline: ['5s kill tapmi'] };
+  expect(verdictOn('election.agreement', killed)).toMatchObject({ isViolated: true, isCutShort: true });
+  expect(findUnexpected(killed)).toEqual([]);
+  expect(findUnexpected({ ...run, timeline: ['4.5s partition kmc,mit/tapmi'] }).join()).toContain('election.agreement');
+});
+
+it('passes a released file that expects wrong counts of an unfinished election', () => {
+  const run = { lockstep: 5, nodes: 4, election: { begins: 'manual' }, timeline: ['2s elect kmc'], span: '2001ms' };
+  expect(findUnexpected({ ...run, expect: { verdicts: { 'election.counts': 'expected-violation' } } })).toEqual([]);
+});

@@ -53,7 +53,7 @@ it('does not let a clean election hide a disturbed one before it', async () => {
 
 it('finds no bug in an election whose winner still waits for answers when the run ends', async () => {
   const { counts } = await run('1s kill p4, 14940ms elect p2');
-  expect(counts).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('the run ended') });
+  expect(counts).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('the run ended') });
 });
 
 it('counts a message as delivered if it arrives after its election has ended', () => {

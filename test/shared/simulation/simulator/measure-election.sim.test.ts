@@ -57,8 +57,11 @@ it('does not let one run make up for another', () => {
   expect(verdicts.at(-1)).toMatchObject({ verdict: 'bug', finding: expect.stringContaining('election 1') });
 });
 
-it.each([20, 35, 45])('finds no bug in an election that the run ends after %i ms', (ms) => {
-  expect(countsOf('bully', 10, [10], [5], { span: milliseconds(ms) })?.verdict).toBe('expected-violation');
+it.each([20, 35, 45])('finds no violation in an election that the run ends after %i ms', (ms) => {
+  expect(countsOf('bully', 10, [10], [5], { span: milliseconds(ms) })).toMatchObject({
+    verdict: 'holds',
+    finding: expect.stringContaining('run ended'),
+  });
 });
 
 it('allows for a message of Chang and Roberts that overtakes that of another initiator', () => {

@@ -9,7 +9,7 @@ import { problemsOf } from '../../../../../shared/checkers/standing.ts';
 
 it.each([
   ['two coordinators', 'kmc,mit,tapmi/sols,master'],
-  ['an expired lease', 'kmc,mit,tapmi,ledger/sols,master,mobile'],
+  ['a coordinator without the ledger', 'kmc,mit,tapmi,ledger/sols,master,mobile'],
 ])('lists a partition as one cause, although it broke the lock through %s', (_, sides) => {
   const edits = [`8s partition ${sides} 8s`];
   const experiment = prepareExperiment({ scenario: homeScenario.name, edits }, [homeScenario]);

@@ -1,0 +1,162 @@
+/**
+ * Checks that each statement in the cause of a verdict has happened. It reads the sentence as a user does, and uses no
+ * code of the checkers. A history does not record a pause before its end, or the link faults of a node that is down,
+ * so those are looked up in the scenario.
+ */
+
+const linkVerbs = {
+  'was cut': ['partition', 'break'],
+  'loses bursts': ['burst'],
+  loses: ['lose'],
+  corrupts: ['corrupt'],
+  holds: ['hold'],
+  delays: ['delay'],
+  reorders: ['reorder'],
+};
+
+/** A name is `undefined` for every link. */
+function affectsLink({ sides, oneWay, links }, from, to) {
+  if (sides === undefined) {
+    const selects = (a, b) => (links.from?.includes(a) ?? true) && (links.to?.includes(b) ?? true);
+    return selects(from, to) || (links.both === true && selects(to, from));
+  }
+  const [a, b] = [from, to].map((name) => sides.findIndex((side) => side.includes(name)));
+  return a >= 0 && b >= 0 && (oneWay ? a < b : a !== b);
+}
+
+/** Whether `us` can be rounded to a text such as `1.5 ms`. */
+function isAmount(text, us) {
+  const [number, unit] = text.split(' ');
+  return Math.abs(us / (unit === 's' ? 1e6 : 1e3) - Number(number)) <= 0.051;
+}
+
+/** Each statement has a kind, a pattern, and a test that takes the pattern's groups. */
+function listStatements(scenario, history, atUs) {
+  const idOf = (name) => scenario.nodes.find((node) => node.name === name)?.id;
+  const eventsOf = (name, ...kinds) => {
+    const id = idOf(name);
+    return history.filter(({ node, kind, trueUs }) => node === id && trueUs <= atUs && kinds.includes(kind));
+  };
+  const planned = (...verbs) => scenario.timeline.filter(({ verb, at }) => verbs.includes(verb) && at <= atUs);
+  const wasPlanned = (name, ...verbs) => planned(...verbs).some(({ node }) => node === name);
+  const isUpAt = (name, us) =>
+    eventsOf(name, 'node.started', 'node.stopped').findLast(({ trueUs }) => trueUs <= us)?.kind === 'node.started';
+  const leadsAt = (name, us) =>
+    eventsOf(name, 'election.elected', 'election.stepped-down', 'node.stopped').findLast(({ trueUs }) => trueUs <= us)
+      ?.leader === idOf(name);
+  const wonBeside = (a, b) => eventsOf(a, 'election.elected').some((e) => e.leader === e.node && leadsAt(b, e.trueUs));
+  const hasLinkFault = (from, to, effect) =>
+    (from === undefined && ((effect === 'loses' && scenario.loss > 0) || effect === 'delays')) ||
+    planned(...linkVerbs[effect]).some((fault) => affectsLink(fault, from, to));
+
+  /** A holder that is paused, or has no leader, records no lapse. It cannot renew its lease either. */
+  function hasLapsed(name) {
+    const isInsideAt = (us) =>
+      eventsOf(name, 'mutex.entered', 'mutex.exited').findLast(({ trueUs }) => trueUs <= us)?.kind === 'mutex.entered';
+    const { lease = 1e6 } = scenario.mutex;
+    const outlastsLease = (us) => us + lease <= atUs && isInsideAt(us) && isInsideAt(us + lease);
+    return (
+      eventsOf(name, 'mutex.lapsed').length > 0 ||
+      history.some(
+        (e) => e.kind === 'mutex.reclaimed' && e.why === 'lapsed' && e.from === idOf(name) && e.trueUs <= atUs,
+      ) ||
+      eventsOf(name, 'election.stepped-down').some(({ trueUs }) => outlastsLease(trueUs)) ||
+      planned('pause', 'stall').some(({ node, at }) => node === name && isInsideAt(at))
+    );
+  }
+
+  const link = '(?:every link|the link from (\\S+) to (\\S+))';
+  return [
+    ['lapsed lease', /(\S+) was still in the critical section when its lease expired/, hasLapsed],
+    ['crash', /(\S+) (?:crashed|is down|are down)/, (name) => eventsOf(name, 'node.stopped').length > 0],
+    [
+      'start',
+      /(\w+)(?:, which has)? (re)?started/,
+      (name, again) => eventsOf(name, 'node.started').length > (again ? 1 : 0),
+    ],
+    ['pause', /(\S+) was paused(?! or)/, (name) => wasPlanned(name, 'pause', 'stall')],
+    ['pause', /(\S+) was slowed down/, (name) => wasPlanned(name, 'slow')],
+    [
+      'pause',
+      /(\S+) was paused or too busy/,
+      (name) =>
+        history.some((e) => e.kind === 'heartbeat.stalled' && e.node === idOf(name) && e.trueUs - e.gap <= atUs),
+    ],
+    ['partition', new RegExp(`${link} (was cut)`), hasLinkFault],
+    ['bad link', new RegExp(`${link} (loses bursts|loses|corrupts|holds|delays|reorders)`), hasLinkFault],
+    [
+      'lost message',
+      /from (\S+) to (\S+) was (?:dropped on a (cut) link|(lost|corrupted))/,
+      (from, to, cut, why = cut) => eventsOf(from, 'message.dropped').some((e) => e.to === idOf(to) && e.why === why),
+    ],
+    [
+      'lost message',
+      /from (\S+) did not reach (\S+), which was running/,
+      (from, to) => eventsOf(from, 'message.unanswered').some((e) => e.to === idOf(to) && isUpAt(to, e.trueUs)),
+    ],
+    [
+      'late message',
+      /from (\S+) to (\S+) took (\S+ m?s)/,
+      (from, to, delay) =>
+        eventsOf(to, 'message.received').some((e) => e.from === idOf(from) && isAmount(delay, e.delayUs)),
+    ],
+    [
+      'late message',
+      /a write from (\S+) without a fencing token arrived after/,
+      (name) =>
+        eventsOf(name, 'mutex.unwritten', 'node.stopped').some((end) =>
+          history.some(
+            (e) =>
+              e.kind === 'ledger.accepted' &&
+              e.from === end.node &&
+              e.start === end.incarnation &&
+              e.trueUs >= end.trueUs,
+          ),
+        ),
+    ],
+    [
+      'clock fault',
+      /(?<!rate of )the raw clock of (\S+) jumped by (\S+ m?s)/,
+      (name, by) => eventsOf(name, 'clock.fault').some((e) => isAmount(by, e.by ?? 2 ** e.bit)),
+    ],
+    [
+      'clock fault',
+      /the raw clock of (\S+) (?:froze|runs again)/,
+      (name) => eventsOf(name, 'clock.fault').some((e) => e.fault === 'freeze'),
+    ],
+    [
+      'clock fault',
+      /of (\S+) drifts? by (\S+) ppm/,
+      (name, ppm) => eventsOf(name, 'clock.line').some((e) => e.driftPpm === Number(ppm)),
+    ],
+    [
+      'clock fault',
+      /the rate of the raw clock of (\S+) jumped/,
+      (name) => new Set(eventsOf(name, 'clock.line').map((e) => e.driftPpm)).size > 1,
+    ],
+    [
+      'lie',
+      /(\S+) reports a time that is wrong by (\S+ m?s)/,
+      (name, by) => eventsOf(name, 'node.lies').some((e) => isAmount(by, e.by)),
+    ],
+    [
+      'suspicion',
+      /(\S+) suspected (\S+), which (was running)?/,
+      (name, peer, wasUp) =>
+        eventsOf(name, 'heartbeat.suspected').some((e) => e.peer === idOf(peer) && (!wasUp || isUpAt(peer, e.trueUs))),
+    ],
+    ['two leaders', /(\S+) and (\S+) were both leader/, (a, b) => wonBeside(a, b) || wonBeside(b, a)],
+    [
+      'new leader',
+      /(\S+) accepted (\S+) as leader/,
+      (name, leader) => eventsOf(name, 'election.elected').some((e) => e.leader === idOf(leader)),
+    ],
+  ];
+}
+
+/** The kind of each known statement in `description`, and whether it had happened by `atUs`. */
+export const checkCause = (scenario, history, description, atUs) =>
+  listStatements(scenario, history, atUs).flatMap(([kind, pattern, test]) => {
+    const [text, ...groups] = pattern.exec(description) ?? [];
+    return text === undefined ? [] : { kind, text, hasHappened: test(...groups) };
+  });
