@@ -1,6 +1,6 @@
 /**
  * Builds a node's configuration. A default timeout grows if the links or the other settings need a longer one. It never
- * gets shorter, and a value that the user has set never changes. Scenarios and real nodes both use this file.
+ * gets shorter, and a value that the user has set never changes. `simulate`, scenarios and real nodes use this file.
  */
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/berkeley.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/cristian.ts';

@@ -4,7 +4,6 @@
  */
 
 import type { Average } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
-import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { Estimator } from '../../algorithms/clocks/cristian/estimators.ts';
 import { addClockVerdicts, type TalliedVerdicts } from '../../checkers/clock/tally.ts';
@@ -14,20 +13,12 @@ import type { Verdict } from '../../checkers/verdict.ts';
 import { square } from '../../core/maths.ts';
 import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { between, stream } from '../../core/random.ts';
-import {
-  type Duration,
-  microseconds,
-  milliseconds,
-  type Ppm,
-  ppm,
-  seconds,
-  sum,
-  type TrueTime,
-} from '../../core/time.ts';
+import { type Duration, longest, microseconds, type Ppm, ppm, seconds, sum, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import type { Lie } from '../../runtime/faults/lies.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
 import { type ClockAlgorithmName, type NodeConfig, node, syncStateOf } from '../../runtime/node/node.ts';
+import { nodeConfig, tuneForDelays } from '../../runtime/tuning.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,
@@ -57,9 +48,10 @@ export interface ClockExperiment {
   readonly samples: number;
   /**
    * The maximum number of exchanges for one reading. `acceptWithin` is the longest round trip that counts as a sample.
+   * Its default suits the delay.
    */
   readonly attempts: number;
-  readonly acceptWithin: Duration;
+  readonly acceptWithin: Duration | undefined;
   /** The minimum one-way delay that the estimators assume. */
   readonly leastDelay: Duration;
   readonly gamma: Duration;
@@ -247,14 +239,24 @@ function createSimulator(experiment: ClockExperiment, seed: number, observe: (ev
 }
 
 function configOf(experiment: ClockExperiment): NodeConfig {
-  const { samples, attempts, acceptWithin, leastDelay, estimator, average, gamma, clock } = experiment;
+  const { cristian, berkeley } = tunedConfigOf(experiment);
+  const {
+    samples,
+    attempts,
+    acceptWithin = cristian.acceptWithin,
+    leastDelay,
+    estimator,
+    average,
+    gamma,
+    clock,
+  } = experiment;
   const rho = rhoOf(experiment);
   const period = cristianPeriodOf(experiment);
   return {
     role: 'member',
     clock,
     cristian: {
-      ...cristianDefaults,
+      ...cristian,
       discipline: 'offset',
       rho,
       samples,
@@ -262,26 +264,28 @@ function configOf(experiment: ClockExperiment): NodeConfig {
       acceptWithin,
       leastDelay,
       estimator,
-      answerWithin,
       period,
     },
-    berkeley: { ...berkeleyDefaults, rho, average, gamma, period: berkeleyPeriod },
+    berkeley: { ...berkeley, rho, average, gamma, period: berkeleyPeriodOf(experiment) },
   };
 }
 
-const answerWithin = milliseconds(200);
-const berkeleyPeriod = seconds(10);
+const tunedConfigOf = ({ clock, delay }: ClockExperiment): NodeConfig =>
+  nodeConfig('member', clock, tuneForDelays(delay));
+
+const berkeleyPeriodOf = (e: ClockExperiment): Duration => longest(seconds(10), tunedConfigOf(e).berkeley.period);
 
 /** The assumed drift bound must cover the experiment's drift. */
 const rhoOf = ({ drift }: ClockExperiment): Ppm => ppm(Math.max(50, Math.abs(drift)));
 
-const maxReadingTime = ({ attempts }: ClockExperiment): Duration => (attempts * answerWithin) as Duration;
+const maxReadingTime = (e: ClockExperiment): Duration =>
+  (e.attempts * tunedConfigOf(e).cristian.answerWithin) as Duration;
 
 const cristianPeriodOf = (e: ClockExperiment): Duration => sum(seconds(1), maxReadingTime(e));
 
 /** The time from one reading or round to the next. */
 export const periodOf = (e: ClockExperiment): Duration =>
-  e.clock === 'cristian' ? cristianPeriodOf(e) : berkeleyPeriod;
+  e.clock === 'cristian' ? cristianPeriodOf(e) : berkeleyPeriodOf(e);
 
 export const spanOf = (e: ClockExperiment): Duration =>
   e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, maxReadingTime(e)) : seconds(60));

@@ -8,7 +8,6 @@ import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/c
 import {
   type Algorithm,
   type ElectionConfig,
-  electionDefaults,
   fixedLeaderConfig,
   type Mode,
 } from '../../algorithms/elections/config.ts';
@@ -30,10 +29,11 @@ import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../../core/protocol.ts';
-import { type Duration, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../core/time.ts';
-import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
+import { type Duration, milliseconds, ppm, seconds, type TrueTime } from '../../core/time.ts';
+import type { Delay } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
+import { electionConfigOf } from '../../runtime/tuning.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,
@@ -262,12 +262,10 @@ function findBrokenAssumption(experiment: ElectionExperiment): BrokenAssumption 
 const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000) };
 
 function configOf({ algorithm, mode, delay, loss, span, config }: ElectionExperiment): ElectionConfig {
-  const maxDelay = Math.max(maxDelayOf(delay), milliseconds(1));
+  const derived = electionConfigOf({ election: { algorithm, mode, begins: 'when-told' }, delay });
   // Without message loss or leases to renew, no failure detection is needed.
-  const detector =
-    loss > 0 || mode === 'safe' || span !== undefined ? electionDefaults.detector : fixedLeaderConfig.detector;
-  const timeouts = { answerWithin: microseconds(3 * maxDelay), coordinatorWithin: microseconds(6 * maxDelay) };
-  return { ...electionDefaults, algorithm, mode, begins: 'when-told', detector, ...timeouts, ...config };
+  const { detector } = loss > 0 || mode === 'safe' || span !== undefined ? derived : fixedLeaderConfig;
+  return { ...derived, detector, ...config };
 }
 
 /** The leader with the highest term, among the nodes that consider themselves the leader. */

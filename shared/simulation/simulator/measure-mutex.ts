@@ -6,9 +6,8 @@
 
 import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
-import { type ElectionConfig, electionDefaults } from '../../algorithms/elections/config.ts';
-import { detectorDefaults } from '../../algorithms/failure-detector/heartbeat.ts';
-import { type MutexConfig, mutexDefaults } from '../../algorithms/locks/config.ts';
+import type { ElectionConfig } from '../../algorithms/elections/config.ts';
+import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { Cost } from '../../algorithms/locks/descriptor.ts';
 import { kindsOf, locks } from '../../algorithms/locks/index.ts';
 import { costOf, quorumSize } from '../../checkers/mutex/cost.ts';
@@ -32,6 +31,7 @@ import {
 import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
+import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
 import { Waits } from '../report/waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
@@ -117,11 +117,8 @@ export interface MutexBatch extends BatchResult, Pick<MeasuredMutex, 'messages' 
 export const measureMutex = (experiment: MutexExperiment, observe?: (event: HistoryEvent) => void): MeasuredMutex =>
   combineMutexBatches(experiment, [runToEnd(runMutexBatch(experiment, wholeBatchOf(experiment), observe))]);
 
-const lockOf = ({ lock }: MutexExperiment): MutexConfig => ({
-  ...mutexDefaults,
-  workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold },
-  ...lock,
-});
+const lockOf = ({ lock, delay }: MutexExperiment): MutexConfig =>
+  mutexConfigOf({ workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold }, ...lock }, delay);
 
 export function* runMutexBatch(
   experiment: MutexExperiment,
@@ -303,10 +300,10 @@ const subtractCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
  * If no message is lost and no node is down, nodes need heartbeats only to discover each other, and no node is ever
  * suspected.
  */
-function electionOf({ down, loss, nodes, lock }: MutexExperiment): ElectionConfig {
+function electionOf({ down, delay, loss, nodes, lock }: MutexExperiment): ElectionConfig {
   const needsDetector = loss > 0 || down.length > 0 || lock.onCrash === 'suspect';
-  const detector = needsDetector ? detectorDefaults : { every: seconds(1), missed: 1_000_000 };
-  return { ...electionDefaults, begins: down.includes(nodes) ? 'by-itself' : 'when-told', detector };
+  const derived = electionConfigOf({ election: { begins: down.includes(nodes) ? 'by-itself' : 'when-told' }, delay });
+  return needsDetector ? derived : { ...derived, detector: { every: seconds(1), missed: 1_000_000 } };
 }
 
 /** Disables clock synchronisation: the first reading is due after the end of the run. */

@@ -247,7 +247,7 @@ async function simulateClock(flags: ClockFlags): Promise<void> {
     delay: flags.delay ?? uniformDelay(milliseconds(5), milliseconds(25)),
     nodes,
     attempts: flags.attempts ?? (flags.accept === undefined ? flags.samples : 200),
-    acceptWithin: flags.accept ?? milliseconds(200),
+    acceptWithin: flags.accept,
     leastDelay: flags.minDelay ?? none,
     gamma: flags.gamma ?? milliseconds(20),
     drift: ppm(flags.drift),
