@@ -295,3 +295,13 @@ it('raises no alarm in a scenario while a lone member waits', () => {
   expect(run.history.filter(({ kind, incarnation }) => kind === 'election.started' && incarnation === 2)).toEqual([]);
   expect(verdictsOf(run).filter(isFailure)).toEqual([]);
 });
+
+it('does not wait for a missing member if elections start on command', () => {
+  const historyOf = (waitsForMembers) => {
+    const election = { ...electionDefaults, begins: 'when-told', waitsForMembers };
+    const cluster = new ElectionCluster({ size: 3, election, down: [1] });
+    cluster.sim.run(seconds(5));
+    return cluster.history.map(({ node, kind, trueUs }) => `${trueUs} ${node} ${kind}`);
+  };
+  expect(historyOf(true)).toEqual(historyOf(false));
+});
