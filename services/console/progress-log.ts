@@ -6,7 +6,7 @@
 import { describeVerdict } from '../../shared/checkers/verdict.ts';
 import type { NodeState } from '../../shared/core/node-state.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
-import { type Agreement, judgeClocks } from '../../shared/runtime/clock-agreement.ts';
+import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../shared/runtime/sentences/clock-agreement.ts';
 import { formatForLog, type LogFormat, type Logger } from '../common/log.ts';
 import { describeSplitBrain } from './protocol/leaders.ts';
@@ -58,18 +58,16 @@ export function progressLogger(
   }
 
   /** Clocks that become stuck or free, or agree again, are logged at once. Others are logged with each status. */
-  function logClocks(agreement: Agreement, hasStatusLine: boolean): void {
+  function logClocks(state: StateView, hasStatusLine: boolean): void {
+    const agreement = judgeClocks(state);
     const { kind } = agreement;
     const answer =
-      kind === 'stuck'
-        ? `${agreement.reason} ${agreement.node}`
-        : kind === 'agree' || kind === 'too-few'
-          ? 'agree'
-          : 'apart';
+      kind === 'stuck' ? keyOfObstacle(agreement) : kind === 'agree' || kind === 'too-few' ? 'agree' : 'apart';
     const isNews = answer !== saidOfClocks && (answer !== 'apart' || saidOfClocks !== 'agree');
     if (!isNews && (!hasStatusLine || answer === 'agree')) return;
     saidOfClocks = answer;
-    log[isNews && kind === 'stuck' ? 'warn' : 'info']({ clocks: agreement }, describeInFull(agreement));
+    const text = describeInFull(agreement, undefined, format === 'text' ? state.spreadUs : null);
+    log[isNews && kind === 'stuck' ? 'warn' : 'info']({ clocks: agreement }, text);
   }
 
   return (state) => {
@@ -92,7 +90,7 @@ export function progressLogger(
       hasStatus = true;
       statusDueMs = now + statusEveryMs;
     }
-    logClocks(judgeClocks(state), isStatusDue);
+    logClocks(state, isStatusDue);
 
     if (url !== undefined && now >= urlDueMs) {
       log.info(`open the web UI at ${url}`);
@@ -109,13 +107,15 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, format: 
     return `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} ${state}`;
   });
   const splitBrain = describeSplitBrain({ nodes });
+  // JSON logs keep the released sentence.
+  const clocks = format === 'text' ? "the members' clocks" : 'the clocks';
   const parts = [
     splitBrain !== undefined
       ? `there are ${splitBrain}`
       : leader === null
         ? 'there is no leader'
         : `the leader is ${leader}`,
-    ...(spreadUs === null ? [] : [`the clocks are ${formatForLog(format, spreadUs)} apart (spread)`]),
+    ...(spreadUs === null ? [] : [`${clocks} are ${formatForLog(format, spreadUs)} apart (spread)`]),
     ...absences,
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));

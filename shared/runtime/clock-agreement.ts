@@ -4,7 +4,7 @@
  */
 import { defaultPolicy, panicLimit } from '../core/correction-policy.ts';
 import { median } from '../core/maths.ts';
-import type { ClockRecord } from './clock-record.ts';
+import { type ClockRecord, usualErrorUs } from './clock-record.ts';
 import type { Slew } from './oracle.ts';
 
 /** Clocks that are further apart than this do not agree, however good their error bounds are. */
@@ -41,12 +41,25 @@ export interface Distance {
   readonly from: string | null;
 }
 
-/** `node` is the one to repair. A leader is `refused` if its clock has left the others, and they refuse to follow. */
+/** The clock of `node` is wrong. It `refuses` its correction, is `refused` by a right clock, or is only `far` from one. */
+interface WrongClock extends Distance {
+  readonly reason: 'refuses' | 'refused' | 'far';
+  readonly remedy: 'restart';
+  readonly isLeader: boolean;
+  /** The members that could give `node` a wrong time again. They and `node` must all be down before one restarts. */
+  readonly together: readonly string[];
+}
+
+/** `node` is the one to repair. */
 export type Obstacle =
-  | ({ readonly reason: 'refuses' | 'refused'; readonly remedy: 'restart' } & Distance)
+  | WrongClock
   | { readonly reason: 'frozen'; readonly remedy: 'thaw'; readonly node: string }
   | { readonly reason: 'jumping'; readonly remedy: 'steady'; readonly node: string; readonly byUs: number }
   | { readonly reason: 'alone'; readonly remedy: 'second-member'; readonly node: string };
+
+/** Two obstacles have the same key if they differ only in their amounts. */
+export const keyOfObstacle = (obstacle: Obstacle): string =>
+  [obstacle.reason, obstacle.node, ...(obstacle.remedy === 'restart' ? obstacle.together : [])].join();
 
 /** `spreadUs` is the largest difference between two clocks. */
 export type Agreement = { readonly spreadUs: number } & (
@@ -54,7 +67,7 @@ export type Agreement = { readonly spreadUs: number } & (
   /** Names the clock that needs the most time. */
   | ({ readonly kind: 'converging'; readonly neededUs: number } & Distance)
   | ({ readonly kind: 'stuck' } & Obstacle)
-  /** Names the clock whose target is farthest off. Nothing shows yet whether the clocks will come together. */
+  /** Names the clock that is farthest off. Nothing shows yet whether the clocks will come together. */
   | ({ readonly kind: 'apart'; readonly reason: 'awaits-correction' | 'not-known' } & Distance)
 );
 
@@ -79,6 +92,14 @@ export const targetOf = (node: NodeFacts): number => errorOf(node) + (node.clock
 const isMember = ({ role }: NodeFacts): boolean => role === 'member';
 const findLargest = (nodes: readonly NodeFacts[], sizeOf: (node: NodeFacts) => number): NodeFacts =>
   nodes.reduce((a, b) => (sizeOf(b) > sizeOf(a) ? b : a));
+const measureDistance = (node: NodeFacts, from: NodeFacts): Distance => ({
+  node: node.name,
+  distanceUs: Math.abs(errorOf(node) - errorOf(from)),
+  from: from.name,
+});
+const gapBetween = (a: NodeFacts, b: NodeFacts): number => Math.abs(targetOf(a) - targetOf(b));
+/** Of two clocks that are beyond the panic limit, at most one is near any third clock. */
+const isNear = (a: NodeFacts, b: NodeFacts): boolean => gapBetween(a, b) <= panicLimit / 2;
 
 export function judgeClocks(cluster: ClusterClocks): Agreement {
   const running = listRunning(cluster);
@@ -91,31 +112,29 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   if (isAlone && leader?.clock.awaitsMember && leader.clock.status === 'unknown')
     return stuck({ reason: 'alone', remedy: 'second-member', node: leader.name });
   if (running.length < 2) return { kind: 'too-few', spreadUs };
-  for (const { name: node, clock } of running) {
-    if (clock.driftPpm === frozenPpm) return stuck({ reason: 'frozen', remedy: 'thaw', node });
-    if (keepsJumping(clock)) return stuck({ reason: 'jumping', remedy: 'steady', node, byUs: clock.strobeUs ?? 0 });
-  }
-  if (spreadUs <= maxInSyncUs) return { kind: 'agree', spreadUs };
+  const [fault] = running.flatMap(({ name: node, clock }): readonly Obstacle[] => {
+    if (clock.driftPpm === frozenPpm) return [{ reason: 'frozen', remedy: 'thaw', node }];
+    return keepsJumping(clock) ? [{ reason: 'jumping', remedy: 'steady', node, byUs: clock.strobeUs ?? 0 }] : [];
+  });
+  if (fault === undefined && spreadUs <= maxInSyncUs) return { kind: 'agree', spreadUs };
+  // A clock that runs normally again could follow a wrong one, or be averaged with it. So the wrong one comes first,
+  // unless the jumps are so large that they decide which one that is.
+  const hasLargeJumps = running.some(({ clock }) => Math.abs(clock.strobeUs ?? 0) > usualErrorUs);
+  const obstacle = hasLargeJumps ? fault : (findWrongClock(running, leader, fault !== undefined) ?? fault);
+  if (obstacle !== undefined) return stuck(obstacle);
 
   const groupUs = findGroupTime(running, leader, isBerkeley);
-  const isLeaderAtGroup = leader !== undefined && Math.abs(errorOf(leader) - groupUs) <= maxInSyncUs;
-  const distanceOf = (node: NodeFacts): Distance => ({
-    node: node.name,
-    distanceUs: Math.abs(errorOf(node) - groupUs),
-    from: isLeaderAtGroup && node !== leader ? leader.name : null,
-  });
-
-  // A refusal no longer counts if a later jump has undone most of the distance.
-  const refusing = running.filter(
-    (node) => node.clock.isRefusing && running.some((other) => Math.abs(targetOf(other) - targetOf(node)) > panicLimit),
-  );
-  if (refusing.length > 0) {
-    const node = findLargest(refusing, (one) => Math.abs(targetOf(one) - groupUs));
-    if (leader === undefined || leader.clock.isRefusing || !hasLeft(leader, node, running))
-      return stuck({ reason: 'refuses', remedy: 'restart', ...distanceOf(node) });
-    const distanceUs = Math.abs(errorOf(leader) - errorOf(node));
-    return stuck({ reason: 'refused', remedy: 'restart', node: leader.name, distanceUs, from: node.name });
-  }
+  const offsetOf = (node: NodeFacts): number => Math.abs(errorOf(node) - groupUs);
+  const distanceOf = (node: NodeFacts): Distance => {
+    if (leader !== undefined && node !== leader && offsetOf(leader) <= maxInSyncUs)
+      return measureDistance(node, leader);
+    if (offsetOf(node) <= spreadUs) return { node: node.name, distanceUs: offsetOf(node), from: null };
+    // No clock has the group's time yet, so the distance to it says nothing about the spread.
+    return measureDistance(
+      node,
+      findLargest(running, (other) => Math.abs(errorOf(other) - errorOf(node))),
+    );
+  };
 
   const rateOf = (node: NodeFacts): number => {
     const { pendingUs = 0, ratePpm = defaultPolicy.follower } = node.clock.slew ?? {};
@@ -132,12 +151,12 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   // A clock that slews towards a wrong time will be sent back.
   const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(maxInSyncUs, spreadUs / 2);
   if (haveOneTarget && laterUs + driftUs + marginUs < spreadUs) {
-    const timeNeededBy = (node: NodeFacts): number => distanceOf(node).distanceUs / rateOf(node);
-    const far = running.filter((node) => distanceOf(node).distanceUs > maxInSyncUs / 2);
+    const timeNeededBy = (node: NodeFacts): number => offsetOf(node) / rateOf(node);
+    const far = running.filter((node) => offsetOf(node) > maxInSyncUs / 2);
     const last = findLargest(far, timeNeededBy);
     return { kind: 'converging', spreadUs, neededUs: timeNeededBy(last), ...distanceOf(last) };
   }
-  const farthest = findLargest(running, (node) => Math.abs((haveOneTarget ? errorOf : targetOf)(node) - groupUs));
+  const farthest = findLargest(running, offsetOf);
   const reason = farthest.clock.awaitsCorrection ? 'awaits-correction' : 'not-known';
   return { kind: 'apart', spreadUs, reason, ...distanceOf(farthest) };
 }
@@ -156,8 +175,47 @@ export function findGroupTime(
   return isOutvoted ? middleUs : targetOf(leader);
 }
 
-/** Whether the leader's clock is the wrong one: most others are too far to follow it, and `refusing` is nearer to true time. */
-function hasLeft(leader: NodeFacts, refusing: NodeFacts, running: readonly NodeFacts[]): boolean {
-  const far = running.filter((node) => Math.abs(targetOf(node) - targetOf(leader)) > panicLimit);
-  return 2 * far.length >= running.length && Math.abs(errorOf(leader)) > Math.abs(errorOf(refusing));
+/**
+ * A refusal shows that two clocks are far apart, but not which of them is wrong. If the clocks are stuck for another
+ * reason, there may be no correction to refuse, so the distance alone counts.
+ */
+function findWrongClock(
+  running: readonly NodeFacts[],
+  leader: NodeFacts | undefined,
+  isStuck: boolean,
+): WrongClock | undefined {
+  const far = running.filter((node) => running.some((other) => gapBetween(node, other) > panicLimit));
+  // A refusal no longer counts if a later jump has undone most of the distance.
+  const refusing = far.filter(({ clock }) => clock.isRefusing);
+  if ((isStuck ? far : refusing).length === 0) return undefined;
+  const right = findRightClock(running, leader);
+  const wrong = running.filter((node) => !isNear(node, right));
+  const witness = refusing.find((node) => !wrong.includes(node));
+  const candidates = witness === undefined && !isStuck ? refusing : wrong;
+  // Followers take their time from the leader, and devices from members, so they are repaired in that order.
+  const node = findLargest(candidates, (one) => Number(one === leader) + Number(isMember(one)));
+  const sources = wrong.filter((one) => isMember(one) && one !== node);
+  const getsRightTime = witness === undefined && leader !== undefined && !wrong.includes(leader);
+  return {
+    reason: witness !== undefined ? 'refused' : refusing.includes(node) ? 'refuses' : 'far',
+    remedy: 'restart',
+    ...measureDistance(node, witness ?? right),
+    isLeader: node === leader,
+    together: getsRightTime ? [] : sources.map(({ name }) => name),
+  };
+}
+
+/**
+ * Without faults, the group's time stays between the times with which its members started. The right clock is the one
+ * nearest to that range, then the one that most clocks are near, and then the leader's.
+ */
+function findRightClock(running: readonly NodeFacts[], leader: NodeFacts | undefined): NodeFacts {
+  const startsUs = running.map((node) => (isMember(node) && node.clock.startErrorUs) || 0);
+  const [lowUs, highUs] = [Math.min(...startsUs) - usualErrorUs, Math.max(...startsUs) + usualErrorUs];
+  const excessOf = (node: NodeFacts): number => Math.max(0, lowUs - targetOf(node), targetOf(node) - highUs);
+  const leastUs = Math.min(...running.map(excessOf));
+  return findLargest(
+    running.filter((node) => excessOf(node) <= leastUs + maxInSyncUs),
+    (node) => 2 * running.filter((other) => isNear(node, other)).length + Number(node === leader),
+  );
 }

@@ -16,12 +16,23 @@ export interface ClockRecord {
   readonly awaitsMember?: true | undefined;
   /** The raw clock keeps jumping forwards and back by this amount. */
   readonly strobeUs?: number | undefined;
+  /** The error of the clock at the node's start, if that was more than `usualErrorUs`. A restart brings it back. */
+  readonly startErrorUs?: number | undefined;
 }
+
+/** An error of up to this size does not show that a clock has jumped, or was set to another time. */
+export const usualErrorUs = 60e6;
 
 export function updateClockRecord(record: ClockRecord, event: HistoryEvent): ClockRecord {
   switch (event.kind) {
-    case 'node.started':
-      return { earlyCorrections: 0, awaitsCorrection: true };
+    case 'node.started': {
+      const startErrorUs = event.clockUs - event.trueUs;
+      return {
+        earlyCorrections: 0,
+        awaitsCorrection: true,
+        ...(Math.abs(startErrorUs) > usualErrorUs && { startErrorUs }),
+      };
+    }
     case 'clock.fault': {
       // A raw clock has only one of these variations at a time.
       const endsStrobe = event.fault === 'steady' || event.fault === 'wander' || event.fault === 'sine';
@@ -42,10 +53,11 @@ export function updateClockRecord(record: ClockRecord, event: HistoryEvent): Clo
     case 'cristian.read':
     case 'marzullo.selected':
     case 'program.adjusted': {
-      const { earlyCorrections = defaultPolicy.stepsWithin, strobeUs } = record;
+      const { earlyCorrections = defaultPolicy.stepsWithin, strobeUs, startErrorUs } = record;
       return {
         ...(earlyCorrections + 1 < defaultPolicy.stepsWithin && { earlyCorrections: earlyCorrections + 1 }),
         ...(strobeUs !== undefined && { strobeUs }),
+        ...(startErrorUs !== undefined && { startErrorUs }),
       };
     }
     default:

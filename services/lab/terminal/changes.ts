@@ -2,7 +2,7 @@
 
 import { describeCause, describeFinding, describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
-import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
+import { judgeClocks, keyOfObstacle } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { areSynchronised, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
@@ -76,7 +76,7 @@ function violationChanges(before: StateView | undefined, after: StateView): read
 function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
   const [was, is] = [before && judgeClocks(before), judgeClocks(after)];
   if (is.kind === 'stuck')
-    return was?.kind === 'stuck' && was.node === is.node && was.reason === is.reason ? [] : [describeInFull(is)];
+    return was?.kind === 'stuck' && keyOfObstacle(was) === keyOfObstacle(is) ? [] : [describeInFull(is)];
   if (!areSynchronised(after) || (before !== undefined && areSynchronised(before))) return [];
   return [`every running clock is in sync, spread ${describeDuration(after.spreadUs ?? 0)}`];
 }

@@ -84,7 +84,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const agreement = judgeClocks(state);
   const held = indent(
     [
-      'node' in agreement ? describeInFull(agreement) : '',
+      'node' in agreement ? describeInFull(agreement, undefined, state.spreadUs) : '',
       [summariseHeld(state.verdicts), describeCheckDelay(state), hint].filter(Boolean).join(' '),
     ]
       .filter((line) => line !== '')

@@ -180,8 +180,9 @@ function lineWithContext(event: HistoryEvent, context: LineContext): LogLine | u
       );
     case 'berkeley.ignored':
       if (event.reason !== 'panic') return undefined;
+      // A node cannot know whether its own clock is the wrong one. JSON logs keep the released sentence.
       return warn(
-        `refuses to move its clock, because ${readingFailures.panic}; to repair it, restart ${nameOf(event.node)}`,
+        `refuses to move its clock, because ${readingFailures.panic}${context.format === 'text' ? '' : `; to repair it, restart ${nameOf(event.node)}`}`,
       );
     default:
       return undefined;

@@ -1,5 +1,5 @@
 /** The words for the answer of `judgeClocks`. */
-import { amount, type Clause, clause, nodeName } from '../../core/text/clause.ts';
+import { amount, type Clause, clause, joinClauses, nodeName } from '../../core/text/clause.ts';
 import { describeDuration } from '../../core/text/duration.ts';
 import type { Agreement, Distance, Obstacle } from '../clock-agreement.ts';
 
@@ -34,18 +34,28 @@ export function outlookOf(agreement: Agreement): Clause | undefined {
       return agreement.reason === 'awaits-correction'
         ? clause`${node} is still ${distanceOf(agreement)}, and waits for a correction`
         : clause`${node} is ${distanceOf(agreement)}; it is not known whether the clocks will meet`;
-    case 'stuck': {
-      const { remedy } = agreement;
-      const action = remedy === 'second-member' ? 'bring back another member' : clause`${remedy} ${node}`;
-      return clause`${explainObstacle(agreement)}; to repair it, ${action}`;
-    }
+    case 'stuck':
+      return clause`${explainObstacle(agreement)}; to repair it, ${describeRemedy(agreement)}`;
   }
 }
 
-/** The answer and its outlook as whole sentences. */
-export function describeInFull(agreement: Agreement, format?: (us: number) => string): string {
+export function describeRemedy(obstacle: Obstacle): Clause {
+  const node = nodeName(obstacle.node);
+  if (obstacle.remedy === 'second-member') return clause`bring back another member`;
+  if (obstacle.remedy !== 'restart' || obstacle.together.length === 0) return clause`${obstacle.remedy} ${node}`;
+  return clause`kill ${joinClauses(obstacle.together.map(nodeName), ', ')} and ${node}, and then restart them`;
+}
+
+/** The answer and its outlook as whole sentences. `membersUs` is the members' spread, if that is shown beside them. */
+export function describeInFull(
+  agreement: Agreement,
+  format?: (us: number) => string,
+  membersUs?: number | null,
+): string {
   const outlook = outlookOf(agreement)?.describe();
-  return `${describeAgreement(agreement, format)}.${outlook === undefined ? '' : ` ${outlook}.`}`;
+  const hasSpread = agreement.kind !== 'stuck' || (agreement.reason !== 'alone' && agreement.reason !== 'jumping');
+  const whose = hasSpread && agreement.spreadUs > (membersUs ?? agreement.spreadUs) ? ' (members and devices)' : '';
+  return `${describeAgreement(agreement, format)}${whose}.${outlook === undefined ? '' : ` ${outlook}.`}`;
 }
 
 const distanceOf = ({ distanceUs, from }: Distance): Clause =>
@@ -57,7 +67,9 @@ function explainObstacle(obstacle: Obstacle): Clause {
     case 'refuses':
       return clause`${node} is ${distanceOf(obstacle)}, and refuses to move so far`;
     case 'refused':
-      return clause`${node}, the leader, is ${distanceOf(obstacle)}, which refuses to follow it so far`;
+      return clause`${node}${obstacle.isLeader ? ', the leader,' : ''} is ${distanceOf(obstacle)}, which refuses to follow it so far`;
+    case 'far':
+      return clause`${node} is ${distanceOf(obstacle)}`;
     case 'frozen':
       return clause`${node} has a frozen clock`;
     case 'jumping':

@@ -4,7 +4,7 @@ import { describeAge } from '../../core/text/duration.ts';
 import { formatDuration } from '../../core/time.ts';
 import type { ClusterClocks } from '../clock-agreement.ts';
 import { foreseeStep } from '../step-forecast.ts';
-import { outlookOf } from './clock-agreement.ts';
+import { describeRemedy, outlookOf } from './clock-agreement.ts';
 
 const longRepairUs = 60e6;
 
@@ -13,16 +13,14 @@ export function describeRepair(cluster: ClusterClocks, name: string, byUs: numbe
   const next = foreseeStep(cluster, name, byUs);
   if (next?.kind === 'may-step') return `${name} has just started, so it may correct this at once, with a step.`;
   if (next?.kind === 'stuck') {
-    if (next.remedy !== 'restart') return `${outlookOf(next)?.describe()}.`;
+    if (next.reason !== 'refuses' && next.reason !== 'refused') return `${outlookOf(next)?.describe()}.`;
     const refusing = next.reason === 'refused' ? 'The other nodes' : next.node;
-    return `${refusing} will refuse a correction of more than ${formatDuration(panicLimit, 's')}. To repair it, restart ${next.node}.`;
+    return `${refusing} will refuse a correction of more than ${formatDuration(panicLimit, 's')}. To repair it, ${describeRemedy(next).describe()}.`;
   }
   if (next?.kind !== 'converging' || next.neededUs < longRepairUs) return undefined;
   const time = describeAge(next.neededUs);
   if (next.node === name) return `${name} will need about ${time} to correct this. It is quicker to restart ${name}.`;
   // The slowest clock may still be busy with an earlier jump of its own.
   const isFollowed = next.from === name && 2 * Math.abs(byUs) > next.distanceUs;
-  return isFollowed
-    ? `The other nodes will need about ${time} to follow. It is quicker to restart them.`
-    : `${outlookOf(next)?.describe()}.`;
+  return isFollowed ? `The other nodes will need about ${time} to follow.` : `${outlookOf(next)?.describe()}.`;
 }

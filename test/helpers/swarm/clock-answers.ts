@@ -4,14 +4,15 @@ import { progressLogger } from '../../../services/console/progress-log.ts';
 import { formatStatus, plain } from '../../../services/lab/terminal/table.ts';
 import { findClockProblem } from '../../../services/web/data/analysis/conditions.ts';
 import { statusLineOf } from '../../../services/web/data/analysis/status-line.ts';
-import { errorAt } from '../../../shared/runtime/oracle.ts';
+import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 
 const fiveRoundsUs = 10e6;
 /** A node's events reach the console up to this much before the snapshot of their instant. */
 const leadUs = 300_000;
 const obstacles = {
   refuses: /(\w+) is [^.;]*(?:\.\d[^.;]*)?, and refuses/,
-  refused: /(\w+), the leader, is .* which refuses/,
+  refused: /(\w+)(?:, the leader,)? is \d[^;]* which refuses/,
+  far: /(\w+) is \d[^,;]* from the clock of \w+; to repair/,
   frozen: /(\w+) has a frozen clock/,
   jumping: /(\w+) has a clock that keeps jumping/,
   alone: /(\w+), the leader, waits for a second member/,
@@ -46,6 +47,7 @@ function trueClocksAt({ truth, nodes }, atUs) {
       name,
       role,
       errorUs: errorAt(segment, atUs),
+      targetUs: errorAt(segment, atUs) + pendingAt(segment, atUs),
       isFrozen: last(({ fault }) => fault === 'freeze' || fault === 'thaw')?.fault === 'freeze',
       isJumping: last(({ fault }) => fault === 'strobe' || fault === 'steady')?.fault === 'strobe',
       isRefusing: last((e) => isCorrection(e) || e.reason === 'panic')?.reason === 'panic',
@@ -64,13 +66,24 @@ function trueObstaclesOf(clocks, { leader, setup }) {
   const alone = having('alone', ({ name, isUnanswered }) => isAlone && name === leader && isUnanswered);
   if (clocks.length < 2) return alone;
   const refusing = having('refuses', ({ isRefusing }) => isRefusing && spreadOf(clocks) > 1_000e6);
+  const faulty = [...having('frozen', ({ isFrozen }) => isFrozen), ...having('jumping', ({ isJumping }) => isJumping)];
+  const isWrong = ({ targetUs }) => Math.abs(targetUs) > 400e6;
   return [
     ...alone,
-    ...having('frozen', ({ isFrozen }) => isFrozen),
-    ...having('jumping', ({ isJumping }) => isJumping),
+    ...faulty,
     ...refusing,
-    ...(refusing.length > 0 ? [`refused ${leader}`] : []),
+    ...(refusing.length > 0 ? having('refused', isWrong) : []),
+    ...(faulty.length > 0 ? having('far', isWrong) : []),
   ];
+}
+
+/** If the entries of one instant give two different spreads, each must say whose it is. */
+function compareSpreads(text) {
+  const [status, first] = /\S+ clocks are ([^;]*) apart \(spread\)/.exec(text) ?? [];
+  const [answer, second] = /^The clocks \D*(\d.*?) apart.*/m.exec(text) ?? [];
+  if (status === undefined || answer === undefined || first === second) return;
+  expect(status).toContain('members');
+  expect(answer, status).toContain('devices');
 }
 
 /**
@@ -80,14 +93,16 @@ function trueObstaclesOf(clocks, { leader, setup }) {
 export function watchClockAnswers(cluster, store, faultsUs, tell) {
   const entries = [];
   const write = (fields, text) => entries.push(text ?? fields);
-  const logProgress = progressLogger({ info: write, warn: write }, undefined, () => cluster.sim.now() / 1_000);
+  const logProgress = progressLogger({ info: write, warn: write }, undefined, () => cluster.sim.now() / 1_000, 'text');
   const promises = [];
   const seen = new Set();
   let ticks = 0;
 
   function ask() {
     const { atUs, state } = cluster.monitor.snapshot;
+    const logged = entries.length;
     logProgress(state);
+    compareSpreads(entries.slice(logged).join('\n'));
     ticks += 1;
     if (ticks % 3 !== 0 || atUs === 0) return;
     const shown = store.snapshots.last.state;

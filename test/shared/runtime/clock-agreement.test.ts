@@ -41,3 +41,30 @@ it('blames a time server that has left its clients, as soon as the first one ref
     node: 'c',
     from: 'a',
   }));
+
+const jumped = { errorUs: 1_500e6 };
+const refusing = { ...jumped, isRefusing: true };
+
+it.each([
+  [
+    'a wrong majority under a right leader',
+    { a: refusing, b: refusing, d: refusing },
+    { node: 'a', from: 'c', together: [] },
+  ],
+  ['a leader that refused as a follower', { c: refusing, a: { isRefusing: true } }, { node: 'c', together: [] }],
+  [
+    'members that share a wrong time',
+    { a: down, b: jumped, c: jumped, d: { isRefusing: true } },
+    { node: 'c', together: ['b'] },
+  ],
+  ['a wrong clock before a frozen one', { a: jumped, c: { driftPpm: -1e6 } }, { reason: 'far', node: 'a' }],
+  ['a strobe beyond the panic limit', { a: { ...refusing, strobeUs: 1_500e6 } }, { remedy: 'steady', node: 'a' }],
+])('repairs %s', (_, clocks, answer) => expect(judge(clocks, 'cristian')).toMatchObject(answer));
+
+it('gives no distance to a time that all clocks are still slewing to', () => {
+  const [near, far] = [slewing(0, 5e6), slewing(-11_000, 5_011_000)];
+  expect(judge({ a: near, b: near, c: near, d: far }, 'cristian')).toMatchObject({ node: 'd', distanceUs: 11_000 });
+});
+
+it('names a leader that is far off, and not the device that slews towards it', () =>
+  expect(judge({ c: slewing(-18e6), d: slewing(-1e6, -17e6) })).toMatchObject({ node: 'c', distanceUs: 18e6 }));

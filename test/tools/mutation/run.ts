@@ -34,7 +34,7 @@ const modelCheck = 'test/shared/simulation/model-check/';
 /** The closest tests of each area, as path filters for vitest. */
 const close: Readonly<Record<string, readonly string[]>> = {
   checkers: under('shared', 'checkers/'),
-  clocks: under('shared', 'algorithms/clocks/', 'runtime/driver/virtual-clock'),
+  clocks: under('shared', 'algorithms/clocks/', 'runtime/driver/virtual-clock', 'runtime/clock-agreement'),
   elections: [...under('shared', 'algorithms/failure-detector/', 'algorithms/elections/', 'runtime/node/'), modelCheck],
   locks: [...under('shared/algorithms', 'locks/', 'retransmission/', 'ledger/'), modelCheck],
   cluster: [

@@ -16,7 +16,7 @@ it.each([
   ['berkeley', 'kmc', -5, /^kmc .* 1 min 40 s .* restart kmc/],
   ['berkeley', 'master', 600, /^master .* 3 h .* restart master/],
   ['berkeley', 'kmc', 1_500, /^kmc will refuse .* 1000 s.* restart kmc/],
-  ['cristian', 'master', 60, /^The other nodes .* 20 min .* restart them/],
+  ['cristian', 'master', 60, /^The other nodes .* 20 min to follow\.$/],
   ['cristian', 'master', -1_500, /^The other nodes will refuse .* restart master/],
 ])('under %s, explains a step of %s by %d s', (clock, name, s, text) =>
   expect(describeRepair(clusterOf(clock), name, s * 1e6)).toMatch(text),
