@@ -71,6 +71,12 @@ async function screenshot(
   await page.setViewportSize(laptop);
 }
 
+const waitForWin = (winner: string, ageS: number): Promise<void> =>
+  page
+    .locator('hgroup', { hasText: `${winner} won` })
+    .getByText(new RegExp(`^${ageS}.s ago`))
+    .waitFor();
+
 async function waitForEntries(lab: Lab, min: number): Promise<void> {
   while (((await lab.state()).mutex?.entries ?? 0) < min) await page.waitForTimeout(500);
 }
@@ -81,7 +87,7 @@ async function overview(lab: Lab): Promise<void> {
   await heading(/^The clocks agree/);
   await waitForEntries(lab, 20);
   await button('Kill the leader').click();
-  await heading(/ 3.s ago: sols won/);
+  await waitForWin('sols', 3);
   await screenshot('overview', [...phones, ...screens]);
   await button('Restart master').click();
   await heading('master is the leader');
@@ -95,9 +101,9 @@ async function firstButtons(lab: Lab): Promise<void> {
   await heading(/^The clocks are coming together/);
   await heading(/^The clocks agree/);
   await button('Kill the leader').click();
-  await heading(/ 3.s ago: sols won/);
+  await waitForWin('sols', 3);
   await button('Restart master').click();
-  await heading(/ 3.s ago: master won/);
+  await waitForWin('master', 3);
   for (const name of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts']) {
     await show(name);
     if (name === 'Lock') await heading(/Entry and exit took/);
@@ -219,7 +225,7 @@ async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Pr
 async function story(): Promise<void> {
   await page.getByText(/^The cluster started 6.s ago/).waitFor();
   await button('Kill the leader').click();
-  await heading(/ 4.s ago: sols won/);
+  await waitForWin('sols', 4);
 }
 
 async function inSite(): Promise<void> {

@@ -13,13 +13,13 @@ function calculate(name: string, terms: readonly number[]): number {
   return sumOf(kept) / kept.length;
 }
 
-/** Formats microseconds as milliseconds, rounded to `unitUs`. */
-export function formatterFor(unitUs: number) {
+/** Formats microseconds in `unit`, rounded to `unitUs`. */
+export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {
   /** A half is rounded away from zero, as by a calculator. */
   const round = (us: number): number => Math.sign(us) * Math.round(Math.abs(us) / unitUs) * unitUs;
-  const number = (us: number): string => `${round(us) / 1_000}`.replace('-', '−');
+  const number = (us: number): string => `${round(us) / (unit === 's' ? 1e6 : 1e3)}`.replace('-', '−');
   const operand = (us: number): string => (round(us) < 0 ? `(${number(us)})` : number(us));
-  const ms = (us: number): string => `${number(us)}\u00a0ms`;
+  const ms = (us: number): string => `${number(us)}\u00a0${unit}`;
   const signed = (us: number): string => `${round(us) > 0 ? '+' : ''}${ms(us)}`;
 
   /** Rounds the recorded average `us` up or down, so that it follows from its rounded terms. */

@@ -1,8 +1,22 @@
 /** Presses the buttons of chapter 1 in order, and checks what the chapter says that the reader then sees. */
 import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { openPage, startChromium } from './chromium.ts';
 import { showView } from './navigation.ts';
+
+/** The number of invariants in the title of Verdicts, the sum of its groups' numbers, and the number in their lists. */
+const countInvariants = (page: Page) =>
+  page.locator('.verdicts-view').evaluate((view) => {
+    const textsOf = (selector: string) =>
+      [...view.querySelectorAll(selector)].map(({ textContent }) => `${textContent}`);
+    const sumOf = (selector: string) => textsOf(selector).reduce((sum, text) => sum + Number(/\d+/.exec(text)), 0);
+    return {
+      all: sumOf('#verdicts-title'),
+      stated: sumOf('.invariants > summary, [aria-label="Expected, and over"] > details > summary .when'),
+      listed: new Set(textsOf('summary code')).size,
+    };
+  });
 
 /** `url` opens the default cluster with an operator's rights. With `SCREENSHOTS` set, the last views are saved there. */
 export async function followChapterOne(url: string, name: string): Promise<void> {
@@ -48,11 +62,22 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   await heading(/^Expected after a fault: .*more than one leader/);
   await expect.poll(story).toMatch(/master crashed.*The network was partitioned/s);
   await faults.getByRole('button', { name: /^partition/ }).waitFor();
+  const violated = page.getByRole('region', { name: 'Violated at the last check' });
+  const summaryOf = (rule: string) => violated.locator('summary', { hasText: rule }).textContent();
+  expect(await summaryOf('mutex.exclusion')).toMatch(/Cause: master and tapmi were both leader: the link .* was cut/);
+  expect(await summaryOf('election.agreement')).toMatch(/Cause: .*the link .* was cut/);
   await photograph('partitioned');
   await faults.getByRole('button', { name: /^Undo all/ }).click();
   await page.getByText('Fault undone (cut off: sols, master)').first().waitFor();
   await expect.poll(story, { timeout: 60_000 }).toMatch(/The network was partitioned.*The links were restored/s);
   await expect.poll(() => faults.getByRole('button').count()).toBe(0);
+  await heading(/^All \d+ invariants hold/);
+  await expect
+    .poll(() => countInvariants(page))
+    .toSatisfy(({ all, stated, listed }) => all === stated && all === listed);
+  const over = await page.getByRole('region', { name: 'Expected, and over' }).locator('code').allTextContents();
+  expect(over).toEqual(expect.arrayContaining(['election.one-leader', 'mutex.exclusion']));
+  expect(await page.locator('.verdicts-view').textContent()).not.toContain('never violated');
   await photograph('undone');
   await showView(page, 'Elections');
   await heading(/^master is the leader, in term/);

@@ -9,7 +9,11 @@ it('shows the start and the election to a viewer who comes eleven minutes late, 
     665,
     (url) => url.replace(/#.*/, ''),
   );
-  await heading(page, /^The last election, 11.min ago: sols won/);
+  await heading(page, /^The last election: sols won/);
+  await page
+    .locator('.picture-election')
+    .getByText(/^11.min ago$/)
+    .waitFor();
   await page.getByText(/They started 980.ms apart/).waitFor();
   expect(
     (await page.locator('.picture-clocks .name').allTextContents()).map((text) => text.replace(/\s/g, ' ')),

@@ -7,6 +7,7 @@
 
 import { lastUpTo } from '../../../../shared/core/binary-search.ts';
 import type { NodeState } from '../../../../shared/core/node-state.ts';
+import { decodeReason } from '../../../../shared/core/reasons.ts';
 import { type Bar, type BarKind, Bars, startOf } from '../../../../shared/simulation/diagram/bars.ts';
 import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { describeFault } from '../../text/faults.ts';
@@ -42,6 +43,8 @@ export class Lanes extends Bars {
   #lastSeq = 0;
   #firstLiveSeq = 0;
   #lastHealUs = Number.NEGATIVE_INFINITY;
+  /** For each node, the times of its first event and of its stop. They are needed only until a leader is elected. */
+  #earlyRuns: Map<number, { readonly fromUs: number; toUs?: number }> | undefined = new Map();
 
   /** Marks the events before `seq` as backlog. An activity that began in the backlog may have ended long ago. */
   catchUp(seq: number): void {
@@ -87,6 +90,7 @@ export class Lanes extends Bars {
   override clear(): void {
     super.clear();
     this.faults.clear();
+    this.#earlyRuns = new Map();
     this.#lastHealUs = Number.NEGATIVE_INFINITY;
   }
 
@@ -150,5 +154,21 @@ export class Lanes extends Bars {
     this.#lastSeq = event.seq;
     if (event.kind === 'link.shaped' && event.verb === 'heal') this.#lastHealUs = event.trueUs;
     super.addEvent(event);
+    this.#addFirstLeader(event);
+  }
+
+  /** A leader may have won before the first event, and failed before the first snapshot. Its followers then name it. */
+  #addFirstLeader(event: ConsoleEvent): void {
+    if (event.kind === 'election.elected') this.#earlyRuns = undefined;
+    if (this.#earlyRuns === undefined) return;
+    const own = this.#earlyRuns.get(event.node) ?? { fromUs: event.trueUs };
+    this.#earlyRuns.set(event.node, own);
+    if (event.kind === 'node.stopped' || event.kind === 'node.silent') own.toUs ??= event.trueUs;
+    const reason = event.kind === 'election.started' ? decodeReason(event.why) : undefined;
+    if (reason?.kind !== 'leader-suspected') return;
+    const run = this.#earlyRuns.get(reason.peer);
+    if (run === undefined || this.bars(reason.peer, 'leads').some(({ fromUs }) => fromUs <= event.trueUs)) return;
+    this.open(reason.peer, 'leads', run.fromUs, '');
+    if (run.toUs !== undefined) this.endLeadership(reason.peer, run.toUs);
   }
 }

@@ -10,7 +10,7 @@ import { useSize } from '../../components/widgets/use-size.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
-import { formatAge, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import { useSteady } from '../part-view/use-steady.ts';
@@ -112,12 +112,12 @@ function LastCorrection({ state }: { readonly state: StateView }) {
     explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
   const hasScales = picture.kind === 'offsets' && picture.scales !== undefined;
-  const title =
-    correction === undefined ? outcome : `${subject} (${formatAge(atUs - correction.event.trueUs)}): ${outcome}`;
+  const title = correction === undefined ? outcome : `${subject}: ${outcome}`;
   return (
     <Picture
       name="round"
       title={title}
+      ageUs={correction && atUs - correction.event.trueUs}
       sentence={correction && !hasScales && describeContext(correction, state, apartUs)}
       button={
         other !== algorithm && (

@@ -1,6 +1,7 @@
 /** Turns a correction into a title, a picture and its arithmetic, in the form of the lessons. */
 
 import { toOffset } from '../../../../shared/core/offset.ts';
+import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
@@ -23,6 +24,11 @@ export type Clock = NodeView & { readonly hue: number };
 /** Clocks that are microseconds apart must look as if they agree. */
 const minRangeUs = 5_000;
 const maxRoundingUs = 20;
+/** A round that moves a clock this far is computed in seconds. */
+const minSecondsUs = 10e6;
+
+/** A sum needs one unit, but the user has given a large jump in minutes. */
+const noteMinutes = (us: number): string => (Math.abs(us) < 120e6 ? '' : ` (${describeDuration(us)})`);
 
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 
@@ -36,7 +42,8 @@ function explainRound(
   leaderErrorUs: number | undefined,
 ): Explanation {
   const { event } = correction;
-  const { round, number, operand, signed, average, roundAverage } = formatterFor(isLarge(correction) ? 1_000 : 10);
+  const { round, number, operand, signed, average, roundAverage } =
+    correction.sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(isLarge(correction) ? 1_000 : 10);
   const read = correction.clocks.flatMap(({ id, us, isLeftOut }) =>
     clocks.filter((clock) => clock.id === id).map((clock) => ({ clock, us: round(us), isLeftOut })),
   );
@@ -91,7 +98,7 @@ function explainRound(
           ? undefined
           : [scaleOf(leader.name, 0), scaleOf('true time', round(leaderErrorUs))],
       rows: read.map(({ clock, us, isLeftOut }) => ({
-        ...rowOf(clock, us, `${signed(us)}${isLeftOut ? ', left out' : ''}`),
+        ...rowOf(clock, us, `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : ''}`),
         ...(!refuses(clock) && { toUs: averageUs }),
       })),
     },
@@ -132,7 +139,7 @@ function explainExchange(
   const combined = `${singleUs === undefined ? '' : 'Using its earlier exchanges too, '}${client.name} adjusted by ${signed(event.by)}`;
   return {
     subject: 'An exchange',
-    outcome: `${client.name} read the clock of ${server.name}, and estimated its own offset as ${signed(offsetUs)}`,
+    outcome: `${client.name} read the clock of ${server.name}, and estimated its own offset as ${signed(offsetUs)}${noteMinutes(offsetUs)}`,
     picture: {
       kind: 'diagram',
       lanes: [server, client].map(({ id, name, hue }) => ({ id, label: name, hue })),

@@ -11,7 +11,7 @@ import { useInstant } from '../../data/state/use-playhead.ts';
 import { describeRule } from '../../text/algorithms.ts';
 import { formatCount } from '../../text/format.ts';
 import { KeyItem } from '../overview/key.tsx';
-import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
+import { CommandButton, Picture } from '../overview/picture.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
@@ -117,7 +117,8 @@ function LockPictures({
     <>
       <Picture
         name="queue"
-        title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
+        title={title}
+        ageUs={scene.isPresent ? undefined : Math.max(1e6, nowUs - scene.atUs)}
         sentence={describeRule(algorithm)}
         button={
           <CommandButton

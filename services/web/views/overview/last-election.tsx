@@ -20,7 +20,7 @@ import {
   winsOf,
 } from './election-diagram.ts';
 import { KeyItem } from './key.tsx';
-import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
+import { Picture, useCoarseInstant } from './picture.tsx';
 
 /** Long enough to read the sentence of a step. */
 const stepMs = 2_200;
@@ -80,11 +80,11 @@ function describeAlgorithm({ algorithm, mode }: ElectionSteps): string {
   return `That was ${name(algorithm, mode)}. Kill the leader to see ${name(now, modeNow)}.`;
 }
 
-function headingOf(election: ElectionSteps, atUs: number): string {
-  const { toUs, isOver, isPartial } = election;
-  if (atUs < toUs || (winsOf(election).length === 0 && !isOver)) return 'An election is running';
+function headingOf(election: ElectionSteps, atUs: number): { readonly title: string; readonly ageUs?: number } {
+  const { fromUs, toUs, durationUs, isOver, isPartial } = election;
+  if (atUs < toUs || (winsOf(election).length === 0 && !isOver)) return { title: 'An election is running' };
   const outcome = isPartial ? 'only a part of it was recorded' : describeOutcome(election, nameOf);
-  return `The last election, ${formatAge(atUs - election.fromUs - election.durationUs)}: ${outcome}`;
+  return { title: `The last election: ${outcome}`, ageUs: atUs - fromUs - durationUs };
 }
 
 function Election({ election, atUs }: { readonly election: ElectionSteps; readonly atUs: number }) {
@@ -124,7 +124,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   return (
     <Picture
       name="election"
-      title={headingOf(election, atUs)}
+      {...headingOf(election, atUs)}
       sentence={
         <span role="status">
           {step === undefined ? (
@@ -149,7 +149,6 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
             lanes={diagram.lanes}
             layOut={layOut}
             fontSize={fontSize}
-            showsEnd={count !== undefined}
             label={steps.map((one) => describeStep(one, nameOf)).join(' ') || 'The election needed no message.'}
           />
         </div>
@@ -158,7 +157,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
         <span>time → (not to scale)</span>
         {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
         {note && <span>{note}</span>}
-        {scrolls && <strong>Scroll right for more.</strong>}
+        {scrolls && <strong>Scroll left for the start.</strong>}
       </p>
     </Picture>
   );

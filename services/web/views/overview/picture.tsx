@@ -16,14 +16,19 @@ import './overview.css';
 interface Props {
   readonly name: string;
   readonly title: ComponentChildren;
+  /** The age of what is shown. In the title, it would make a browser translate that again every second. */
+  readonly ageUs?: number | undefined;
   readonly sentence?: ComponentChildren;
   readonly button?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export const Picture = ({ name, title, sentence, button, children }: Props) => (
+export const Picture = ({ name, title, ageUs, sentence, button, children }: Props) => (
   <section class={`panel picture picture-${name}`} aria-labelledby={`picture-${name}`}>
-    <h2 id={`picture-${name}`}>{title}</h2>
+    <hgroup>
+      <h2 id={`picture-${name}`}>{title}</h2>
+      {ageUs !== undefined && <p class="soft">{formatAge(ageUs)}</p>}
+    </hgroup>
     {button}
     <p class="soft">{sentence}</p>
     {children}

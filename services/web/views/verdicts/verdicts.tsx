@@ -28,7 +28,6 @@ export function Verdicts() {
   const [risks, doubts] = [atRisk.map(describeCauseOf), undecided.map(describeCauseOf)];
   const earlier = problems.filter(({ when }) => when === 'earlier');
   const expected = earlier.filter(({ verdict }) => verdict === 'expected-violation');
-  const [holds, hold] = earlier.length === 0 ? ['holds', 'hold'] : ['was never violated', 'were never violated'];
   const other = held.length < verdicts.length ? 'other ' : '';
   return (
     <div class="verdicts-view">
@@ -54,7 +53,7 @@ export function Verdicts() {
           tone="good"
           verdicts={held}
           isOpen={problems.every(({ when }) => when === 'undecided')}
-          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? holds : hold}`}
+          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>
       <Incidents incidents={incidents.slice(-maxIncidents)} />

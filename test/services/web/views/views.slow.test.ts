@@ -71,6 +71,12 @@ describe('the Clocks view', () => {
     expect(Math.abs(explainAt(run, 'berkeley', 16, { isLast: true }).picture.rows[0].us)).toBeLessThan(5_000);
   });
 
+  it('computes a round with a jump of minutes in seconds', () => {
+    const { picture, working } = explainAt(runUntil(13, ['9s step kmc 15min']), 'berkeley', 13);
+    expect(plain(picture.rows[0].text)).toBe('+900 s (15 min), left out');
+    expect(working[1]).toBe('kmc: 0 − 900 = −900 s');
+  });
+
   it('shows the terms that a round recorded, and none for a round of an earlier release', () => {
     const { store, state } = runUntil(12, ['9s step kmc 500ms']);
     const correction = findCorrection(store, state, 'berkeley', 12e6);

@@ -2,6 +2,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { activityOf } from '../../../../../services/web/data/analysis/activity.ts';
 import { type BarKind, Lanes } from '../../../../../services/web/data/history/lanes.ts';
+import { encodeReason } from '../../../../../shared/core/reasons.ts';
 import { event, nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 
 let lanes: Lanes;
@@ -14,6 +15,18 @@ const at = (trueUs: number, kind: string, fields: Readonly<Record<string, unknow
 const bars = (kind: BarKind) => lanes.bars(1, kind).map(({ fromUs, toUs, label }) => [fromUs, toUs, label]);
 const forever = Number.POSITIVE_INFINITY;
 const term = { number: 2, node: 1, incarnation: 7 };
+
+it.each([
+  ['is still down', { up: false, state: 'down' }, []],
+  ['leads again', { leader: 'kmc', term: '3.1.8' }, [[5_000, forever, 'term 3']]],
+])('draws a leader that won before the backlog, was killed, and %s', (_, now, later) => {
+  lanes.addSnapshot(stateView({ nodes: [{ ...nodeView('kmc'), ...now }] }), 5_000, 0);
+  at(100, 'mutex.requested');
+  at(400, 'node.stopped');
+  const why = encodeReason({ kind: 'leader-suspected', peer: 1 });
+  for (const node of [2, 3]) at(900, 'election.started', { node, why });
+  expect(bars('leads')).toEqual([[100, 400, ''], ...later]);
+});
 
 describe('the critical section', () => {
   it('is requested, then held with its token, then released', () => {
@@ -78,7 +91,7 @@ describe('the critical section', () => {
 
 describe('a leader', () => {
   it('leads from its election until another node is elected', () => {
-    at(100, 'election.started');
+    at(100, 'election.started', { why: encodeReason({ kind: 'no-leader' }) });
     at(130, 'election.elected', { leader: 1, term });
     at(900, 'election.elected', { leader: 2, term: { ...term, number: 3 } });
     expect(bars('election')).toEqual([[100, 130, '']]);
