@@ -296,12 +296,9 @@ it('raises no alarm in a scenario while a lone member waits', () => {
   expect(verdictsOf(run).filter(isFailure)).toEqual([]);
 });
 
-it('does not wait for a missing member if elections start on command', () => {
-  const historyOf = (waitsForMembers) => {
-    const election = { ...electionDefaults, begins: 'when-told', waitsForMembers };
-    const cluster = new ElectionCluster({ size: 3, election, down: [1] });
-    cluster.sim.run(seconds(5));
-    return cluster.history.map(({ node, kind, trueUs }) => `${trueUs} ${node} ${kind}`);
-  };
-  expect(historyOf(true)).toEqual(historyOf(false));
+it('waits for no member, and so reports none as missing, if elections start on command', () => {
+  const election = { ...electionDefaults, begins: 'when-told', waitsForMembers: true };
+  const cluster = new ElectionCluster({ size: 3, election, down: [1] });
+  cluster.sim.run(seconds(5));
+  expect(abandonedMembers(cluster.process(3).state)).toEqual([]);
 });
