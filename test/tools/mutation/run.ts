@@ -36,6 +36,7 @@ const close: Readonly<Record<string, readonly string[]>> = {
   checkers: under('shared', 'checkers/'),
   clocks: under('shared', 'algorithms/clocks/', 'runtime/driver/virtual-clock', 'runtime/clock-agreement'),
   elections: [...under('shared', 'algorithms/failure-detector/', 'algorithms/elections/', 'runtime/node/'), modelCheck],
+  exercises: ['test/shared/teaching/exercises/', 'test/services/web/views/exercises/'],
   locks: [...under('shared/algorithms', 'locks/', 'retransmission/', 'ledger/'), modelCheck],
   cluster: [
     ...under('shared/algorithms', 'retransmission/', 'failure-detector/', 'logical-clocks/'),
