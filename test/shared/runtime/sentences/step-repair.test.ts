@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import { errorAt } from '../../../../shared/runtime/oracle.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
+import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
 
 const clusterOf = (clock: string, kmc = {}) => ({
   leader: 'master',
@@ -48,4 +51,19 @@ it.each([
 it('does not blame a step for the unfinished slew of another clock', () => {
   const cluster = clusterOf('cristian', { errorUs: 600e6, slew: { pendingUs: -600e6, ratePpm: 50_000 } });
   expect(describeRepair(cluster, 'master', 500_000)).toMatch(/^kmc is still/);
+});
+
+it.each([
+  ['berkeley', 'kmc'],
+  ['berkeley', 'master'],
+  ['cristian', 'kmc'],
+])('under %s, it is indeed quicker to restart %s', (clock, name) => {
+  expect(describeRepair(clusterOf(clock), name, 600e6)).toContain(`quicker to restart ${name}`);
+  const timeline = [`10s step ${name} 10min`, `15s restart ${name}`];
+  const fields = { lockstep: 5, nodes: ['kmc', 'mit', 'master'], election: 'bully', clock, timeline, span: '25s' };
+  const { history, scenario } = runScenario(scenarioOf(fields));
+  for (const { id } of scenario.nodes) {
+    const segment = history.findLast(({ kind, node }) => kind === 'clock.line' && node === id);
+    expect(Math.abs(errorAt(segment, scenario.span))).toBeLessThan(10_000);
+  }
 });
