@@ -37,6 +37,20 @@ it('gives either text back if two tabs have changed a program', async () => {
   await tab.eventually(() => JSON.stringify(localStorage)).not.toContain('SECOND');
 });
 
+it('does not show removed numbers when a tab returns to its task', async () => {
+  const context = await openContext();
+  const first = await openTab(context, site.url);
+  await first.addClient('Task 2', 'SECRET');
+  await first.type('SECRET');
+  const second = await openTab(context, site.url);
+  await second.press('Remove my work');
+  await second.click('dialog[open] .acts', '');
+  await first.page.bringToFront();
+  await first.editor().not.toContain('SECRET');
+  await first.click('nav button', 'Exercises');
+  await first.eventually(() => document.querySelector('.exercise textarea').value).toMatch(/^MOBILE/);
+});
+
 const editing = ['type', 'type', 'type', 'number', 'number', 'leave', 'leave', 'back', 'back', 'reload', 'freeze'];
 const everything = [...editing, 'name', 'save', 'save', 'open', 'open', 'remove'];
 const runs = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => [i + 1, i === 0 ? editing : everything]);

@@ -36,6 +36,9 @@ function Summary({ reply, question }: { readonly reply: Reply | undefined; reado
   );
 }
 
+/** The tab Exercises opens the last question again, as a new entry in the browser's history. */
+let lastOwnText: string | undefined;
+
 export function Exercise({ url }: { readonly url: ExerciseUrl }) {
   const { exercise, hidesAnswer = false } = url;
   const { algorithms } = catalogue[exercise];
@@ -59,8 +62,10 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
   const isOwn = onSheet !== undefined && isSameInput(input, ownInput);
   // The student's numbers may have changed since this URL was written: in another tab, or before Back.
   useLayoutEffect(() => {
-    if (isOwn) setShowsOwnNumbers(true);
-    else if (onSheet !== undefined && showsOwnNumbers())
+    if (isOwn) {
+      setShowsOwnNumbers(true);
+      lastOwnText = exerciseText.peek();
+    } else if (onSheet !== undefined && (showsOwnNumbers() || exerciseText.peek() === lastOwnText))
       exerciseText.value = formatExerciseUrl({ ...url, input: ownInput });
   });
 

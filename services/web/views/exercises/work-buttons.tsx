@@ -129,6 +129,10 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
     storage.removeWork();
     status.value = { is: 'removed' };
   }
+  // A file that waits for an answer must not outlast a removal in another tab.
+  useEffect(() => {
+    if (now.is !== 'removed') cancel();
+  }, [storage.removals.value]);
   // The page's own listener would open a dropped file as a history.
   useEffect(() => listenToDrops(/\.zip$/i, ([file]) => file && void read(file)), []);
 
