@@ -36,7 +36,7 @@ async function openSheet(stored) {
     await page.close();
     expect(errors).toEqual([]);
   });
-  if (stored !== undefined) await page.addInitScript((text) => localStorage.setItem('lockstep.sheet', text), stored);
+  if (stored !== undefined) await page.addInitScript((items) => void Object.assign(localStorage, items), stored);
   await page.goto(`${site.url}#view=exercises`);
   return page;
 }
@@ -117,10 +117,8 @@ it('works without storage, and without its cluster it saves the work but no reco
 
 it('shows what 0.7.0 left in the browser, and a refused file changes nothing', async () => {
   const read = (name) => readFileSync(releasedPath(`729c4230/${name}`), 'utf8');
-  const page = await openSheet();
   const stored = JSON.parse(read('sheet-local-storage.json'));
-  await page.evaluate((items) => void Object.assign(localStorage, items), stored);
-  await page.reload();
+  const page = await openSheet(stored);
   const shown = read('lab-record/tasks.jsonl')
     .match(/.+/g)
     .flatMap((line) => JSON.parse(line).shown);
@@ -214,7 +212,7 @@ it('keeps the numbers of the sheet when a URL brings others, and removes them', 
 
 it('says that stored numbers are of a later version, and leaves them', async () => {
   const later = '{"format":"lockstep-sheet","version":2}';
-  const page = await openSheet(later);
+  const page = await openSheet({ 'lockstep.sheet': later });
   await type(page, 'Task 1', 'Clocks', '1:00, 1:10');
   expect(await page.getByRole('alert').textContent()).toContain('newer version');
   expect(await storedOn(page)).toBe(later);
