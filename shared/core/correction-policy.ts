@@ -22,3 +22,6 @@ export const defaultPolicy: CorrectionPolicy = {
 export const panicLimit = seconds(1000);
 /** The limit for the first few corrections. Clocks in Lockstep start at most two hours apart. */
 export const earlyPanicLimit = seconds(24 * 3_600);
+
+/** An error of up to this size does not show that a clock has jumped, or was set to another time. */
+export const usualErrorUs = 60e6;

@@ -2,9 +2,9 @@
  * Says whether the true clocks of the running members and devices agree, are coming together, or are stuck.
  * `shared/runtime/sentences/clock-agreement.ts` words the answer. Times are in microseconds.
  */
-import { defaultPolicy, panicLimit } from '../core/correction-policy.ts';
+import { defaultPolicy, panicLimit, usualErrorUs } from '../core/correction-policy.ts';
 import { median } from '../core/maths.ts';
-import { type ClockRecord, usualErrorUs } from './clock-record.ts';
+import type { ClockRecord } from './clock-record.ts';
 import type { Slew } from './oracle.ts';
 
 /** Clocks that are further apart than this do not agree, however good their error bounds are. */

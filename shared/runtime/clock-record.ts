@@ -1,7 +1,7 @@
 /** What the events of one incarnation say about its clock, beyond the current clock segment. */
 import { noPeerAnswered } from '../algorithms/clocks/berkeley/types.ts';
 import { beyondPanicLimit } from '../algorithms/clocks/correction.ts';
-import { defaultPolicy } from '../core/correction-policy.ts';
+import { defaultPolicy, usualErrorUs } from '../core/correction-policy.ts';
 import type { HistoryEvent } from './history.ts';
 
 /** A field that does not apply is absent, so the record of a healthy clock is empty. */
@@ -19,9 +19,6 @@ export interface ClockRecord {
   /** The error of the clock at the node's start, if that was more than `usualErrorUs`. A restart brings it back. */
   readonly startErrorUs?: number | undefined;
 }
-
-/** An error of up to this size does not show that a clock has jumped, or was set to another time. */
-export const usualErrorUs = 60e6;
 
 export function updateClockRecord(record: ClockRecord, event: HistoryEvent): ClockRecord {
   switch (event.kind) {
