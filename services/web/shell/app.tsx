@@ -13,6 +13,7 @@ import { statusIcons } from '../components/widgets/icons.tsx';
 import { lazy } from '../components/widgets/lazy.tsx';
 import { clocks, hidesCluster, isLecture, lessonName, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
+import { followOtherTabs } from '../data/storage/storage.ts';
 import { Header } from './header.tsx';
 import { listenToKeys } from './keys.ts';
 import { viewDefinitions, waitingText } from './views.tsx';
@@ -63,6 +64,7 @@ export function App() {
     // The browser scrolls to the focused Close button at the end of the dialog. Scroll back to the top.
     help.current?.scrollTo(0, 0);
   };
+  useEffect(followOtherTabs, []);
   useEffect(() => listenToKeys(openHelp), []);
 
   const isInLesson = lessonName.value !== undefined;

@@ -6,5 +6,8 @@ export const storage = createStoredData(
   () => sessionStorage,
 );
 
-for (const type of ['storage', 'pageshow', 'focus']) addEventListener(type, storage.catchUp);
-for (const type of ['resume', 'visibilitychange']) document.addEventListener(type, storage.catchUp);
+/** The page catches up when another tab writes, and whenever it may have missed that. */
+export function followOtherTabs(): void {
+  for (const type of ['storage', 'pageshow', 'focus']) addEventListener(type, storage.catchUp);
+  for (const type of ['resume', 'visibilitychange']) document.addEventListener(type, storage.catchUp);
+}
