@@ -12,7 +12,12 @@ interface Props {
 
 export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
   function swap(other: OtherText): void {
-    drafts.addOtherText(programKey, text);
+    if (!drafts.setAside(programKey, text)) {
+      alert(
+        `The browser did not store a copy of ${fileName}, so this text stays in the editor. Both texts are still kept.`,
+      );
+      return;
+    }
     onShow(other.text);
     if (other.text !== text && !drafts.listUnsaved().includes(programKey)) drafts.remove(other.key);
   }

@@ -26,6 +26,8 @@ export interface OtherText {
   readonly text: string;
 }
 
+const originalKeyOf = (key: string): string => /^other\.(.+)\.[^.]+$/.exec(key)?.[1] ?? key;
+
 /** The methods that only read also read a signal. */
 export interface Drafts {
   read(key: string): string | undefined;
@@ -36,11 +38,12 @@ export interface Drafts {
   save(key: string, text: string, seen: string | undefined): void;
   /** Removes a program with its copies, or one `OtherText`. */
   remove(key: string): void;
-  /** The programs that last only until the page is closed. */
+  /** The programs of which some text lasts only until the page is closed. */
   listUnsaved(): readonly string[];
   otherTextsOf(key: string): readonly OtherText[];
-  /** Returns whether the browser has stored it. */
-  addOtherText(key: string, text: string): boolean;
+  addOtherText(key: string, text: string): void;
+  /** Makes `text` an `OtherText`, before it is replaced. Returns `false` if a stored text would be left only in memory. */
+  setAside(key: string, text: string): boolean;
   /**
    * A corrected assignment has another key than the first version, but the same name. Returns the text that was saved
    * last for that name, unless its key is `ownKey`.
@@ -58,6 +61,10 @@ export function createDrafts(area: Area): Drafts {
   const withoutPrefix = (keys: readonly string[]): readonly string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
   const newCopyKey = (key: string): string => `${prefix}other.${key}.${newId()}`;
+  const copyKeyFor = (key: string, text: string): string => {
+    const same = drafts.otherTextsOf(key).find((other) => other.text === text);
+    return same === undefined ? newCopyKey(key) : prefix + same.key;
+  };
   const drafts: Drafts = {
     read: (key) => area.read(prefix + key),
     write: (key, text) => void area.write(prefix + key, text),
@@ -74,14 +81,16 @@ export function createDrafts(area: Area): Drafts {
       for (const each of [key, `passed.${key}`, ...drafts.otherTextsOf(key).map((other) => other.key)])
         area.remove(prefix + each);
     },
-    listUnsaved: () => withoutPrefix(area.unsavedKeys()).filter(parseProgramKey),
+    listUnsaved: () => [...new Set(withoutPrefix(area.unsavedKeys()).map(originalKeyOf))].filter(parseProgramKey),
     otherTextsOf: (key) =>
       withoutPrefix(area.keys())
         .filter((each) => each.startsWith(`other.${key}.`))
         .map((each) => ({ key: each, text: drafts.read(each) ?? '' })),
-    addOtherText: (key, text) => {
-      const same = drafts.otherTextsOf(key).find((other) => other.text === text);
-      return area.write(same === undefined ? newCopyKey(key) : prefix + same.key, text);
+    addOtherText: (key, text) => void area.write(copyKeyFor(key, text), text),
+    setAside(key, text) {
+      if (!area.unsavedKeys().includes(prefix + key)) return area.tryWrite(copyKeyFor(key, text), text);
+      drafts.addOtherText(key, text);
+      return true;
     },
     readNamesake(name, language, ownKey) {
       const key = drafts.read(`last.${name}.${language}`);

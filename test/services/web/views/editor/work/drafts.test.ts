@@ -52,6 +52,23 @@ it('leaves a text in its place if there is no room for its copy', () => {
   expect([textsOf(other), textsOf(one), one.listUnsaved()]).toEqual([['TWO'], ['ONE'], [key]]);
 });
 
+it('sets a stored text aside only if its copy is stored', () => {
+  const [local, one] = openTwo();
+  one.save(key, 'ONE', undefined);
+  local.isFull = true;
+  expect([one.setAside(key, 'ONE'), textsOf(one), one.listUnsaved()]).toEqual([false, ['ONE'], []]);
+  one.save(key, 'ONE a', 'ONE');
+  expect([one.setAside(key, 'ONE a'), textsOf(one), one.listUnsaved()]).toEqual([true, ['ONE a', 'ONE a'], [key]]);
+});
+
+it('reports a program whose other text is not stored', () => {
+  const [local, one] = openTwo();
+  one.save(key, 'ONE', undefined);
+  local.isFull = true;
+  one.addOtherText(key, 'TWO');
+  expect(one.listUnsaved()).toEqual([key]);
+});
+
 it.each([
   ['a key press', (drafts) => drafts.save(key, 'SECRET a', 'SECRET')],
   ['the end of a check', (drafts) => drafts.recordCheck(key, 'SECRET', true)],
