@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { type NodeId, nodeId } from '../../shared/core/protocol.ts';
 import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/core/text/names.ts';
 import { type Duration, explainDuration, none, parseDuration, seconds } from '../../shared/core/time.ts';
-import { constantDelay, type Delay, delayExamples, parseDelay } from '../../shared/runtime/faults/delay.ts';
+import { constantDelay, type Delay, delayExamples, parseDelaySetting } from '../../shared/runtime/faults/delay.ts';
 
 export function integerIn(min: number, max: number): (text: string) => number {
   return (text) => {
@@ -52,10 +52,7 @@ function durationError(text: string, allowed: string): InvalidArgumentError {
 }
 
 export function parseDelayOption(text: string): Delay {
-  const value =
-    matchName(text, ['none']) === undefined
-      ? (parseDelay(text) ?? parseDelay(`constant:${text}`))
-      : constantDelay(none);
+  const value = matchName(text, ['none']) === undefined ? parseDelaySetting(text) : constantDelay(none);
   if (value === undefined) {
     throw durationError(text.split(':').find((part) => part.includes(',')) ?? '', `none, ${delayExamples}`);
   }

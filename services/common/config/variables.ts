@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { listChoices, matchName } from '../../../shared/core/text/names.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/core/time.ts';
-import { type Delay, delayExamples, parseDelay } from '../../../shared/runtime/faults/delay.ts';
+import { type Delay, delayExamples, parseDelaySetting } from '../../../shared/runtime/faults/delay.ts';
 import { runnable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { mutexConfigOf, parseElectionStart } from '../../../shared/runtime/tuning.ts';
 import { choices } from '../../../shared/runtime/wire/wire.ts';
@@ -29,9 +29,9 @@ const integer = (min: number, max: number) => decimal(min, max).pipe(z.int());
 const duration = (min: number, max: number) => decimal(min, max).transform((ms): Duration => milliseconds(ms));
 const rate = (min: number, max: number) => decimal(min, max).transform((rate): Ppm => ppm(rate));
 
-/** A link delay; `null` means no added delay. A plain duration is a constant delay. */
+/** A link delay; `null` means no added delay. */
 const delay = z.string().transform((text, context): Delay | null => {
-  const parsed = text.toLowerCase() === 'none' ? null : (parseDelay(text) ?? parseDelay(`constant:${text}`));
+  const parsed = text.toLowerCase() === 'none' ? null : parseDelaySetting(text);
   if (parsed === undefined) context.addIssue('invalid delay');
   return parsed ?? null;
 });

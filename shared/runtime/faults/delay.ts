@@ -152,6 +152,10 @@ export function parseDelay(text: string): Delay | undefined {
   return undefined;
 }
 
+/** For a setting or an option, where a plain duration is a constant delay. The stored formats do not have that form. */
+export const parseDelaySetting = (text: string): Delay | undefined =>
+  parseDelay(text) ?? parseDelay(`constant:${text}`);
+
 function parsePareto([least = '', shape = '', ...rest]: readonly string[]): Delay | undefined {
   const value = parseDuration(least);
   const exponent = /^\d*\.?\d+$/.test(shape) ? Number(shape) : 0;
