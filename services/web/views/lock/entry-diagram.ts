@@ -182,14 +182,9 @@ export function entryDiagramOf(
 }
 
 /** The title of the diagram. `messages` are those of the entry, if they are known. */
-export function describeEntry(
-  entry: Entry,
-  name: string,
-  messages: readonly Message[] | undefined,
-  nowUs: number,
-): string {
-  const wait = formatTimeSpan(Math.min(entry.enterUs, entry.endUs, nowUs) - entry.requestUs);
-  if (!hasEntered(entry)) return `${name} asked for the lock ${wait} ago, and still waits`;
+export function describeEntry(entry: Entry, name: string, messages: readonly Message[] | undefined): string {
+  if (!hasEntered(entry)) return `${name} asked for the lock, and still waits`;
+  const wait = formatTimeSpan(entry.enterUs - entry.requestUs);
   const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
   if (!hasEnded(entry)) return `${entered}, and is still inside`;
   if (entry.isCutShort) return `${entered}, and went down while it was inside`;

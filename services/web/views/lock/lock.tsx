@@ -21,6 +21,7 @@ import { Queue } from './queue.tsx';
 import {
   type Entry,
   entriesUpTo,
+  hasEntered,
   isStalled,
   isWorthInterrupting,
   presentScene,
@@ -172,7 +173,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
   // A new object would draw the diagram again, and reset its scrolling.
   const diagram = useMemo(() => current, [JSON.stringify(current)]);
   const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
-  const title = describeEntry(subject, nameOf(subject.node), messages, nowUs);
+  const title = describeEntry(subject, nameOf(subject.node), messages);
   const recovery = store.events
     .between(subject.requestUs, Math.min(subject.endUs, nowUs))
     .findLast(({ kind }) => kind === 'mutex.regenerated' || kind === 'mutex.reclaimed');
@@ -181,7 +182,12 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
       ? coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'
       : describeRecovery(recovery, nameOf);
   return (
-    <Picture name="entry" title={title} sentence={sentence}>
+    <Picture
+      name="entry"
+      title={title}
+      ageUs={hasEntered(subject) ? undefined : nowUs - subject.requestUs}
+      sentence={sentence}
+    >
       <div class="drawing" style={{ '--lanes': lanes.length }}>
         <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 12 : 14} showsEnd={false} />
       </div>

@@ -244,7 +244,7 @@ describe('the Lock view', () => {
       scene,
       problem: lockProblemOf(state, entries, nowUs, nameOf),
       diagram: scene && entryDiagramOf(store, scene, scene.subject, lanes, nowUs),
-      title: scene && plain(describeEntry(scene.subject, 'X', messagesOf(store, scene.subject, scene, nowUs), nowUs)),
+      title: scene && plain(describeEntry(scene.subject, 'X', messagesOf(store, scene.subject, scene, nowUs))),
     };
   }
 
@@ -286,7 +286,7 @@ describe('the Lock view', () => {
     expect(knowsMessagesOf(run.store, subject)).toBe(true);
     run.store.messages.clear();
     expect(knowsMessagesOf(run.store, subject)).toBe(false);
-    expect(describeEntry(subject, 'X', undefined, run.nowUs)).not.toContain('message');
+    expect(describeEntry(subject, 'X', undefined)).not.toContain('message');
   });
 
   it('knows which part a switch changed, and blames no fault for the first token', () => {
