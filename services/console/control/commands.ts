@@ -24,15 +24,10 @@ import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { CommandExecutor } from '../protocol/live-frames.ts';
 import { recordNodeFault } from './fault-records.ts';
-import {
-  type CommandOutcome,
-  isProcessCommand,
-  type ProcessControl,
-  processCommands,
-  type Result,
-  type SendCommand,
-} from './process-control.ts';
+import { isProcessCommand, processCommands } from './process-commands.ts';
+import type { ProcessControl, SendCommand } from './process-control.ts';
 import { checkTerm, invalidCommand, noMemberUp, switchConflict, type TermGuard } from './refusals.ts';
+import type { CommandOutcome, Result } from './results.ts';
 import { scramble } from './scramble.ts';
 import { isTimelineCommand, timelineCommands } from './timeline-plans.ts';
 import { Timelines } from './timelines.ts';

@@ -6,7 +6,9 @@
  */
 import type { Duration } from '../../../shared/core/time.ts';
 import { createProcessChannel } from './process-channel.ts';
-import type { ProcessCommandName, Result, RunProcessCommand } from './process-control.ts';
+import type { ProcessCommandName } from './process-commands.ts';
+import type { RunProcessCommand } from './process-control.ts';
+import type { Result } from './results.ts';
 
 /** Reports a process command that the launcher received directly, not from the console. */
 export interface DoneMessage extends Result {

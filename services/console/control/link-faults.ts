@@ -22,8 +22,9 @@ import type { NodeRecord } from '../monitor/node-record.ts';
 import type { LinkCommand } from '../monitor/types.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
 import { isNth, recordHeal, recordLinkFault } from './fault-records.ts';
-import { type CommandOutcome, deliveryErrorsOf, type Result, type SendCommand } from './process-control.ts';
+import type { SendCommand } from './process-control.ts';
 import { invalidCommand, noSuchFault } from './refusals.ts';
+import { type CommandOutcome, deliveryErrorsOf, type Result } from './results.ts';
 
 const isTimed = (linkFault: LinkFault<string>): linkFault is LastingLinkFault<string> =>
   linkFault.verb !== 'heal' && linkFault.verb !== 'break';

@@ -3,7 +3,10 @@
  * requests. The receiver is the launcher (the `lockstep up` process), or the agent (`lockstep agent`, which controls
  * the containers from the Docker host).
  */
-import type { ProcessCommandName, Result, RunProcessCommand } from './process-control.ts';
+
+import type { ProcessCommandName } from './process-commands.ts';
+import type { RunProcessCommand } from './process-control.ts';
+import type { Result } from './results.ts';
 
 /** The console's request. `ActedMessage` is the reply. */
 export interface ActMessage {

@@ -6,30 +6,13 @@
  */
 
 import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
-import { overlapOf } from '../../../shared/runtime/faults/overlap.ts';
-import { maxFaultDuration, type NodeFault } from '../../../shared/runtime/faults/types.ts';
+import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { CommandExecutor } from '../protocol/live-frames.ts';
 import { containerCommand, endPauseCommand, type Orchestrator } from '../protocol/shell-commands.ts';
-
-export interface Result {
-  readonly ok: boolean;
-  readonly error?: string;
-  /** What the user can type on the host, if the console cannot execute the command itself. */
-  readonly shellCommand?: string;
-  /** The fault's number, which `heal` takes to revert it. */
-  readonly fault?: number;
-  /** The clock steps that the command `scramble` applied. */
-  readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
-}
-
-export interface CommandOutcome extends Result {
-  /** `false` if the command is invalid, for example if its name or its node is unknown. Nothing was executed. */
-  readonly understood: boolean;
-  /** The term has changed since the operator saw it, so nothing was executed. */
-  readonly outdated?: true;
-}
+import { type ProcessCommandName, processCommands, recordProcessFault, undoCommands } from './process-commands.ts';
+import type { Result } from './results.ts';
 
 const askToRun = (shellCommand: string, reason = ''): Result => ({
   ok: false,
@@ -37,35 +20,8 @@ const askToRun = (shellCommand: string, reason = ''): Result => ({
   shellCommand,
 });
 
-export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
-export type ProcessCommandName = (typeof processCommands)[number];
-export const isProcessCommand = (verb: string): verb is ProcessCommandName =>
-  (processCommands as readonly string[]).includes(verb);
-
-/** For each command that can have a duration, the command that undoes it. */
-export const undoCommands: Readonly<Partial<Record<ProcessCommandName, ProcessCommandName>>> = {
-  kill: 'restart',
-  wipe: 'restart',
-  pause: 'resume',
-};
-
 /** Executes a process command, and undoes it after the duration `lasts`. */
 export type RunProcessCommand = (verb: ProcessCommandName, node: string, lasts?: Duration) => Promise<Result>;
-
-/** The errors of a command that did not reach its node, or got no reply. Any other error is the node's own. */
-export const deliveryErrorsOf = (name: string): { readonly down: string; readonly silent: string } => ({
-  down: `${name} is down`,
-  silent: `${name} does not answer`,
-});
-
-/** The errors of a process command that does not suit the state of the process. */
-export const processErrorsOf = (name: string): { readonly notRunning: string; readonly notPaused: string } => ({
-  notRunning: `${name} is not running`,
-  notPaused: `${name} is not paused`,
-});
-
-/** A node that has not replied to a command within this time does not answer. */
-export const commandTimeoutMs = 3_000;
 
 /** Sends a command to the node itself. */
 export type SendCommand = (node: NodeRecord, verb: string, args: readonly (string | number)[]) => Promise<Result>;
@@ -153,25 +109,4 @@ export function createProcessControl(
       return result;
     },
   };
-}
-
-/** Records a process command in the active faults. The fault stays active until it is undone or expires. */
-export function recordProcessFault(
-  { activeFaults }: Monitor,
-  verb: ProcessCommandName,
-  node: string,
-  untilUs: number | null,
-): void {
-  const inverse = undoCommands[verb];
-  // When a process ends, its pause and its clock faults end too. A `kill` fault ends only when the node is restarted.
-  const isEnded = (undo: string): boolean =>
-    verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart');
-  activeFaults.end(
-    ({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb),
-  );
-  if (inverse !== undefined)
-    activeFaults.begin(
-      { verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } },
-      overlapOf({ verb, node } as NodeFault<string>),
-    );
 }

@@ -7,7 +7,7 @@ import { programPartsOf } from '../../../shared/core/program.ts';
 import type { Choice } from '../../../shared/runtime/node/node.ts';
 import { isVariant, whichIsSafe } from '../../../shared/runtime/node/switch-arguments.ts';
 import type { StateView } from '../protocol/live-frames.ts';
-import type { CommandOutcome } from './process-control.ts';
+import type { CommandOutcome } from './results.ts';
 
 /** The leader's term as the operator saw it. The command is not executed in any other term. */
 export interface TermGuard {

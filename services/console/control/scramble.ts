@@ -4,7 +4,7 @@
  */
 import { type ClockStep, scrambleSteps } from '../../../shared/runtime/faults/scramble.ts';
 import type { NodeView, StateView } from '../protocol/live-frames.ts';
-import type { Result } from './process-control.ts';
+import type { Result } from './results.ts';
 
 type SteppedNode = Pick<NodeView, 'id' | 'name' | 'role' | 'up'> & {
   readonly clock: Pick<NodeView['clock'], 'errorUs'>;

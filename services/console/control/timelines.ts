@@ -8,8 +8,8 @@ import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
-import type { CommandOutcome, Result } from './process-control.ts';
 import { invalidCommand } from './refusals.ts';
+import type { CommandOutcome, Result } from './results.ts';
 import {
   isTimelineCommand,
   planTimeline,

@@ -3,7 +3,7 @@
 import { parseJson } from '../../../shared/core/json.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Command } from '../../console/control/commands.ts';
-import type { Result } from '../../console/control/process-control.ts';
+import type { Result } from '../../console/control/results.ts';
 import type { HistoryResponse, StateView } from '../../console/protocol/live-frames.ts';
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';

@@ -2,7 +2,8 @@
  * Lists and controls the containers of the Compose projects on this machine. Docker reports each container's folder,
  * project, service and published port.
  */
-import type { ProcessCommandName, Result } from '../../console/control/process-control.ts';
+import type { ProcessCommandName } from '../../console/control/process-commands.ts';
+import type { Result } from '../../console/control/results.ts';
 import { runDocker, runDockerAsync } from './docker.ts';
 
 export interface Container {

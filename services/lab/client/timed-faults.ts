@@ -2,12 +2,10 @@
  * Undoes `kill`, `wipe` and `pause` when their duration has passed. If several faults overlap on a node, the node comes
  * back when the last one ends.
  */
-import {
-  type ProcessCommandName,
-  type Result,
-  type RunProcessCommand,
-  undoCommands,
-} from '../../console/control/process-control.ts';
+
+import { type ProcessCommandName, undoCommands } from '../../console/control/process-commands.ts';
+import type { RunProcessCommand } from '../../console/control/process-control.ts';
+import type { Result } from '../../console/control/results.ts';
 
 /** The command that brings back a node that is down or paused, and when it is due. */
 export interface PendingUndo {

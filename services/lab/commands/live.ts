@@ -4,7 +4,7 @@
  */
 import type { Command } from 'commander';
 import { findNode, foldName, listChoices } from '../../../shared/core/text/names.ts';
-import type { Result } from '../../console/control/process-control.ts';
+import type { Result } from '../../console/control/results.ts';
 import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';

@@ -9,7 +9,8 @@ import { json } from 'node:stream/consumers';
 import type { Duration } from '../../../shared/core/time.ts';
 import { isFaultDuration } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { markAuthenticated, openPort } from '../../common/net/port.ts';
-import { type ProcessCommandName, processCommands, type Result } from '../../console/control/process-control.ts';
+import { type ProcessCommandName, processCommands } from '../../console/control/process-commands.ts';
+import type { Result } from '../../console/control/results.ts';
 import { type Access, bearerTokenOf, isAllowedHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';
 import { loopback } from './ports.ts';
 

@@ -10,7 +10,7 @@
 import { type Duration, minus, sum } from '../../../shared/core/time.ts';
 import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
 import { isClusterRequest, type TimelineEntry, withExpiries } from '../../../shared/simulation/scenario/scenario.ts';
-import { processCommands } from '../../console/control/process-control.ts';
+import { processCommands } from '../../console/control/process-commands.ts';
 
 export const nodeOf = (entry: TimelineEntry): string | undefined => ('node' in entry ? entry.node : undefined);
 

@@ -12,12 +12,8 @@ import { type Duration, elapsed, later, type TrueTime } from '../../../shared/co
 import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 import { trueNow } from '../../common/clock.ts';
-import {
-  type ProcessCommandName,
-  processCommands,
-  type Result,
-  undoCommands,
-} from '../../console/control/process-control.ts';
+import { type ProcessCommandName, processCommands, undoCommands } from '../../console/control/process-commands.ts';
+import type { Result } from '../../console/control/results.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
 import { nodeOf, scheduleSteps } from './schedule.ts';

@@ -46,8 +46,9 @@ const monitor = [
   ...under(
     'services/console/control',
     'fault-records.ts',
-    'process-control.ts',
+    'process-commands.ts',
     'refusals.ts',
+    'results.ts',
     'scramble.ts',
     'timeline-plans.ts',
   ),

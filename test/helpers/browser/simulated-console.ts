@@ -6,11 +6,8 @@
 import { parseNodeCommand } from '../../../services/common/control/commands.ts';
 import { type CommandRouter, createCommandRouter } from '../../../services/console/control/commands.ts';
 import { LinkFaults } from '../../../services/console/control/link-faults.ts';
-import {
-  createProcessControl,
-  type SendCommand,
-  undoCommands,
-} from '../../../services/console/control/process-control.ts';
+import { undoCommands } from '../../../services/console/control/process-commands.ts';
+import { createProcessControl, type SendCommand } from '../../../services/console/control/process-control.ts';
 import { runnableScenarios } from '../../../services/console/control/timelines.ts';
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { ConsoleEvent, HelloFrame, SetupView } from '../../../services/console/protocol/live-frames.ts';

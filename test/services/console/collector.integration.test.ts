@@ -6,7 +6,7 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { type Cluster, fingerprint, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
 import { type Collector, startCollector } from '../../../services/console/collector.ts';
-import { recordProcessFault } from '../../../services/console/control/process-control.ts';
+import { recordProcessFault } from '../../../services/console/control/process-commands.ts';
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp } from '../../../services/console/server/http.ts';

@@ -3,7 +3,7 @@
  * simulator's true history.
  */
 import { afterEach, expect, it } from 'vitest';
-import { recordProcessFault } from '../../../services/console/control/process-control.ts';
+import { recordProcessFault } from '../../../services/console/control/process-commands.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';

@@ -8,7 +8,7 @@ import { listChoices } from '../../../../shared/core/text/names.ts';
 import type { Duration } from '../../../../shared/core/time.ts';
 import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
-import type { ProcessCommandName } from '../../../console/control/process-control.ts';
+import type { ProcessCommandName } from '../../../console/control/process-commands.ts';
 import { fetchState, sendCommand } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { Failure, usageFailure } from '../../failure.ts';

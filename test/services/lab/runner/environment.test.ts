@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { type Cluster, parseCluster } from '../../../../services/common/cluster.ts';
 import { readConfig } from '../../../../services/common/config/node-config.ts';
 import { parseNodeCommand } from '../../../../services/common/control/commands.ts';
-import { processCommands } from '../../../../services/console/control/process-control.ts';
+import { processCommands } from '../../../../services/console/control/process-commands.ts';
 import { nodesEnvironment, simulatorOnlySettings } from '../../../../services/lab/runner/environment.ts';
 import type { NodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';

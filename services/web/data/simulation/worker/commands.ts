@@ -23,14 +23,9 @@ import type { Process } from '../../../../../shared/simulation/simulator/process
 import { executeScenarioEntry } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
 import { recordHeal, recordLinkFault, recordNodeFault } from '../../../../console/control/fault-records.ts';
-import {
-  commandTimeoutMs,
-  deliveryErrorsOf,
-  isProcessCommand,
-  processErrorsOf,
-  recordProcessFault,
-} from '../../../../console/control/process-control.ts';
+import { isProcessCommand, recordProcessFault } from '../../../../console/control/process-commands.ts';
 import { noMemberUp, switchConflict } from '../../../../console/control/refusals.ts';
+import { commandTimeoutMs, deliveryErrorsOf, processErrorsOf } from '../../../../console/control/results.ts';
 import { planScramble } from '../../../../console/control/scramble.ts';
 import { isTimelineCommand, type NamedTimeline, recordTimeline } from '../../../../console/control/timeline-plans.ts';
 import type { Monitor } from '../../../../console/monitor/monitor.ts';
