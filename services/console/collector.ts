@@ -15,6 +15,11 @@
 import type { RawData, WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/core/backoff.ts';
 import { isSilent } from '../../shared/core/node-state.ts';
+import type { Result } from '../../shared/monitor/commands/results.ts';
+import { commandTimeoutMs, deliveryErrorsOf } from '../../shared/monitor/commands/results.ts';
+import type { Monitor } from '../../shared/monitor/monitor.ts';
+import type { NodeRecord } from '../../shared/monitor/node-record.ts';
+import type { LinkCommand, Unreadable } from '../../shared/monitor/types.ts';
 import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../common/cluster.ts';
 import { createLogThrottle, sanitise } from '../common/log.ts';
 import { createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../common/net/handshake.ts';
@@ -23,11 +28,6 @@ import { connectTimeoutMs, payloadLimits } from '../common/net/socket-limits.ts'
 import type { Ticker } from '../common/ticker.ts';
 import type { Command } from './control/commands.ts';
 import type { SendCommand } from './control/process-control.ts';
-import type { Result } from './control/results.ts';
-import { commandTimeoutMs, deliveryErrorsOf } from './control/results.ts';
-import type { Monitor } from './monitor/monitor.ts';
-import type { NodeRecord } from './monitor/node-record.ts';
-import type { LinkCommand, Unreadable } from './monitor/types.ts';
 import { createNodeDialler, type NodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 

@@ -10,6 +10,7 @@ import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts
 import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../shared/checkers/clock.ts';
 import type { FaultPlan } from '../../shared/checkers/faults.ts';
+import { type Orchestrator, podOf } from '../../shared/monitor/frames/shell-commands.ts';
 import type { LastingLinkFault } from '../../shared/runtime/faults/types.ts';
 import { delaysOf } from '../../shared/runtime/tuning.ts';
 import { type ClusterConfig, clusterConfigOf } from '../../shared/simulation/formats/run-record.ts';
@@ -26,7 +27,6 @@ import { readKey } from '../common/files.ts';
 import { maxPrometheusWait } from '../common/first-samples.ts';
 import type { TrueTimeSource } from '../common/host-clock.ts';
 import { type LogFormat, sanitise } from '../common/log.ts';
-import { type Orchestrator, podOf } from './protocol/shell-commands.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
 import { readTokenFile } from './server/token-file.ts';
 

@@ -4,6 +4,8 @@
  */
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
+import { recordProcessFault } from '../../shared/monitor/commands/process-commands.ts';
+import { Monitor } from '../../shared/monitor/monitor.ts';
 import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { switchable } from '../../shared/runtime/node/switch-arguments.ts';
 import { structureOf } from '../../shared/runtime/view.ts';
@@ -23,10 +25,8 @@ import { Agent } from './control/agent.ts';
 import { createCommandRouter } from './control/commands.ts';
 import { connectToLauncher } from './control/launcher-channel.ts';
 import { LinkFaults } from './control/link-faults.ts';
-import { recordProcessFault } from './control/process-commands.ts';
 import { createProcessControl } from './control/process-control.ts';
 import { runnableScenarios } from './control/timelines.ts';
-import { Monitor } from './monitor/monitor.ts';
 import { progressLogger } from './progress-log.ts';
 import { webUiUrl } from './report.ts';
 import { createHealthPort } from './server/health.ts';

@@ -6,11 +6,11 @@
 import { describeVerdict } from '../../shared/checkers/verdict.ts';
 import type { NodeState } from '../../shared/core/node-state.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
+import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
+import type { ElectionView, StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../shared/runtime/sentences/clock-agreement.ts';
 import { formatForLog, type LogFormat, type Logger } from '../common/log.ts';
-import { describeSplitBrain } from './protocol/leaders.ts';
-import type { ElectionView, StateView } from './protocol/live-frames.ts';
 
 const statusEveryMs = 10_000;
 /** The URL of the web UI is logged this often, so that it is always on the last screen of a quiet cluster's log. */

@@ -6,7 +6,7 @@
  */
 
 import { describeDuration } from '../../shared/core/text/duration.ts';
-import type { StateView } from './protocol/live-frames.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 
 export interface ClusterUrls {
   readonly consoleUrl: string;

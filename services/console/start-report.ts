@@ -5,10 +5,11 @@
  * If that takes long, the URLs are printed before the report, so that the user can watch the clocks come together or
  * see which node is down. The CLI also reads the token from the printed URL.
  */
+
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
+import { containerCommand } from '../../shared/monitor/frames/shell-commands.ts';
 import { areSynchronised } from '../../shared/runtime/sentences/sync-status.ts';
 import type { Config } from './config.ts';
-import type { StateView } from './protocol/live-frames.ts';
-import { containerCommand } from './protocol/shell-commands.ts';
 import { formatLeaderLine, formatUrlLines } from './report.ts';
 
 const timeoutMs = 5_000;

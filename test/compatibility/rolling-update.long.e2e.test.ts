@@ -1,7 +1,7 @@
 /** A cluster of containers that is updated service by service, to an image of a newer build. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { caveatsOf } from '../../services/console/protocol/caveats.ts';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { caveatsOf } from '../../shared/monitor/frames/caveats.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from '../helpers/e2e/cluster.ts';
 import { failuresBeyondLoad } from '../helpers/integration/history-checks.ts';

@@ -11,10 +11,10 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { variables } from '../../services/common/config/variables.ts';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { choosePorts } from '../../services/lab/launcher/ports.ts';
 import { compareTerms, compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';
 import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
 

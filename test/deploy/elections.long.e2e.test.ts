@@ -4,9 +4,9 @@
  * and leases also prevent two leaders at once.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../services/lab/client/console-client.ts';
 import { compareTerms } from '../../shared/core/protocol.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import {
   type Cluster,
   clockNodes,

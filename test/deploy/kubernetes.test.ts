@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { parseCluster } from '../../services/common/cluster.ts';
-import { podControlScript } from '../../services/console/protocol/shell-commands.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
+import { podControlScript } from '../../shared/monitor/frames/shell-commands.ts';
 import { maxFaultDuration } from '../../shared/runtime/faults/types.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -4,9 +4,9 @@
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { LedgerView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import { compareTokens } from '../../shared/core/protocol.ts';
+import type { LedgerView } from '../../shared/monitor/frames/live-frames.ts';
 import type { EventOf, HistoryEvent } from '../../shared/runtime/history.ts';
 import {
   type Cluster,

@@ -3,8 +3,8 @@
  * The variable `ROUNDS` sets the number of starts, and the number of pauses of each kind.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchNewestSeq, fetchState } from '../../services/lab/client/console-client.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { type Cluster, clockNodes, eventually, named, type Running, report, start } from '../helpers/e2e/cluster.ts';
 import { electionMessages } from '../helpers/integration/history-checks.ts';
 

@@ -1,6 +1,6 @@
 /** After each scramble, the leader moves too, and all clocks meet at the average that the command prints. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { clockNodes, eventually, inStep, named, type Running, report, start } from '../helpers/e2e/cluster.ts';
 
 let running: Running;

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { withAbsolutePaths } from '../../services/lab/compose/compose-file.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { cleanEnvironment, eventually, freePorts, json } from '../helpers/e2e/cluster.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -5,7 +5,7 @@
  * each situation, the panels must agree with the console's state.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { clockStates, mutexStates } from '../../shared/runtime/metrics/metrics.ts';
 import {
   type Cluster,

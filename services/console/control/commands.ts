@@ -8,6 +8,21 @@
 
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
+import { recordNodeFault } from '../../../shared/monitor/commands/fault-records.ts';
+import { isProcessCommand, processCommands } from '../../../shared/monitor/commands/process-commands.ts';
+import {
+  checkTerm,
+  invalidCommand,
+  noMemberUp,
+  switchConflict,
+  type TermGuard,
+} from '../../../shared/monitor/commands/refusals.ts';
+import type { CommandOutcome, Result } from '../../../shared/monitor/commands/results.ts';
+import { scramble } from '../../../shared/monitor/commands/scramble.ts';
+import { isTimelineCommand, timelineCommands } from '../../../shared/monitor/commands/timeline-plans.ts';
+import type { CommandExecutor } from '../../../shared/monitor/frames/live-frames.ts';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
+import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import {
   isLinkCommandName,
   type LinkCommandName,
@@ -20,16 +35,7 @@ import { parseClusterCommand } from '../../../shared/simulation/scenario/command
 import { type Action, isClusterRequest } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../shared/simulation/scenario/text.ts';
 import { localCommands } from '../../common/control/commands.ts';
-import type { Monitor } from '../monitor/monitor.ts';
-import type { NodeRecord } from '../monitor/node-record.ts';
-import type { CommandExecutor } from '../protocol/live-frames.ts';
-import { recordNodeFault } from './fault-records.ts';
-import { isProcessCommand, processCommands } from './process-commands.ts';
 import type { ProcessControl, SendCommand } from './process-control.ts';
-import { checkTerm, invalidCommand, noMemberUp, switchConflict, type TermGuard } from './refusals.ts';
-import type { CommandOutcome, Result } from './results.ts';
-import { scramble } from './scramble.ts';
-import { isTimelineCommand, timelineCommands } from './timeline-plans.ts';
 import { Timelines } from './timelines.ts';
 
 export interface Command {

@@ -5,10 +5,10 @@
  * If the launcher dies, the channel closes and this process exits too, so that no orphan processes remain.
  */
 import type { Duration } from '../../../shared/core/time.ts';
+import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { createProcessChannel } from './process-channel.ts';
-import type { ProcessCommandName } from './process-commands.ts';
 import type { RunProcessCommand } from './process-control.ts';
-import type { Result } from './results.ts';
 
 /** Reports a process command that the launcher received directly, not from the console. */
 export interface DoneMessage extends Result {

@@ -7,6 +7,13 @@
  */
 
 import { programPartsOf } from '../../../shared/core/program.ts';
+import { isNth, recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
+import { invalidCommand, noSuchFault } from '../../../shared/monitor/commands/refusals.ts';
+import { type CommandOutcome, deliveryErrorsOf, type Result } from '../../../shared/monitor/commands/results.ts';
+import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
+import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { LinkCommand } from '../../../shared/monitor/types.ts';
 import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import {
   isLinkCommandName,
@@ -17,14 +24,7 @@ import {
 } from '../../../shared/runtime/faults/types.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
-import type { Monitor } from '../monitor/monitor.ts';
-import type { NodeRecord } from '../monitor/node-record.ts';
-import type { LinkCommand } from '../monitor/types.ts';
-import type { FaultView } from '../protocol/live-frames.ts';
-import { isNth, recordHeal, recordLinkFault } from './fault-records.ts';
 import type { SendCommand } from './process-control.ts';
-import { invalidCommand, noSuchFault } from './refusals.ts';
-import { type CommandOutcome, deliveryErrorsOf, type Result } from './results.ts';
 
 const isTimed = (linkFault: LinkFault<string>): linkFault is LastingLinkFault<string> =>
   linkFault.verb !== 'heal' && linkFault.verb !== 'break';

@@ -4,9 +4,9 @@
  * the containers from the Docker host).
  */
 
-import type { ProcessCommandName } from './process-commands.ts';
+import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { RunProcessCommand } from './process-control.ts';
-import type { Result } from './results.ts';
 
 /** The console's request. `ActedMessage` is the reply. */
 export interface ActMessage {

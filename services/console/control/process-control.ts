@@ -6,13 +6,18 @@
  */
 
 import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
+import {
+  type ProcessCommandName,
+  processCommands,
+  recordProcessFault,
+  undoCommands,
+} from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
+import type { CommandExecutor } from '../../../shared/monitor/frames/live-frames.ts';
+import { containerCommand, endPauseCommand, type Orchestrator } from '../../../shared/monitor/frames/shell-commands.ts';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
+import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
-import type { Monitor } from '../monitor/monitor.ts';
-import type { NodeRecord } from '../monitor/node-record.ts';
-import type { CommandExecutor } from '../protocol/live-frames.ts';
-import { containerCommand, endPauseCommand, type Orchestrator } from '../protocol/shell-commands.ts';
-import { type ProcessCommandName, processCommands, recordProcessFault, undoCommands } from './process-commands.ts';
-import type { Result } from './results.ts';
 
 const askToRun = (shellCommand: string, reason = ''): Result => ({
   ok: false,

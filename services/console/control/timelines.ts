@@ -3,20 +3,20 @@
  * at a time. When it ends, or on the command `calm`, all active faults are undone.
  */
 
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
-import { commandOf } from '../../../shared/simulation/scenario/text.ts';
-import type { Monitor } from '../monitor/monitor.ts';
-import type { FaultView } from '../protocol/live-frames.ts';
-import { invalidCommand } from './refusals.ts';
-import type { CommandOutcome, Result } from './results.ts';
+import { invalidCommand } from '../../../shared/monitor/commands/refusals.ts';
+import type { CommandOutcome, Result } from '../../../shared/monitor/commands/results.ts';
 import {
   isTimelineCommand,
   planTimeline,
   recordTimeline,
   scenariosFor,
   type TimelineCommandName,
-} from './timeline-plans.ts';
+} from '../../../shared/monitor/commands/timeline-plans.ts';
+import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 
 type RunCommand = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
 

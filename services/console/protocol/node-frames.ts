@@ -11,12 +11,12 @@ import { parseJson } from '../../../shared/core/json.ts';
 import { parseProgramName } from '../../../shared/core/message-names.ts';
 import { anyNodeId, count, nullable } from '../../../shared/core/schema.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
+import { maxCountedKinds, type NodeFrame } from '../../../shared/monitor/types.ts';
 import { type EventOrigin, type EventRead, readEvent } from '../../../shared/runtime/wire/events.ts';
 import { setup } from '../../../shared/runtime/wire/node-events.ts';
 import { findImplausibleNumber } from '../../../shared/runtime/wire/plausible.ts';
 import { maxPlausibleNumber, messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { maxFailureLength } from '../../common/program-failure.ts';
-import { maxCountedKinds, type NodeFrame } from '../monitor/types.ts';
 
 /** The node that sent a frame, and the time of arrival. */
 export interface FrameSender extends EventOrigin {

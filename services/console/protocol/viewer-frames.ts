@@ -1,6 +1,6 @@
 /** Validates the frames that the web UI sends to the console. */
 import { z } from 'zod';
-import type { ViewerFrame } from './live-frames.ts';
+import type { ViewerFrame } from '../../../shared/monitor/frames/live-frames.ts';
 
 const viewerFrame = z.discriminatedUnion('type', [
   z.strictObject({

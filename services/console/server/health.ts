@@ -6,12 +6,13 @@
  * The liveness check passes whenever the console responds. The readiness check passes once at least one node is up,
  * because before that the console has nothing to show.
  */
+
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { createHostCheck, namespaceSuffixOf } from '../../common/net/host-header.ts';
 import { createRoutes, type Scrape, type Target } from '../../common/net/http.ts';
 import { openPort, type Port } from '../../common/net/port.ts';
 import { targetsOf } from '../../common/scrape-targets.ts';
 import type { Config } from '../config.ts';
-import type { Monitor } from '../monitor/monitor.ts';
 
 /** The limit is low because only health checks and Prometheus use this port. */
 const maxAnonymousConnections = 64;

@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import express, { type ErrorRequestHandler, type Express, type RequestHandler } from 'express';
 import { rateLimit } from 'express-rate-limit';
 import helmet from 'helmet';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { markAuthenticated, openPort, type Port } from '../../common/net/port.ts';
 import { packageFolder } from '../../common/package.ts';
 import { type CommandRouter, parseCommand } from '../control/commands.ts';
-import type { Monitor } from '../monitor/monitor.ts';
 import {
   type Access,
   bearerTokenOf,

@@ -13,12 +13,12 @@
 import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import type { RawData, WebSocket } from 'ws';
+import type { Highlights } from '../../../shared/monitor/frames/highlights.ts';
+import type { HelloFrame, ServerFrame, ViewerFrame } from '../../../shared/monitor/frames/live-frames.ts';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
+import { changedHighlights, eventsForViewers, splitState } from '../../../shared/monitor/viewer-data.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { BoundedSockets, markAuthenticated } from '../../common/net/port.ts';
-import type { Monitor } from '../monitor/monitor.ts';
-import { changedHighlights, eventsForViewers, splitState } from '../monitor/viewer-data.ts';
-import type { Highlights } from '../protocol/highlights.ts';
-import type { HelloFrame, ServerFrame, ViewerFrame } from '../protocol/live-frames.ts';
 import { decodeViewerFrame } from '../protocol/viewer-frames.ts';
 import { type Access, hasAllowedOrigin, mayCommand, mayView } from './access.ts';
 import type { SocketEndpoint } from './sockets.ts';

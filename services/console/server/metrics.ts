@@ -9,6 +9,11 @@ import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import { nodeStates } from '../../../shared/core/node-state.ts';
+import { maxHostSkewUs } from '../../../shared/monitor/frames/caveats.ts';
+import { describeChange } from '../../../shared/monitor/frames/changes.ts';
+import { isLeading } from '../../../shared/monitor/frames/leaders.ts';
+import type { ElectionView, StateView, VerdictName } from '../../../shared/monitor/frames/live-frames.ts';
+import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
 import {
   type CostEdge,
@@ -20,11 +25,6 @@ import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts'
 import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import { createMeters, type Meters, type MetricText } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
-import type { Monitor } from '../monitor/monitor.ts';
-import { maxHostSkewUs } from '../protocol/caveats.ts';
-import { describeChange } from '../protocol/changes.ts';
-import { isLeading } from '../protocol/leaders.ts';
-import type { ElectionView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import type { Live } from './live.ts';
 
 const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];

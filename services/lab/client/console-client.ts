@@ -1,10 +1,10 @@
 /** The HTTP client for a running console. Commands and tests use it, so they see the same state as the web UI. */
 
 import { parseJson } from '../../../shared/core/json.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
+import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Command } from '../../console/control/commands.ts';
-import type { Result } from '../../console/control/results.ts';
-import type { HistoryResponse, StateView } from '../../console/protocol/live-frames.ts';
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';
 

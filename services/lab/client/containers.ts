@@ -2,8 +2,8 @@
  * Lists and controls the containers of the Compose projects on this machine. Docker reports each container's folder,
  * project, service and published port.
  */
-import type { ProcessCommandName } from '../../console/control/process-commands.ts';
-import type { Result } from '../../console/control/results.ts';
+import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { runDocker, runDockerAsync } from './docker.ts';
 
 export interface Container {

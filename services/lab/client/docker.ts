@@ -1,7 +1,7 @@
 /** Runs the `docker` command on the host. No Lockstep container has access to the Docker engine. */
 import { execFile, spawnSync } from 'node:child_process';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { dockerFolder } from '../../common/package.ts';
-import type { Result } from '../../console/control/results.ts';
 
 const defaultTimeoutMs = 30_000;
 /** A console's log can be long, and the token is at its start. */

@@ -1,6 +1,7 @@
 /** Reads Berkeley's first round from the console's history, for the commands that start a cluster. */
+
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
-import type { StateView } from '../../console/protocol/live-frames.ts';
 import { Failure } from '../failure.ts';
 import { type ConsoleEndpoint, fetchHistory } from './console-client.ts';
 import { waitForResult } from './wait.ts';

@@ -3,9 +3,9 @@
  * process is controlled by kubernetes/base/control.sh inside its pod, so the pod itself stays.
  */
 
+import { podControlScript, podOf } from '../../../shared/monitor/frames/shell-commands.ts';
 import { consoleId, parseCluster } from '../../common/cluster.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
-import { podControlScript, podOf } from '../../console/protocol/shell-commands.ts';
 import { Failure } from '../failure.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
 import { type RunningCluster, resolveName } from './find.ts';

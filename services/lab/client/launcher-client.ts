@@ -3,7 +3,7 @@
  * processes of a cluster.
  */
 import { parseJson } from '../../../shared/core/json.ts';
-import { type ProcessCommandName, undoCommands } from '../../console/control/process-commands.ts';
+import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import { Failure } from '../failure.ts';
 import type { LauncherRequest } from '../launcher/control-server.ts';
 import { sendRequest } from './request.ts';

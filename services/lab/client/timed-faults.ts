@@ -3,9 +3,9 @@
  * back when the last one ends.
  */
 
-import { type ProcessCommandName, undoCommands } from '../../console/control/process-commands.ts';
+import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
-import type { Result } from '../../console/control/results.ts';
 
 /** The command that brings back a node that is down or paused, and when it is due. */
 export interface PendingUndo {

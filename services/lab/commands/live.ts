@@ -4,9 +4,9 @@
  */
 import type { Command } from 'commander';
 import { findNode, foldName, listChoices } from '../../../shared/core/text/names.ts';
-import type { Result } from '../../console/control/results.ts';
-import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
-import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
+import { describeSplitBrain, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
 import type { RunningCluster } from '../client/find.ts';
 import { type ClusterFlags, openCluster } from '../client/open.ts';

@@ -7,10 +7,10 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { Duration } from '../../../shared/core/time.ts';
+import { type ProcessCommandName, processCommands } from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { isFaultDuration } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { markAuthenticated, openPort } from '../../common/net/port.ts';
-import { type ProcessCommandName, processCommands } from '../../console/control/process-commands.ts';
-import type { Result } from '../../console/control/results.ts';
 import { type Access, bearerTokenOf, isAllowedHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';
 import { loopback } from './ports.ts';
 

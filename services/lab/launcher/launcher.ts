@@ -14,6 +14,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Duration } from '../../../shared/core/time.ts';
+import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
+import { processErrorsOf, type Result } from '../../../shared/monitor/commands/results.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import { bootId } from '../../common/clock.ts';
 import { readConfig as readNodeConfig } from '../../common/config/node-config.ts';
@@ -22,8 +24,6 @@ import { hasSignals } from '../../common/platform.ts';
 import { readConfig as readConsoleConfig } from '../../console/config.ts';
 import type { DoneMessage } from '../../console/control/launcher-channel.ts';
 import type { ActedMessage, ActMessage } from '../../console/control/process-channel.ts';
-import type { ProcessCommandName } from '../../console/control/process-commands.ts';
-import { processErrorsOf, type Result } from '../../console/control/results.ts';
 import { findRuns, privateFolder, removeStaleClusters, runFileIn, writeRunFile } from '../client/run-file.ts';
 import { createTimedFaults, type ExpiryResult } from '../client/timed-faults.ts';
 import { cannotStart, exitCodes, Failure, isSystemError, reasonOf } from '../failure.ts';

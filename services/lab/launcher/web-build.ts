@@ -14,13 +14,7 @@ import { findFolderProblem } from '../requirements.cjs';
 
 const builtIndex = 'dist/page/index.html';
 /** Not all of `services/`: the image and the package have files there that are newer than their web UI. */
-export const sources = [
-  'services/{web,starter}/**/*',
-  'services/console/{control,monitor,protocol}/**/*',
-  'shared/**/*.ts',
-  'docs/**/*',
-  'package-lock.json',
-];
+export const sources = ['services/{web,starter}/**/*', 'shared/**/*.ts', 'docs/**/*', 'package-lock.json'];
 
 export type WebBuildState = 'current' | 'missing' | 'stale';
 

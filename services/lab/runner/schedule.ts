@@ -8,9 +8,9 @@
  */
 
 import { type Duration, minus, sum } from '../../../shared/core/time.ts';
+import { processCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
 import { isClusterRequest, type TimelineEntry, withExpiries } from '../../../shared/simulation/scenario/scenario.ts';
-import { processCommands } from '../../console/control/process-commands.ts';
 
 export const nodeOf = (entry: TimelineEntry): string | undefined => ('node' in entry ? entry.node : undefined);
 

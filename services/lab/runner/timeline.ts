@@ -9,11 +9,15 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findNode } from '../../../shared/core/text/names.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/core/time.ts';
+import {
+  type ProcessCommandName,
+  processCommands,
+  undoCommands,
+} from '../../../shared/monitor/commands/process-commands.ts';
+import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 import { trueNow } from '../../common/clock.ts';
-import { type ProcessCommandName, processCommands, undoCommands } from '../../console/control/process-commands.ts';
-import type { Result } from '../../console/control/results.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
 import { nodeOf, scheduleSteps } from './schedule.ts';

@@ -2,11 +2,11 @@
 
 import { describeCause, describeFinding, describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
+import { describeSplitBrain } from '../../../shared/monitor/frames/leaders.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, keyOfObstacle } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { areSynchronised, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
-import { describeSplitBrain } from '../../console/protocol/leaders.ts';
-import type { StateView } from '../../console/protocol/live-frames.ts';
 
 /** If there is no earlier state, the leader and every verdict other than `holds` count as changes. `details` keeps a verdict's released text. */
 export function changesOf(before: StateView | undefined, after: StateView, details = false): readonly string[] {

@@ -6,12 +6,12 @@ import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { formatBound, formatOffset, parseDuration } from '../../../shared/core/time.ts';
+import { caveatsOf, describeCheckDelay } from '../../../shared/monitor/frames/caveats.ts';
+import { describeSplitBrain, describeWinners, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
+import type { NodeView, StateView, VerdictView } from '../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
-import { caveatsOf, describeCheckDelay } from '../../console/protocol/caveats.ts';
-import { describeSplitBrain, describeWinners, leadersOf } from '../../console/protocol/leaders.ts';
-import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';
 import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
 import { formatProblems, styleOfVerdict, summariseHeld } from './verdicts.ts';
 

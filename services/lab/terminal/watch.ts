@@ -1,5 +1,5 @@
 /** `lockstep status --watch`: shows the state again twice a second. */
-import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../client/console-client.ts';
 import { Failure } from '../failure.ts';
 import { exitWhenInterrupted } from '../interrupts.ts';

@@ -3,9 +3,9 @@
  * it.
  */
 
+import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
-import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../console/protocol/live-frames.ts';
 import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import { describeRule, findAlgorithm, purposeOf } from '../text/algorithms.ts';

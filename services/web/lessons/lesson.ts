@@ -6,8 +6,8 @@
 
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { AssignmentName, exampleNames } from '../../../shared/teaching/assignments/types.ts';
-import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { OperatorCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import type { TimedState } from '../data/history/snapshots.ts';

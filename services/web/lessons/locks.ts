@@ -1,8 +1,8 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
 
+import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
-import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../console/protocol/live-frames.ts';
 import { enterCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import { findAlgorithm, purposeOf, titleOf } from '../text/algorithms.ts';

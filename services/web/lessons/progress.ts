@@ -3,7 +3,7 @@
  * the first render.
  */
 import { signal } from '@preact/signals';
-import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Lesson, Roles, Step } from './lesson.ts';
 
 export interface LessonProgress {

@@ -1,6 +1,7 @@
 /** The lesson on Ricart and Agrawala's lock: one request, two requests at once, and a crash. */
+
+import type { ConsoleEventOf } from '../../../shared/monitor/frames/live-frames.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
-import type { ConsoleEventOf } from '../../console/protocol/live-frames.ts';
 import { enterCommand, killCommand, restartCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
 import {

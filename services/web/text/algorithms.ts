@@ -5,8 +5,8 @@
 import { clauseOf, type Judgement, type VerdictCause } from '../../../shared/checkers/verdict.ts';
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { parseProgramName } from '../../../shared/core/message-names.ts';
+import type { SetupView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Catalogue, Entry } from '../../../shared/runtime/node/catalogue.ts';
-import type { SetupView } from '../../console/protocol/live-frames.ts';
 
 let known: Catalogue = {};
 const senders = new Map<string, Entry>();

@@ -3,7 +3,7 @@
  * The changes are found in the states and not in the history, because a crashed node emits no event.
  */
 import type { NodeState } from '../../../shared/core/node-state.ts';
-import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Tone } from './event-sentences.ts';
 import { formatTermNumber } from './format.ts';
 

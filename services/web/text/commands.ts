@@ -1,6 +1,6 @@
 /** Shell commands that a viewer can copy into a terminal. */
-import type { HelloFrame } from '../../console/protocol/live-frames.ts';
-import { containerCommand } from '../../console/protocol/shell-commands.ts';
+import type { HelloFrame } from '../../../shared/monitor/frames/live-frames.ts';
+import { containerCommand } from '../../../shared/monitor/frames/shell-commands.ts';
 
 type Runtime = Pick<HelloFrame, 'world' | 'orchestrator'> | undefined;
 

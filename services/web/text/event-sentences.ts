@@ -2,9 +2,9 @@
 
 import { compareTokens, type FencingToken, type NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
+import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
 import { type EventSentence, sentenceOf, type Tone } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
-import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { formatSigned, formatTimeSpan } from './format.ts';
 
 export type { Tone };

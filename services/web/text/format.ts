@@ -2,7 +2,7 @@
 
 import { toOffset } from '../../../shared/core/offset.ts';
 import { describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
-import type { LimitsView } from '../../console/protocol/live-frames.ts';
+import type { LimitsView } from '../../../shared/monitor/frames/live-frames.ts';
 
 const dash = '–';
 /** A no-break space keeps a number and its unit on one line. */

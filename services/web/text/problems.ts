@@ -2,7 +2,7 @@
 
 import type { Problem } from '../../../shared/checkers/standing.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
-import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { rewordFinding } from './algorithms.ts';
 import { violationTitleOf } from './violation-titles.ts';
 

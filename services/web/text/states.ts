@@ -2,8 +2,9 @@
  * The one word that the web UI has for each state of a node, its clock and its lock. docs/reference/glossary.md
  * defines each of them.
  */
+
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
-import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 
 /** The keys of a clock's and a lock's states are their values in JSON. */
 export const stateWords = {

@@ -28,7 +28,7 @@ export const algorithms = under(
 export const clockModels = under('shared/algorithms/clocks', 'oscillator.ts', 'disciplined.ts');
 const node = under('shared/runtime', 'node/', 'program/');
 const runtime = ['shared/runtime/', 'shared/runtime/driver/', ...node];
-const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/teaching/']];
+const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/monitor/'], ['shared/teaching/']];
 
 const pure = (...imports: readonly string[]) => ({
   imports: [...core, ...imports],
@@ -40,20 +40,6 @@ const family = (...others: readonly string[]) => pure(...under('shared/algorithm
 const library = [...core, ...clockModels, ...upper.flat()];
 const service = (...imports: readonly string[]) =>
   ({ imports: [...library, ...imports], packages: 'any', mayImportAnyType: true }) as const;
-/** The parts of the console that also run in a browser. */
-const monitor = [
-  ...under('services/console', 'monitor/', 'protocol/'),
-  ...under(
-    'services/console/control',
-    'fault-records.ts',
-    'process-commands.ts',
-    'refusals.ts',
-    'results.ts',
-    'scramble.ts',
-    'timeline-plans.ts',
-  ),
-];
-const server = ['services/console/', ...under('services/console/protocol', 'node-frames.ts', 'viewer-frames.ts')];
 const web = under('services/web', 'text/', 'styles/', 'data/', 'lessons/', 'components/', 'views/', 'shell/');
 
 export const architecture: Architecture = {
@@ -70,16 +56,14 @@ export const architecture: Architecture = {
     ...under('shared/algorithms', 'clocks/', 'logical-clocks/'),
   ),
 
-  ...modules(['services/common/', 'services/node/'], service('services/common/')),
+  ...modules(['services/common/', 'services/node/', 'services/console/'], service('services/common/')),
   'services/starter/': pure(...library),
-  ...modules(monitor, { ...service(...monitor), packages: [] }),
-  ...modules(server, service('services/common/', ...monitor, ...server)),
-  'services/lab/': service('services/common/', 'services/starter/', 'services/lab/mutants/', ...monitor, ...server),
+  'services/lab/': service('services/common/', 'services/starter/', 'services/lab/mutants/', 'services/console/'),
   'services/lab/mutants/': service(...algorithms),
   ...stack(
     web.map((layer) => [layer]),
     {
-      imports: [...library, ...monitor, 'shared/algorithms/logical-clocks/', 'services/starter/'],
+      imports: [...library, 'shared/algorithms/logical-clocks/', 'services/starter/'],
       packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'fflate', 'pyodide'],
       mayImportAnyType: true,
     },

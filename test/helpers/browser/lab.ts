@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import type { ConsoleEvent, StateView } from '../../../services/console/protocol/live-frames.ts';
 import type { CommandRequest, CommandResponse } from '../../../services/web/data/connection/api.ts';
+import type { ConsoleEvent, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 export interface Lab {
   /** The URL of the web UI, with the operator token. */

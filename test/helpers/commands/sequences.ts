@@ -3,10 +3,10 @@
  * that docs/reference/faults.md and http-api.md give the command. It uses no code of the console or the simulator.
  */
 import { expect } from 'vitest';
-import type { FaultView, StateView } from '../../../services/console/protocol/live-frames.ts';
 import type { CommandRequest, CommandResponse } from '../../../services/web/data/connection/api.ts';
 import * as page from '../../../services/web/data/control/commands.ts';
 import { pick, type Random, stream } from '../../../shared/core/random.ts';
+import type { FaultView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 /** The default cluster, simulated or real. */
 export interface OperatedCluster {

@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { variables } from '../../../services/common/config/variables.ts';
-import type { NodeView, StateView } from '../../../services/console/protocol/live-frames.ts';
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const run = promisify(execFile);

@@ -4,7 +4,7 @@
  * A scrape falls between two states, and values change between them. So a figure agrees with the console if it lies
  * within the range of the last few seconds of states.
  */
-import type { NodeView, StateView } from '../../../services/console/protocol/live-frames.ts';
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
 import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
 import { colourOfSeries, type PanelJson, panels } from '../grafana/dashboards.ts';

@@ -9,13 +9,13 @@ import { readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
 import { type Cluster, fingerprint } from '../../../services/common/cluster.ts';
 import { createDialler, runHandshake } from '../../../services/common/net/handshake.ts';
-import type { StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchState, sendCommand } from '../../../services/lab/client/console-client.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { keyFileIn, portOf } from '../../../services/lab/launcher/environment.ts';
 import { type Launcher, launch, type UnexpectedExit } from '../../../services/lab/launcher/launcher.ts';
 import { loopback } from '../../../services/lab/launcher/ports.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { Intruder } from './intruder.ts';
 
 export interface FuzzOptions {

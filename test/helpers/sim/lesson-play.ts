@@ -1,12 +1,12 @@
 /** Plays a lesson without a browser, as the web UI's player does. */
 import { expect } from 'vitest';
-import { eventsForViewers } from '../../../services/console/monitor/viewer-data.ts';
 import { parseEdit, prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
 import { readScenarioRun } from '../../../services/web/data/simulation/experiment/scenario-file-reader.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { createStore } from '../../../services/web/data/state/store.ts';
 import { commandDelayUs } from '../../../services/web/lessons/clusters.ts';
 import { assignRoles, explainPart } from '../../../services/web/lessons/lesson.ts';
+import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';
 import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { createSimulatedConsole } from '../browser/simulated-console.ts';
 

@@ -1,9 +1,9 @@
 /** The web UI's real store, which gets the frames of a `WatchedCluster`'s console. */
 import { expect } from 'vitest';
-import { eventsForViewers } from '../../../services/console/monitor/viewer-data.ts';
 import { createStore } from '../../../services/web/data/state/store.ts';
 import { findCorrection } from '../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../services/web/views/clocks/explain.ts';
+import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 
 export function connectStore(cluster) {

@@ -6,7 +6,6 @@
 import { fingerprint } from '../../../services/common/cluster.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
 import { startCollector } from '../../../services/console/collector.ts';
-import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { History } from '../../../services/node/control/history.ts';
 import { Watchers } from '../../../services/node/control/watchers.ts';
 import { generationOf, setupOf } from '../../../services/node/metrics/state-response.ts';
@@ -14,6 +13,7 @@ import { homeScenario } from '../../../services/web/data/simulation/experiment/h
 import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../shared/core/random.ts';
 import { release } from '../../../shared/core/release.ts';
+import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { node as protocolOf } from '../../../shared/runtime/node/node.ts';
 import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
 import { baseLinkRulesOf, checkedClusterOf, configOf } from '../../../shared/simulation/scenario/scenario.ts';

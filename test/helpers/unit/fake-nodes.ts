@@ -1,11 +1,11 @@
 /** A small cluster of fake nodes that send frames to a monitor. */
 
-import { Monitor } from '../../../services/console/monitor/monitor.ts';
-import type { NodeRecord } from '../../../services/console/monitor/node-record.ts';
-import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
+import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
+import { Monitor } from '../../../shared/monitor/monitor.ts';
+import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 
 export const cluster = [

@@ -7,7 +7,7 @@ import type {
   NodeView,
   StateFrame,
   StateView,
-} from '../../../services/console/protocol/live-frames.ts';
+} from '../../../shared/monitor/frames/live-frames.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 
 const synchronised: ClockView = {

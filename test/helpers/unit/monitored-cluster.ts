@@ -1,13 +1,13 @@
 /** A simulated cluster whose nodes report their events to a monitor, as real nodes do. */
 import { expect } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/monitor.ts';
-import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { type MutexAlgorithm, mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { type Incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { milliseconds, ppm } from '../../../shared/core/time.ts';
+import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
+import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { node } from '../../../shared/runtime/node/node.ts';

@@ -6,12 +6,12 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { type Cluster, fingerprint, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
 import { type Collector, startCollector } from '../../../services/console/collector.ts';
-import { recordProcessFault } from '../../../services/console/control/process-commands.ts';
-import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp } from '../../../services/console/server/http.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
+import { recordProcessFault } from '../../../shared/monitor/commands/process-commands.ts';
+import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { sendRequest } from '../../helpers/integration/console/web-client.ts';
 import { startTcpProxy } from '../../helpers/integration/tcp-proxy.ts';
 

@@ -2,12 +2,12 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import type { StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchState } from '../../../services/lab/client/console-client.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment } from '../../../services/lab/launcher/environment.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
 import { choosePorts } from '../../../services/lab/launcher/ports.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
 const nodes = clusterOf(5);

@@ -5,9 +5,9 @@
  */
 import { rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, vi } from 'vitest';
-import type { NodeView, StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../../services/lab/client/console-client.ts';
 import { compareTokens } from '../../../shared/core/protocol.ts';
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { failuresBeyondLoad, unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { isAlive, type TestCluster, withSharedCluster } from '../../helpers/integration/lab/command-line.ts';

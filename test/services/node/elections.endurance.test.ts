@@ -4,9 +4,9 @@
  */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { ElectionView, StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchHistory, sendCommand } from '../../../services/lab/client/console-client.ts';
 import { compareTerms, type Term } from '../../../shared/core/protocol.ts';
+import type { ElectionView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import {
   commandsOf,

@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import type { StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchState } from '../../../services/lab/client/console-client.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 const preloaded = {
   NODE_OPTIONS: `--import=${fileURLToPath(new URL('../../helpers/endurance/fail-point.ts', import.meta.url))}`,

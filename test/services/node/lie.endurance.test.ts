@@ -3,8 +3,8 @@
  * bound stays correct.
  */
 import { expect, it } from 'vitest';
-import type { NodeView, StateView } from '../../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../../services/lab/client/console-client.ts';
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { up } from '../../helpers/integration/lab/command-line.ts';
 
 const synchronized = ({ nodes }: StateView): boolean =>

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import type { StateView } from '../../../services/console/protocol/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { isAlive, runLockstep, type TestCluster, up } from '../../helpers/integration/lab/command-line.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';

@@ -4,7 +4,7 @@
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
 import { type ObservedPage, openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { type SimulatedLab, startSimulated } from '../../helpers/browser/simulated.ts';
 

@@ -1,7 +1,7 @@
 /** Operates a cluster of real processes from the keyboard. The tests run in order and share the cluster. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { StateView } from '../../../services/console/protocol/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { type ObservedPage, openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { type Lab, startLab } from '../../helpers/browser/lab.ts';

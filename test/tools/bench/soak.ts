@@ -14,9 +14,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { WebSocket } from 'ws';
 import { consoleId } from '../../../services/common/cluster.ts';
-import type { StateView } from '../../../services/console/protocol/live-frames.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 const { values } = parseArgs({
   options: {

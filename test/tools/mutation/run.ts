@@ -42,7 +42,11 @@ const close: Readonly<Record<string, readonly string[]>> = {
     ...under('shared/algorithms', 'retransmission/', 'failure-detector/', 'logical-clocks/'),
     'test/shared/runtime/',
   ],
-  services: ['test/shared/core/backoff', ...under('services', 'common/', 'node/', 'console/', 'lab/')],
+  services: [
+    'test/shared/core/backoff',
+    'test/shared/monitor/',
+    ...under('services', 'common/', 'node/', 'console/', 'lab/'),
+  ],
 };
 
 function copyProject(): string {

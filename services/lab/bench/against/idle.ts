@@ -6,8 +6,8 @@
 
 import { devNull } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { isLinux } from '../../../common/platform.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { runDocker } from '../../client/docker.ts';
 import { Failure } from '../../failure.ts';

@@ -9,8 +9,8 @@
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/core/backoff.ts';
+import { processCommands } from '../../../../shared/monitor/commands/process-commands.ts';
 import type { ActedMessage, ActMessage } from '../../../console/control/process-channel.ts';
-import { processCommands } from '../../../console/control/process-commands.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import type { TimedFaults } from '../../client/timed-faults.ts';

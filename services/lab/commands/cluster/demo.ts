@@ -7,8 +7,8 @@
 import type { Command } from 'commander';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
+import type { ElectionView, StateView, VerdictView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { areSynchronised } from '../../../../shared/runtime/sentences/sync-status.ts';
-import type { ElectionView, StateView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
 import { fetchFirstRound } from '../../client/first-round.ts';

@@ -3,8 +3,8 @@
 import type { Command } from 'commander';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { type Duration, formatOffset } from '../../../../shared/core/time.ts';
+import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
-import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';

@@ -1,9 +1,9 @@
 /** `lockstep status`: prints the console's view of the cluster, once or continuously. */
 
 import type { Command } from 'commander';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
-import { leadersOf } from '../../../console/protocol/leaders.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { fetchState } from '../../client/console-client.ts';
 import { listContainerSummaries } from '../../client/container-summaries.ts';
 import { openCluster } from '../../client/open.ts';

@@ -1,9 +1,9 @@
 /** `lockstep switch`: changes the election, clock or mutual exclusion algorithm of the running cluster. */
 import { type Command, Option } from 'commander';
+import type { SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Choice } from '../../../../shared/runtime/node/setup.ts';
 import { switchArguments, switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
-import type { SetupView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { usageFailure } from '../../failure.ts';

@@ -6,6 +6,7 @@
  */
 
 import { type Command, Option } from 'commander';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { runnable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { validateElection } from '../../../common/config/elections.ts';
 import {
@@ -17,7 +18,6 @@ import {
 } from '../../../common/config/program.ts';
 import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
 import { fetchFirstRound, hasFinishedRound } from '../../client/first-round.ts';

@@ -1,6 +1,6 @@
 /** The selected message and its causal cone (its causal past and future). */
 import { computed, signal } from '@preact/signals';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { coneAround } from '../../data/analysis/cone.ts';
 import { fetchHistorySpan } from '../../data/connection/api.ts';
 import type { Message } from '../../data/history/messages.ts';

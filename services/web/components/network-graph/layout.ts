@@ -5,7 +5,7 @@
  * All nodes are on one ellipse, and their labels are outside it. Every link is a chord, so no link crosses a label. The
  * members run clockwise over the top, in order of id or of their ring. The devices and the ledger are at the bottom.
  */
-import type { Role } from '../../../console/protocol/live-frames.ts';
+import type { Role } from '../../../../shared/monitor/frames/live-frames.ts';
 
 export interface LayoutNode {
   readonly id: number;

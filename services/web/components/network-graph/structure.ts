@@ -3,7 +3,7 @@
  * those links.
  */
 
-import type { HelloFrame, StateView } from '../../../console/protocol/live-frames.ts';
+import type { HelloFrame, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
 
 export type Pair = readonly [number, number];

@@ -1,6 +1,6 @@
 /** Lists the active faults. Each is a button that shows the remaining time and undoes the fault. */
 
-import type { FaultView } from '../../../console/protocol/live-frames.ts';
+import type { FaultView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type OperatorCommand, undoAllCommands, undoCommandOf } from '../../data/control/commands.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';

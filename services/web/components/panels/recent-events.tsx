@@ -1,5 +1,5 @@
 /** Lists the selected node's last events up to the displayed time, and explains the newest event. */
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { explainEvent } from '../../data/analysis/explanations.ts';
 import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';

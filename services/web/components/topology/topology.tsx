@@ -6,8 +6,8 @@
  */
 import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { isLeading } from '../../../console/protocol/leaders.ts';
-import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
+import type { HelloFrame, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type NodeActivity, shownActivityOf } from '../../data/analysis/activity.ts';
 import { showsClocks } from '../../data/state/display.ts';
 import { allNodes, store } from '../../data/state/model.ts';

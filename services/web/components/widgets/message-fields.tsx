@@ -1,7 +1,7 @@
 /** The fields of the selected message, if a user's program sent it. */
 
 import { printable } from '../../../../shared/core/text/printable.ts';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { selectedMessage } from '../input/message-selection.ts';
 

@@ -3,8 +3,8 @@
  * services/web/data/history/lanes.ts. A bar is the time span of one activity, such as leading or holding the lock.
  */
 
-import { isLeading } from '../../../console/protocol/leaders.ts';
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 
 export interface NodeActivity {

@@ -6,7 +6,7 @@
  * node fits a straight line to these bounds over time, and the line's slope is the difference between the clocks'
  * rates.
  */
-import type { ConsoleEvent, ConsoleEventOf } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf } from '../../../../shared/monitor/frames/live-frames.ts';
 
 type FitEvent = ConsoleEventOf<'clock.fitted'>;
 

@@ -6,10 +6,10 @@
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
-import { leadersOf } from '../../../console/protocol/leaders.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { deadlockedNodes } from './waits.ts';
 

@@ -3,10 +3,11 @@
  * have caused (Lamport 1978). The events around the message must be fetched, because the web UI does not store the
  * causal order of individual messages.
  */
+
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { isNote } from '../../../../shared/runtime/history.ts';
 import { coneByVectors, coneOf, createSendFinder } from '../../../../shared/simulation/simulator/causality.ts';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 
 export interface Cone {

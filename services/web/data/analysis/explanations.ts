@@ -8,7 +8,7 @@
  */
 
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
-import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { findAlgorithm, messageNameOf } from '../../text/algorithms.ts';
 import { averageNameOf } from '../../text/arithmetic.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';

@@ -11,9 +11,9 @@ import {
   splitByStanding,
   worstOf,
 } from '../../../../shared/checkers/standing.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement, describeInFull } from '../../../../shared/runtime/sentences/clock-agreement.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { rewordFinding } from '../../text/algorithms.ts';
 import { describeFault } from '../../text/faults.ts';
 import { formatTimeSpan } from '../../text/format.ts';

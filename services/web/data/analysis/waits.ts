@@ -1,5 +1,5 @@
 /** The wait-for graph of the lock, and deadlock detection as a cycle in it (Coffman, Elphick and Shoshani 1971). */
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 
 export type WaitEdge = readonly [from: string, to: string];
 

@@ -1,8 +1,9 @@
 /** The web UI's HTTP requests to the console. */
+
+import type { TermGuard } from '../../../../shared/monitor/commands/refusals.ts';
+import type { ConsoleEvent, HistoryResponse } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type HistoryHeader, headerOf } from '../../../../shared/simulation/formats/history.ts';
 import type { RunInfo } from '../../../../shared/simulation/formats/run-record.ts';
-import type { TermGuard } from '../../../console/control/refusals.ts';
-import type { ConsoleEvent, HistoryResponse } from '../../../console/protocol/live-frames.ts';
 import { takeToken } from './token.ts';
 
 const pageSize = 1_000;

@@ -8,7 +8,7 @@
  */
 import { effect } from '@preact/signals';
 import { backoffMs, browserBackoff } from '../../../../shared/core/backoff.ts';
-import type { EventsFrame, ServerFrame, ViewerFrame } from '../../../console/protocol/live-frames.ts';
+import type { EventsFrame, ServerFrame, ViewerFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Store } from '../state/store.ts';
 
 /** The part of a WebSocket that this file uses. */

@@ -6,8 +6,8 @@
  */
 
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
+import type { FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
-import type { FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { describeFault } from '../../text/faults.ts';
 
 export interface OperatorCommand {

@@ -1,7 +1,12 @@
 /** Decides whether a button can restart a node, or whether the user must type a command on the host. */
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import type { CommandExecutor, HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
-import { containerCommand } from '../../../console/protocol/shell-commands.ts';
+import type {
+  CommandExecutor,
+  HelloFrame,
+  NodeView,
+  StateView,
+} from '../../../../shared/monitor/frames/live-frames.ts';
+import { containerCommand } from '../../../../shared/monitor/frames/shell-commands.ts';
 
 /**
  * Returns the command if only the host can bring the node back. Without the agent, a node restarts itself, so its

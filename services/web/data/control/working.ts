@@ -1,7 +1,7 @@
 /** The commands that were sent, and whose effect the page does not show yet. */
 import { signal } from '@preact/signals';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { OperatorCommand } from './commands.ts';

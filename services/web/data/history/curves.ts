@@ -3,8 +3,8 @@
  * playhead can show, however far ahead a simulated run has been computed. The console's backlog adds the minute before
  * the page connected.
  */
-import { type CurvePoints, pointsOf } from '../../../console/protocol/curves.ts';
-import type { PastFrame } from '../../../console/protocol/live-frames.ts';
+import { type CurvePoints, pointsOf } from '../../../../shared/monitor/frames/curves.ts';
+import type { PastFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import { retentionUs } from './series.ts';
 import type { SnapshotHistory } from './snapshots.ts';
 

@@ -1,5 +1,5 @@
 /** The events of the last minutes in order of true time, and stepping from one event to the next. */
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Messages } from './messages.ts';
 import { Series } from './series.ts';
 

@@ -2,7 +2,12 @@
  * The highlights that the console has sent. Earlier ones are retained too, so that each instant has its own last
  * election.
  */
-import type { ChangeView, ConvergenceView, ElectionSteps, Highlights } from '../../../console/protocol/highlights.ts';
+import type {
+  ChangeView,
+  ConvergenceView,
+  ElectionSteps,
+  Highlights,
+} from '../../../../shared/monitor/frames/highlights.ts';
 
 const maxRetained = 100;
 

@@ -8,8 +8,8 @@
 import { lastUpTo } from '../../../../shared/core/binary-search.ts';
 import type { NodeState } from '../../../../shared/core/node-state.ts';
 import { decodeReason } from '../../../../shared/core/reasons.ts';
+import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type Bar, type BarKind, Bars, startOf } from '../../../../shared/simulation/diagram/bars.ts';
-import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { describeFault } from '../../text/faults.ts';
 import { formatTermNumber } from '../../text/format.ts';
 import { retentionUs } from './series.ts';

@@ -5,7 +5,7 @@
  * the existing entry, and counts it. After a non-routine entry, the routine event gets a new entry.
  */
 
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Change } from '../../text/changes.ts';
 import type { Sentence } from '../../text/event-sentences.ts';
 import { retentionUs, Series } from './series.ts';

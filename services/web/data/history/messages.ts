@@ -1,11 +1,11 @@
 /** The individual messages of the last minutes with their outcomes, in order of sending. */
 
-import type { MessagesFrame } from '../../../console/protocol/live-frames.ts';
+import type { MessagesFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import {
   type MessageRowOutcome,
   messageColumns,
   messageRowOutcomes,
-} from '../../../console/protocol/message-outcomes.ts';
+} from '../../../../shared/monitor/frames/message-outcomes.ts';
 import { retentionUs, Series } from './series.ts';
 
 export interface Message {

@@ -1,6 +1,6 @@
 /** The history as table rows, newest first: events and individual messages together. */
 
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { messageNameOf } from '../../text/algorithms.ts';
 import type { Message } from './messages.ts';
 import type { Series } from './series.ts';

@@ -2,7 +2,7 @@
  * The snapshots of the last ten minutes, for rewinding. Each shows the cluster at one instant of true time. Of the
  * snapshots that are older than two minutes, only one a second is kept.
  */
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { retentionUs, Series } from './series.ts';
 
 export interface TimedState {

@@ -8,15 +8,15 @@
  */
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
 import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
-import { unknownClock } from '../../../console/monitor/snapshot.ts';
-import { newestLeaderOf } from '../../../console/protocol/leaders.ts';
+import { newestLeaderOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type {
   ConsoleEventOf,
   FaultView,
   NodeView,
   StateView,
   VerdictView,
-} from '../../../console/protocol/live-frames.ts';
+} from '../../../../shared/monitor/frames/live-frames.ts';
+import { unknownClock } from '../../../../shared/monitor/snapshot.ts';
 import { type BarSource, drawnBarAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
 import type { TimedState } from './snapshots.ts';

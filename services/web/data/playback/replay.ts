@@ -2,7 +2,7 @@
  * Chooses the span of true time that a replay shows, so that the viewer sees what led to an event. Also chooses the
  * slow speed at which the replay lasts closest to eight seconds.
  */
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { speeds } from './playback.ts';
 
 export interface Replay {

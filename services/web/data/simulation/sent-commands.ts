@@ -1,5 +1,5 @@
 /** The user's commands that have become edits, until the simulated run reaches them and answers. */
-import { checkTerm } from '../../../console/control/refusals.ts';
+import { checkTerm } from '../../../../shared/monitor/commands/refusals.ts';
 import type { CommandRequest, CommandResponse } from '../connection/api.ts';
 import { type EditAnswer, type EditAnswers, refusal } from './experiment/answers.ts';
 import type { Provenance } from './experiment/shared-run.ts';

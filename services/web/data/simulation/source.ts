@@ -8,10 +8,10 @@
 
 import { batch, computed, effect, signal } from '@preact/signals';
 import { parseDuration } from '../../../../shared/core/time.ts';
+import { noSuchFault } from '../../../../shared/monitor/commands/refusals.ts';
 import type { HistoryFile } from '../../../../shared/simulation/formats/history.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../../shared/simulation/formats/limits.ts';
 import { decodeText } from '../../../../shared/simulation/formats/text.ts';
-import { noSuchFault } from '../../../console/control/refusals.ts';
 import { type CommandRequest, type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { dismissUndoNotices } from '../control/notices.ts';
 import { recording, runProgress } from '../playback/run-progress.ts';

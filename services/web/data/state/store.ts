@@ -7,8 +7,13 @@
  */
 
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { ConsoleEvent, HelloFrame, ServerFrame, StateView } from '../../../console/protocol/live-frames.ts';
-import { Setups } from '../../../console/protocol/setups.ts';
+import type {
+  ConsoleEvent,
+  HelloFrame,
+  ServerFrame,
+  StateView,
+} from '../../../../shared/monitor/frames/live-frames.ts';
+import { Setups } from '../../../../shared/monitor/frames/setups.ts';
 import { setCatalogue } from '../../text/algorithms.ts';
 import { type Change, changesBetween } from '../../text/changes.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';

@@ -1,8 +1,8 @@
 /** One row for each clock: its state, its true error, and its offset from the leader. */
 
 import { describeClockReason } from '../../../../shared/core/offset.ts';
-import { isLeading } from '../../../console/protocol/leaders.ts';
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { Term } from '../../components/widgets/term.tsx';

@@ -10,9 +10,9 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { describeClockReason } from '../../../../shared/core/offset.ts';
-import type { CurvePoints } from '../../../console/protocol/curves.ts';
-import { isLeading } from '../../../console/protocol/leaders.ts';
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import type { CurvePoints } from '../../../../shared/monitor/frames/curves.ts';
+import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import {
   allanDeviationOf,
   type Deviation,

@@ -1,9 +1,9 @@
 /** The Clocks view: the clocks' errors over time, beside a round or an exchange with its arithmetic. */
 import { useSignal } from '@preact/signals';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
 import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
-import { leadersOf } from '../../../console/protocol/leaders.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';

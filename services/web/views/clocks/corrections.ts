@@ -1,7 +1,7 @@
 /** Finds the correction of clocks that the Clocks view explains. Times are in microseconds. */
 import { panicLimit } from '../../../../shared/core/correction-policy.ts';
+import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
-import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../console/protocol/live-frames.ts';
 import { type RecordedRound, roundsIn } from '../../data/analysis/rounds.ts';
 import type { Store } from '../../data/state/store.ts';
 

@@ -3,9 +3,9 @@
 import { toOffset } from '../../../../shared/core/offset.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { ConsoleEventOf, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
-import { leadersOf } from '../../../console/protocol/leaders.ts';
-import type { ConsoleEventOf, NodeView } from '../../../console/protocol/live-frames.ts';
 import { markAt, type OffsetRow, type OffsetScale, type Picture } from '../../lessons/pictures.ts';
 import { averageNameOf, formatterFor } from '../../text/arithmetic.ts';
 import { type Correction, isLarge, type Sample } from './corrections.ts';

@@ -1,6 +1,6 @@
 /** The details of the selected node: its clock, its leader and its lock state. */
 import type { ComponentChildren } from 'preact';
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { quorumOf } from '../../components/network-graph/structure.ts';
 import { RecentEvents } from '../../components/panels/recent-events.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';

@@ -1,7 +1,7 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
-import { leadersOf } from '../../../console/protocol/leaders.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { replaySlowly } from '../../components/input/actions.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { Term } from '../../components/widgets/term.tsx';

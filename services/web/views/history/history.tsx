@@ -2,7 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { selectMessage } from '../../components/input/message-selection.ts';
 import { explainWithCause } from '../../components/panels/recent-events.tsx';
 import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';

@@ -5,8 +5,8 @@
 
 import { programFamilyOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
 import { arrowsOf } from '../../lessons/pictures.ts';

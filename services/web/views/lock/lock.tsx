@@ -1,6 +1,6 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
 import { useEffect, useMemo } from 'preact/hooks';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { usesTopology } from '../../components/network-graph/structure.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';

@@ -1,6 +1,6 @@
 /** The picture of the members at the lock: inside, in the queue, or not asking. */
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Padlock } from '../../components/widgets/icons.tsx';
 import { clocks, store } from '../../data/state/model.ts';
 import type { Entry, Scene } from './scene.ts';

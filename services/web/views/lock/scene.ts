@@ -1,7 +1,7 @@
 /** Who is inside the critical section at one instant, who waits, and which entry is drawn. Times are in microseconds. */
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Lanes } from '../../data/history/lanes.ts';
 import type { Store } from '../../data/state/store.ts';
 

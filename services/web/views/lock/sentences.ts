@@ -1,8 +1,8 @@
 /** The Lock view's title, and what it finds wrong with the lock. */
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { leadersOf } from '../../../console/protocol/leaders.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
 import { type Entry, hasEnded, hasEntered, isStalled, presentScene, type Scene } from './scene.ts';

@@ -3,8 +3,8 @@
  * and the most recent seconds. Times are in microseconds of true time.
  */
 
+import type { ClockSample, ConvergenceView } from '../../../../shared/monitor/frames/highlights.ts';
 import { maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
-import type { ClockSample, ConvergenceView } from '../../../console/protocol/highlights.ts';
 import type { CurveSample } from '../../data/history/curves.ts';
 import type { Store } from '../../data/state/store.ts';
 

@@ -2,11 +2,11 @@
 
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
+import { type ChangeView, type ConvergenceView, isScramble } from '../../../../shared/monitor/frames/highlights.ts';
 import { judgeClocks, maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement, outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
-import { describeChange } from '../../../console/protocol/changes.ts';
-import { type ChangeView, type ConvergenceView, isScramble } from '../../../console/protocol/highlights.ts';
 import { niceStep } from '../../components/spacetime/scale.ts';
 import { type Size, useSize } from '../../components/widgets/use-size.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';

@@ -5,10 +5,10 @@
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
+import { describeWinners } from '../../../../shared/monitor/frames/leaders.ts';
 import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
-import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../console/protocol/highlights.ts';
-import { describeWinners } from '../../../console/protocol/leaders.ts';
 import { findAlgorithm, messageNameOf, purposeOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 

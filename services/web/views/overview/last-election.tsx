@@ -1,10 +1,10 @@
 /** The last election as a textbook diagram. It can be played one step at a time, which does not move the playhead. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
+import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
 import { namesWidthOf } from '../../../../shared/simulation/diagram/draw.ts';
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import type { Arrow, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
-import type { ElectionMessage, ElectionSteps } from '../../../console/protocol/highlights.ts';
 import { Ring } from '../../components/widgets/ring.tsx';
 import { StepDrawing } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';

@@ -1,8 +1,8 @@
 /** Places the members in the Overview's picture of the leader, and writes its sentences. Lengths are in pixels. */
 
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { isLeading } from '../../../console/protocol/leaders.ts';
-import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
+import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 
 export interface Place {
   readonly node: NodeView;

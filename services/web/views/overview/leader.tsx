@@ -1,8 +1,8 @@
 /** The Overview's picture of the members: who leads, who follows whom, and who is down. */
 
-import { describeChange } from '../../../console/protocol/changes.ts';
-import { isLeading, leadersOf } from '../../../console/protocol/leaders.ts';
-import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
+import { isLeading, leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../../data/control/commands.ts';

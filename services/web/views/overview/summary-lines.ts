@@ -3,7 +3,7 @@
 import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { findOverlap, holdersOf } from '../../data/analysis/conditions.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';
 

@@ -3,7 +3,7 @@
  * is exact once the follower's suspicion is known, which in a simulation is always. Before that, it starts when the
  * leader stopped or was cut off, up to one heartbeat late.
  */
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Store } from '../../data/state/store.ts';
 
 /** The failure detector's time-out is never longer than this many times its shortest one. */

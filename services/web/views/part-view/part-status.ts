@@ -1,7 +1,7 @@
 /** Says whether one part of the cluster needs attention: its clocks, its elections or its lock. */
 
 import { problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import type { Part } from '../../data/history/log.ts';
 import { describeFault } from '../../text/faults.ts';

@@ -1,7 +1,7 @@
 /** Groups the expected violations by what caused them, so that one press of a button gives one line. */
 import type { Problem } from '../../../../shared/checkers/standing.ts';
 import type { Evidence } from '../../../../shared/checkers/verdict.ts';
-import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { rewordFinding } from '../../text/algorithms.ts';
 import type { Incident, NameOf } from './incidents.ts';
 

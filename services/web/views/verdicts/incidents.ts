@@ -4,9 +4,9 @@
  */
 import { notedState } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type Choice, isLockRestart, isSameChoice } from '../../../../shared/runtime/node/setup.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
-import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../console/protocol/live-frames.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
 
 export interface Incident {

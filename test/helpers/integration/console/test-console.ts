@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { Agent } from '../../../../services/console/control/agent.ts';
 import { createCommandRouter } from '../../../../services/console/control/commands.ts';
 import { createProcessControl } from '../../../../services/console/control/process-control.ts';
-import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { type Access, loopbackHosts } from '../../../../services/console/server/access.ts';
 import { createApp, createHttpPort } from '../../../../services/console/server/http.ts';
 import { type Live, serveLive } from '../../../../services/console/server/live.ts';
 import { routeWebSockets } from '../../../../services/console/server/sockets.ts';
+import type { Monitor } from '../../../../shared/monitor/monitor.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { createMonitor } from '../../unit/fake-nodes.ts';
 

@@ -2,7 +2,7 @@
 import { request } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
 import { WebSocket } from 'ws';
-import type { ServerFrame, ViewerFrame } from '../../../../services/console/protocol/live-frames.ts';
+import type { ServerFrame, ViewerFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 
 export interface Viewer {
   readonly frames: ServerFrame[];

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import type { StateView } from '../../../../services/console/protocol/live-frames.ts';
 import { ConsoleTimeout, fetchState, sendCommand } from '../../../../services/lab/client/console-client.ts';
 import { privateFolder } from '../../../../services/lab/client/run-file.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const script = fileURLToPath(new URL('../../../../services/lab/lockstep.cjs', import.meta.url));

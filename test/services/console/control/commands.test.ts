@@ -8,8 +8,8 @@ import {
   type SendCommand,
 } from '../../../../services/console/control/process-control.ts';
 import { runnableScenarios } from '../../../../services/console/control/timelines.ts';
-import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { ppm } from '../../../../shared/core/time.ts';
+import { Monitor } from '../../../../shared/monitor/monitor.ts';
 import { cluster, createMonitor, startNodes } from '../../../helpers/unit/fake-nodes.ts';
 
 const sendFails: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });

@@ -4,12 +4,12 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { decodeNodeFrame, type FrameSender } from '../../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { ppm } from '../../../../shared/core/time.ts';
+import { Monitor } from '../../../../shared/monitor/monitor.ts';
 import { events } from '../../../../shared/runtime/wire/events.ts';
 import { arbitrary } from '../../../helpers/fuzz/arbitrary.ts';
 import { places, put } from '../../../helpers/fuzz/places.ts';

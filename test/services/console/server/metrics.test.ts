@@ -1,10 +1,10 @@
 /** The console's metrics show the same snapshot and verdicts as the web UI. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { LiveChecker } from '../../../../services/console/monitor/live-checker.ts';
-import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
 import { ppm } from '../../../../shared/core/time.ts';
+import { LiveChecker } from '../../../../shared/monitor/live-checker.ts';
+import { Monitor } from '../../../../shared/monitor/monitor.ts';
 import { shownClockStates } from '../../../../shared/runtime/metrics/metrics.ts';
 import { cluster, startNodes } from '../../../helpers/unit/fake-nodes.ts';
 

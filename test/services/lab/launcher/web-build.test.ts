@@ -11,6 +11,6 @@ it('watches every file that the web UI and its build import', () => {
       : [])
       if (relative && !typeOnly) loaded.add(target.replace(/\?.*/, ''));
   const watched = new Set(globSync(sources).map((path) => path.replaceAll('\\', '/')));
-  expect(loaded).toContain('services/console/monitor/monitor.ts');
+  expect(loaded).toContain('shared/monitor/monitor.ts');
   expect([...loaded].filter((path) => !watched.has(path))).toEqual(['services/web/public/.nojekyll']);
 });

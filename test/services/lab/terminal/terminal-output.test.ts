@@ -2,7 +2,6 @@
 
 import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
-import type { StateView } from '../../../../services/console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../services/console/report.ts';
 import { checkMemory } from '../../../../services/lab/commands/cluster/doctor.ts';
 import { checkSecondUp } from '../../../../services/lab/doctor/docker.ts';
@@ -11,6 +10,7 @@ import { createScreen, truncateLine } from '../../../../services/lab/terminal/sc
 import { formatStatus, formatStatusTable, plain } from '../../../../services/lab/terminal/table.ts';
 import { wrapLine } from '../../../../services/lab/terminal/text.ts';
 import { verdictOf } from '../../../../shared/checkers/verdict.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 
 type Node = StateView['nodes'][number];
 

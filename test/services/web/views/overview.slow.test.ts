@@ -4,7 +4,6 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { describeChange } from '../../../../services/console/protocol/changes.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
@@ -20,6 +19,7 @@ import {
 import { layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
+import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
 import { spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';

@@ -3,8 +3,6 @@
  * leaders and the faults.
  */
 import { describe, expect, it } from 'vitest';
-import { eventsForViewers } from '../../../../services/console/monitor/viewer-data.ts';
-import { leadersOf } from '../../../../services/console/protocol/leaders.ts';
 import { sceneOf } from '../../../../services/web/components/spacetime/scene.ts';
 import { shownActivityOf } from '../../../../services/web/data/analysis/activity.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
@@ -13,6 +11,8 @@ import { SimulatedCluster } from '../../../../services/web/data/simulation/worke
 import { createStore, type Store } from '../../../../services/web/data/state/store.ts';
 import { families, familyOf } from '../../../../services/web/styles/message-style.ts';
 import { between, pick, stream } from '../../../../shared/core/random.ts';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import { eventsForViewers } from '../../../../shared/monitor/viewer-data.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
 

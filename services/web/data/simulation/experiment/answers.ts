@@ -1,4 +1,4 @@
-import type { StateView } from '../../../../console/protocol/live-frames.ts';
+import type { StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { CommandResponse } from '../../connection/api.ts';
 
 /** The cluster's answer to the command in an edit. */

@@ -6,7 +6,7 @@
  * - `9s start nemesis 7 2min` and `9s start scenario NAME` start a timeline of faults, as the console does.
  * - `9s calm` ends that timeline and undoes the active faults.
  */
-import type { FaultView } from '../../../../console/protocol/live-frames.ts';
+import type { FaultView } from '../../../../../shared/monitor/frames/live-frames.ts';
 
 export const healPattern = /^(\S+) heal (\S+) (.+) since (\S+)$/;
 export const timelinePattern = /^(\S+) (?:calm|start (nemesis|profile|scenario))((?: \S+)*)$/;

@@ -7,17 +7,17 @@
  */
 
 import { type Duration, later, minus, parseDuration, type TrueTime } from '../../../../../shared/core/time.ts';
-import type { OutcomeOverride } from '../../../../../shared/runtime/faults/links.ts';
-import type { Choice, Node } from '../../../../../shared/runtime/node/node.ts';
-import { parseSwitch } from '../../../../../shared/runtime/node/switch-arguments.ts';
-import type { Action, Scenario, TimelineEntry } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { parseTimelineLine } from '../../../../../shared/simulation/scenario/timeline.ts';
 import {
   type NamedTimeline,
   nameOfPlan,
   planTimeline,
   type TimelineCommandName,
-} from '../../../../console/control/timeline-plans.ts';
+} from '../../../../../shared/monitor/commands/timeline-plans.ts';
+import type { OutcomeOverride } from '../../../../../shared/runtime/faults/links.ts';
+import type { Choice, Node } from '../../../../../shared/runtime/node/node.ts';
+import { parseSwitch } from '../../../../../shared/runtime/node/switch-arguments.ts';
+import type { Action, Scenario, TimelineEntry } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { parseTimelineLine } from '../../../../../shared/simulation/scenario/timeline.ts';
 import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
 import { healPattern, timelinePattern } from './edit-text.ts';
 import { type FileScenario, isFileScenario, scenarioOfFile } from './file-scenario.ts';

@@ -1,5 +1,5 @@
 /** Builds an experiment (a run that is simulated in the browser) that resembles the live cluster. */
-import type { HelloFrame, StateView } from '../../../../console/protocol/live-frames.ts';
+import type { HelloFrame, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { Experiment } from './experiment.ts';
 
 /** The default think time of the live cluster: the mean time from leaving the critical section to the next request. */

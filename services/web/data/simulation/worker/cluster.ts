@@ -2,6 +2,8 @@
 
 import type { NodeId } from '../../../../../shared/core/protocol.ts';
 import { elapsed, none, type TrueTime } from '../../../../../shared/core/time.ts';
+import { timelineCommands } from '../../../../../shared/monitor/commands/timeline-plans.ts';
+import type { CommandExecutor, ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { mutexConfigOf } from '../../../../../shared/runtime/tuning.ts';
@@ -17,8 +19,6 @@ import {
 import { createScenarioSimulator, labSheetEpoch } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
 import { EndlessRunError } from '../../../../../shared/simulation/simulator/work-limit.ts';
-import { timelineCommands } from '../../../../console/control/timeline-plans.ts';
-import type { CommandExecutor, ServerFrame, SetupView } from '../../../../console/protocol/live-frames.ts';
 import type { EditAnswer } from '../experiment/answers.ts';
 import {
   createMessageHook,

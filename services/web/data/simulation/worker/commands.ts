@@ -7,6 +7,18 @@
 
 import { compareTerms, formatTerm } from '../../../../../shared/core/protocol.ts';
 import { type Duration, later, sum, type TrueTime } from '../../../../../shared/core/time.ts';
+import { recordHeal, recordLinkFault, recordNodeFault } from '../../../../../shared/monitor/commands/fault-records.ts';
+import { isProcessCommand, recordProcessFault } from '../../../../../shared/monitor/commands/process-commands.ts';
+import { noMemberUp, switchConflict } from '../../../../../shared/monitor/commands/refusals.ts';
+import { commandTimeoutMs, deliveryErrorsOf, processErrorsOf } from '../../../../../shared/monitor/commands/results.ts';
+import { planScramble } from '../../../../../shared/monitor/commands/scramble.ts';
+import {
+  isTimelineCommand,
+  type NamedTimeline,
+  recordTimeline,
+} from '../../../../../shared/monitor/commands/timeline-plans.ts';
+import type { FaultView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
+import type { Monitor } from '../../../../../shared/monitor/monitor.ts';
 import { isLinkFault, type LastingLinkFault } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { noLeaderToSwitch } from '../../../../../shared/runtime/node/node.ts';
@@ -22,14 +34,6 @@ import {
 import type { Process } from '../../../../../shared/simulation/simulator/process.ts';
 import { executeScenarioEntry } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
-import { recordHeal, recordLinkFault, recordNodeFault } from '../../../../console/control/fault-records.ts';
-import { isProcessCommand, recordProcessFault } from '../../../../console/control/process-commands.ts';
-import { noMemberUp, switchConflict } from '../../../../console/control/refusals.ts';
-import { commandTimeoutMs, deliveryErrorsOf, processErrorsOf } from '../../../../console/control/results.ts';
-import { planScramble } from '../../../../console/control/scramble.ts';
-import { isTimelineCommand, type NamedTimeline, recordTimeline } from '../../../../console/control/timeline-plans.ts';
-import type { Monitor } from '../../../../console/monitor/monitor.ts';
-import type { FaultView, StateView } from '../../../../console/protocol/live-frames.ts';
 import { type EditAnswer, refusal } from '../experiment/answers.ts';
 import type { CommandEdit, HealEdit, SwitchEdit } from '../experiment/experiment.ts';
 

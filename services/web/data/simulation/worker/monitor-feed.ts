@@ -8,23 +8,23 @@
 import { notedState } from '../../../../../shared/core/node-state.ts';
 import { release } from '../../../../../shared/core/release.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../../shared/core/time.ts';
-import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../../shared/runtime/history.ts';
-import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
-import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
-import { structureOf } from '../../../../../shared/runtime/view.ts';
-import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
-import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { Monitor } from '../../../../console/monitor/monitor.ts';
-import type { NodeRecord } from '../../../../console/monitor/node-record.ts';
-import { changedHighlights, eventsForViewers, splitState } from '../../../../console/monitor/viewer-data.ts';
-import type { Highlights } from '../../../../console/protocol/highlights.ts';
+import type { Highlights } from '../../../../../shared/monitor/frames/highlights.ts';
 import type {
   ConsoleEvent,
   HelloFrame,
   ServerFrame,
   SetupView,
   VerdictView,
-} from '../../../../console/protocol/live-frames.ts';
+} from '../../../../../shared/monitor/frames/live-frames.ts';
+import { Monitor } from '../../../../../shared/monitor/monitor.ts';
+import type { NodeRecord } from '../../../../../shared/monitor/node-record.ts';
+import { changedHighlights, eventsForViewers, splitState } from '../../../../../shared/monitor/viewer-data.ts';
+import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../../shared/runtime/history.ts';
+import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
+import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
+import { structureOf } from '../../../../../shared/runtime/view.ts';
+import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
+import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { WholeHistory } from './whole-history.ts';
 
 /** The longest time between two snapshots. */

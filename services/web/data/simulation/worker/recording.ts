@@ -4,6 +4,7 @@ import { Copies } from '../../../../../shared/checkers/copies.ts';
 import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
 import { notedState } from '../../../../../shared/core/node-state.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
+import type { ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import {
   type HistoryEvent,
   type MessageCount,
@@ -17,7 +18,6 @@ import type { HistoryFile } from '../../../../../shared/simulation/formats/histo
 import { addSwitch, type Switch, switchesIn } from '../../../../../shared/simulation/formats/run-record.ts';
 import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
 import { type CheckResult, configOf, type Run } from '../../../../../shared/simulation/scenario/scenario.ts';
-import type { ServerFrame, SetupView } from '../../../../console/protocol/live-frames.ts';
 import type { RunSource } from '../experiment/run-source.ts';
 import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 

@@ -1,5 +1,5 @@
 /** A cache of the last finished runs, with which the removal of an edit takes about a quarter of the time. */
-import type { ServerFrame } from '../../../../console/protocol/live-frames.ts';
+import type { ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { RunResult } from '../experiment/result.ts';
 import type { RunSource } from '../experiment/run-source.ts';

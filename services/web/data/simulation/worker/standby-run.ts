@@ -2,8 +2,9 @@
  * A second simulation of the same experiment, kept just behind the playhead. The simulator cannot go back in time. So
  * when the user adds a command, the new run continues from this copy instead of from the start.
  */
+
+import type { ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
-import type { ServerFrame } from '../../../../console/protocol/live-frames.ts';
 import { type Experiment, parseEdit, prepareExperiment } from '../experiment/experiment.ts';
 import { SimulatedCluster } from './cluster.ts';
 

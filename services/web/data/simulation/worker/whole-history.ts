@@ -3,8 +3,8 @@
  * text, within a memory limit.
  */
 
-import type { HistoryPage, HistoryStore } from '../../../../console/monitor/history-ring.ts';
-import type { ConsoleEvent } from '../../../../console/protocol/live-frames.ts';
+import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
+import type { HistoryPage, HistoryStore } from '../../../../../shared/monitor/history-ring.ts';
 
 export class WholeHistory implements HistoryStore {
   readonly #events: ConsoleEvent[] = [];

@@ -2,9 +2,10 @@
  * The simulation worker. It computes a run in short slices of time, and sends the resulting frames (updates) to the web
  * UI.
  */
+
+import { scenariosFor } from '../../../../../shared/monitor/commands/timeline-plans.ts';
+import type { ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { scenariosFor } from '../../../../console/control/timeline-plans.ts';
-import type { ServerFrame } from '../../../../console/protocol/live-frames.ts';
 import { type EditAnswers, refusal } from '../experiment/answers.ts';
 import { startsScenario } from '../experiment/edit-text.ts';
 import { type Experiment, type InvalidExperiment, prepareExperiment } from '../experiment/experiment.ts';

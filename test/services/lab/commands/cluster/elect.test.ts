@@ -1,7 +1,7 @@
 /** The choice of the member that starts an election. */
 import { expect, it } from 'vitest';
-import type { NodeView } from '../../../../../services/console/protocol/live-frames.ts';
 import { chooseInitiator } from '../../../../../services/lab/commands/cluster/elect.ts';
+import type { NodeView } from '../../../../../shared/monitor/frames/live-frames.ts';
 
 const node = (id: number, name: string, up: boolean, role: NodeView['role'] = 'member') =>
   ({ id, name, role, up }) as NodeView;

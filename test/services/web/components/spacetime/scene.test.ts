@@ -3,13 +3,13 @@
  * density.
  */
 import { expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
 import { type Source, sceneOf } from '../../../../../services/web/components/spacetime/scene.ts';
 import { Lanes } from '../../../../../services/web/data/history/lanes.ts';
 import { Messages } from '../../../../../services/web/data/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
+import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));

@@ -1,6 +1,5 @@
 /** Tests the data behind the clock charts, from known events and errors. */
 import { describe, expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
 import {
   allanDeviationOf,
   fitResidualsOf,
@@ -8,6 +7,7 @@ import {
   ratesOf,
   uncorrectedErrors,
 } from '../../../../../services/web/data/analysis/clock-statistics.ts';
+import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
 
 const fitted = (node: number, of: number, at: number, over: object = {}): ConsoleEvent =>
   ({

@@ -1,9 +1,9 @@
 /** Tests the causal cone of a message: its causal past, its causal future, and the concurrent events. */
 import { expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
 import { coneAround } from '../../../../../services/web/data/analysis/cone.ts';
 import type { Message } from '../../../../../services/web/data/history/messages.ts';
 import { seconds } from '../../../../../shared/core/time.ts';
+import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
 import {
   computeVectors,
   coneByVectors,

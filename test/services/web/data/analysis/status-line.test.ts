@@ -1,8 +1,8 @@
 /** Tests the one-line status of the cluster, which reports the most severe problem first. */
 import { expect, it } from 'vitest';
-import type { MutexView, StateView } from '../../../../../services/console/protocol/live-frames.ts';
 import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
 import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
+import type { MutexView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 
 const wants = (...waitingFor: readonly string[]): Partial<ReturnType<typeof nodeView>> => {

@@ -1,7 +1,7 @@
 /** Tests the wait-for graph and deadlock detection. */
 import { expect, it } from 'vitest';
-import type { MutexView } from '../../../../../services/console/protocol/live-frames.ts';
 import { deadlockedNodes, waitEdgesOf } from '../../../../../services/web/data/analysis/waits.ts';
+import type { MutexView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { nodeView } from '../../../../helpers/unit/frames.ts';
 
 const wants = (...waitingFor: readonly string[]): MutexView => ({

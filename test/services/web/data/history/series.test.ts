@@ -1,10 +1,10 @@
 /** Tests that the web UI's packed history returns exactly the data that was stored. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { StateView } from '../../../../../services/console/protocol/live-frames.ts';
 import { packed } from '../../../../../services/web/data/history/packed.ts';
 import { Series } from '../../../../../services/web/data/history/series.ts';
 import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
+import type { StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 
 const awkward = [
   0,

@@ -1,0 +1,57 @@
+/**
+ * Records link faults, and the faults inside a node (a frozen or unsteady clock, false clock readings, a slow process),
+ * in the list of active faults. The console and the cluster that is simulated in a browser both use it. `untilUs` is the
+ * time at which a fault expires, or `null` if it lasts until it is undone.
+ */
+
+import { formatLinkFaultArguments } from '../../runtime/faults/link-fault-text.ts';
+import { groupOf, overlapOf } from '../../runtime/faults/overlap.ts';
+import {
+  isLinkCommandName,
+  type LastingLinkFault,
+  maxFaultDuration,
+  type NodeFault,
+  undoActionOf,
+} from '../../runtime/faults/types.ts';
+import { commandOf } from '../../simulation/scenario/text.ts';
+import type { FaultView } from '../frames/live-frames.ts';
+import type { Monitor } from '../monitor.ts';
+
+/** Call this after a node has accepted a fault. A lasting fault becomes active, and an undo command ends one. */
+export function recordNodeFault({ activeFaults }: Monitor, fault: NodeFault<string>, untilUs: number | null): void {
+  const commandJson = JSON.stringify(commandOf(fault));
+  activeFaults.end(({ undo }) => JSON.stringify(undo) === commandJson);
+  if (groupOf(fault)?.undoes !== false) return;
+  const { lasts, ...withoutDuration } = { lasts: maxFaultDuration, ...fault };
+  const undoAction = undoActionOf({ ...withoutDuration, lasts } as NodeFault<string>);
+  if (undoAction !== undefined)
+    activeFaults.begin(
+      { ...commandOf(withoutDuration as NodeFault<string>), untilUs, undo: commandOf(undoAction) },
+      overlapOf(fault),
+    );
+}
+
+/** Returns the fault's number. */
+export function recordLinkFault(
+  { activeFaults }: Monitor,
+  fault: LastingLinkFault<string>,
+  untilUs: number | null,
+): number {
+  const { lasts: _, ...withoutDuration } = fault;
+  const args = formatLinkFaultArguments(withoutDuration as LastingLinkFault<string>);
+  return activeFaults.begin({ verb: fault.verb, args, untilUs }, overlapOf(fault));
+}
+
+/**
+ * An `--nth` fault affects only the nth matching message, and is sent to a node only once. If it were sent again, the
+ * node would restart its count and apply the fault to a second message.
+ */
+export const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
+
+/**
+ * Ends the link fault with the number `id`, or all of them. To end one, the nodes heal all their links and then receive
+ * the remaining faults again.
+ */
+export function recordHeal({ activeFaults }: Monitor, id?: number): void {
+  activeFaults.end((fault) => isLinkCommandName(fault.verb) && (id === undefined || fault.id === id || isNth(fault)));
+}

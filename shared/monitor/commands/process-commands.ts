@@ -1,0 +1,37 @@
+/** The commands that act on a node's process, and the faults that they begin and end. */
+import { overlapOf } from '../../runtime/faults/overlap.ts';
+import type { NodeFault } from '../../runtime/faults/types.ts';
+import type { Monitor } from '../monitor.ts';
+
+export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
+export type ProcessCommandName = (typeof processCommands)[number];
+export const isProcessCommand = (verb: string): verb is ProcessCommandName =>
+  (processCommands as readonly string[]).includes(verb);
+
+/** For each command that can have a duration, the command that undoes it. */
+export const undoCommands: Readonly<Partial<Record<ProcessCommandName, ProcessCommandName>>> = {
+  kill: 'restart',
+  wipe: 'restart',
+  pause: 'resume',
+};
+
+/** Records a process command in the active faults. The fault stays active until it is undone or expires. */
+export function recordProcessFault(
+  { activeFaults }: Monitor,
+  verb: ProcessCommandName,
+  node: string,
+  untilUs: number | null,
+): void {
+  const inverse = undoCommands[verb];
+  // When a process ends, its pause and its clock faults end too. A `kill` fault ends only when the node is restarted.
+  const isEnded = (undo: string): boolean =>
+    verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart');
+  activeFaults.end(
+    ({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb),
+  );
+  if (inverse !== undefined)
+    activeFaults.begin(
+      { verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } },
+      overlapOf({ verb, node } as NodeFault<string>),
+    );
+}

@@ -1,0 +1,428 @@
+/**
+ * The frames that the console and the web UI exchange over `/live`, and the state that `GET /api/state` returns.
+ *
+ * This file has only types, so the web UI can share it with the server without bundling a schema library. All values in
+ * one state belong to the same instant of true time. `null` means that a value is unknown or that the node gives no
+ * estimate.
+ *
+ * A viewer is a browser that shows the web UI. A tick is a regular update that the console sends to it.
+ */
+
+import type { Status } from '../../algorithms/clocks/sync-state.ts';
+import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
+import type { Verdict } from '../../checkers/verdict.ts';
+import type { NodeState } from '../../core/node-state.ts';
+import type { ClockRecord } from '../../runtime/clock-record.ts';
+import type { EventBody, EventHeader } from '../../runtime/history.ts';
+import type { Catalogue } from '../../runtime/node/catalogue.ts';
+import type { Choice } from '../../runtime/node/node.ts';
+import type { Slew } from '../../runtime/oracle.ts';
+import type { LockStructure } from '../../runtime/view.ts';
+import type { RunInfo } from '../../simulation/formats/run-record.ts';
+import type { Highlights } from './highlights.ts';
+import type { Orchestrator } from './shell-commands.ts';
+
+/** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
+export type SyncStatus = Status | 'catching-up';
+export type Role = 'member' | 'device' | 'ledger';
+export type RuntimeName = 'simulator' | 'processes' | 'docker' | 'browser';
+export type VerdictName = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
+
+/** One node's clock: the true values, which the node itself does not use, and the node's own estimates. */
+export interface ClockView extends ClockRecord {
+  /** The disciplined clock (the raw clock plus all corrections) minus true time; positive: this clock is ahead. */
+  readonly errorUs: number | null;
+  /** The leader's clock minus this one, as the node estimates it; positive: the leader is ahead. */
+  readonly offsetUs: number | null;
+  /** The true value of the same difference. */
+  readonly trueOffsetUs: number | null;
+  /** The node's error bound: the maximum difference between its estimated and its true offset. */
+  readonly boundUs: number | null;
+  /**
+   * An error bound that is narrower than `boundUs`, because it also assumes that the oscillators keep their rates.
+   * Absent if the node cannot compute it.
+   */
+  readonly steadyUs?: number;
+  readonly status: SyncStatus;
+  /** The reason for the status, as the node reported it; `null` if it reported none. */
+  readonly why: string | null;
+  /** The true drift of the raw (uncorrected hardware) clock; positive: it runs fast. */
+  readonly driftPpm: number | null;
+  readonly slewing: boolean;
+  /** Present while the clock slews. */
+  readonly slew?: Slew | undefined;
+  /** The reading of the disciplined clock at the state's instant. */
+  readonly clockUs: number | null;
+}
+
+export interface NodeView {
+  readonly id: number;
+  readonly name: string;
+  readonly role: Role;
+  readonly state: NodeState;
+  /** When the state began; `down` and `starting` count as one. The console of an older release does not send it. */
+  readonly stateSinceUs?: number;
+  /** Whether the state is `running`. */
+  readonly up: boolean;
+  /** The name of the leader that this node follows. */
+  readonly leader: string | null;
+  readonly term: string | null;
+  readonly incarnation: number | null;
+  readonly clock: ClockView;
+  /** `null` if the node is down or does not use the critical section. */
+  readonly mutex: MutexView | null;
+  /** Present while the node is down because the user's program failed. */
+  readonly failure?: ProgramFailureView;
+}
+
+export interface ProgramFailureView {
+  /** On one line: the step at which the program failed, the input of that step, and the cause. */
+  readonly summary: string;
+  /** The end of what the program printed, such as a stack trace. It may be empty. */
+  readonly output: string;
+}
+
+/** A member's critical section state. */
+export interface MutexView {
+  readonly state: 'idle' | 'wanted' | 'held';
+  /** The number of its entries that the console has observed. */
+  readonly entries: number;
+  /** The names of the nodes whose reply it waits for. */
+  readonly waitingFor: readonly string[];
+  /**
+   * The fencing token of its current entry; `null` outside the critical section, or if the algorithm issues no tokens.
+   */
+  readonly token: string | null;
+}
+
+/** The register that nodes write to in the critical section, as far as the console has observed it. */
+export interface LedgerView {
+  /** `null` until the first accepted write. */
+  readonly value: number | null;
+  /** The number of accepted writes. Each critical section makes two. */
+  readonly accepted: number;
+  readonly refused: number;
+  /**
+   * The number of accepted writes whose fencing token was lower than that of an earlier write. This happens only if
+   * fencing is off.
+   */
+  readonly stale: number;
+  /** The highest fencing token accepted. */
+  readonly highest: string | null;
+  /** The number of critical sections that overlapped another in true time. */
+  readonly overlaps: number;
+}
+
+export type VerdictView = Verdict;
+
+/** The outcomes of the messages of one kind. */
+export interface MessageCount {
+  readonly attempted: number;
+  readonly delivered: number;
+  readonly dropped: number;
+  readonly unanswered: number;
+}
+
+/** The minimum and maximum that a formula allows. `most` is `null` if there is no upper limit. */
+export interface LimitsView {
+  readonly least: number;
+  readonly most: number | null;
+}
+
+/** A finished election, with its message counts and the counts expected without faults. */
+export interface ElectionView {
+  readonly algorithm: Algorithm;
+  readonly mode: Mode;
+  /**
+   * The names of the nodes that started the election, by themselves or on command. `crashed` names the members that
+   * were down.
+   */
+  readonly initiators: readonly string[];
+  readonly crashed: readonly string[];
+  /** A partition can give several winners. `leader` is the one with the newest term. */
+  readonly winners: readonly string[];
+  readonly leader: string | null;
+  readonly term: string | null;
+  /** In true time. */
+  readonly beganUs: number;
+  /** The time until the last node accepted the new leader. */
+  readonly durationUs: number;
+  readonly messages: Readonly<
+    Record<
+      string,
+      MessageCount & { readonly expected: { readonly attempted: LimitsView; readonly delivered: LimitsView } }
+    >
+  >;
+  /** The total over all message kinds. */
+  readonly delivered: number;
+  readonly expected: LimitsView;
+  /** The messages of an earlier election that arrived during this one. No other count includes them. */
+  readonly late: number;
+  /** Set if the console may have missed some of its events. */
+  readonly isPartial?: true;
+  readonly verdict: VerdictView;
+}
+
+/**
+ * The setup: the algorithms that the cluster runs. `number` counts the changes of algorithms; 0 is the initial setup.
+ */
+export interface SetupView extends Choice {
+  readonly number: number;
+}
+
+/** A setup, and the true time of the first state that showed it. */
+export interface TimedSetup {
+  readonly fromUs: number;
+  readonly setup: SetupView;
+}
+
+/** An active fault that an operator injected. */
+export interface FaultView {
+  readonly id: number;
+  readonly verb: string;
+  /** The command's arguments, without the duration. */
+  readonly args: readonly (string | number)[];
+  /** The true time of the console's last state before the fault. The fault began at most a tenth of a second later. */
+  readonly sinceUs: number;
+  /** The true time at which the fault expires; `null` if it lasts until it is undone. */
+  readonly untilUs: number | null;
+  /** The command that undoes the fault. */
+  readonly undo: { readonly verb: string; readonly args: readonly (string | number)[] };
+}
+
+/**
+ * Who executes a command. `launcher` is the `lockstep up` process. `hands` is the agent (`lockstep agent`), which
+ * controls containers. `inside` is the node or the console itself. `line` is the user, who must run the shell command
+ * in the response.
+ */
+export type CommandExecutor = 'launcher' | 'hands' | 'inside' | 'line';
+
+/** The error of a host's true time, in microseconds; `null` if it is unknown. */
+export interface HostClockView {
+  /**
+   * The source of these values. `counter` is the host's monotonic clock, which cannot be compared with another host's.
+   * `played` is a simulated host.
+   */
+  readonly source: 'counter' | 'chronyd' | 'kernel' | 'played' | 'unknown';
+  readonly estimatedUs: number | null;
+  readonly maximumUs: number | null;
+}
+
+/** A host and the nodes that run on it. */
+export interface HostView extends HostClockView {
+  readonly nodes: readonly string[];
+}
+
+/** The nodes that run one release, and their wire version (0 if they did not report it). */
+export interface BuildView {
+  readonly version: string;
+  readonly wire: number;
+  readonly nodes: readonly string[];
+}
+
+/** The body of `GET /api/state`. */
+export interface StateView {
+  readonly world: RuntimeName;
+  /** Of the running nodes that believe that they lead, the one with the highest term. */
+  readonly leader: string | null;
+  readonly term: string | null;
+  readonly truth: string;
+  /** If all known nodes run on one host, true time is exact. */
+  readonly hosts: readonly HostView[];
+  /** The builds of the running nodes, oldest first. There is more than one during an upgrade. */
+  readonly builds: readonly BuildView[];
+  readonly nodes: readonly NodeView[];
+  /** The largest difference between the disciplined clocks of two members. */
+  readonly spreadUs: number | null;
+  /** The newest setup that any member reports; `null` until one has reported. */
+  readonly setup: SetupView | null;
+  readonly verdicts: readonly VerdictView[];
+  /** Totals since the nodes started. */
+  readonly messages: Readonly<Record<string, MessageCount>>;
+  /** How much older the verdicts and the last election are than the rest of the state, rounded down to whole seconds. */
+  readonly checkDelayUs: number;
+  readonly elections: {
+    /** `null` until the console has observed a complete election. */
+    readonly last: ElectionView | null;
+    /** A newer election, which is not over yet, or whose start the checks have not reached. */
+    readonly next: 'running' | 'unchecked' | null;
+  };
+  /** The lock algorithm and the nodes in the critical section; `null` if the cluster runs no lock. */
+  readonly mutex: { readonly algorithm: string; readonly holders: readonly string[]; readonly entries: number } | null;
+  /** `null` if the cluster has no ledger. */
+  readonly ledger: LedgerView | null;
+  /** The active faults, oldest first. */
+  readonly faults: readonly FaultView[];
+}
+
+/** The part of a state that changes with every tick: the leader, the state of each node, and the ledger. */
+export type TickView = Pick<StateView, 'leader' | 'term' | 'nodes' | 'spreadUs' | 'mutex' | 'ledger'>;
+/** The part of a state that changes slowly: the setup, the counters and the verdicts. */
+export type TotalsView = Omit<StateView, keyof TickView>;
+
+/** `T` with plain numbers in place of branded ones. */
+type Unbranded<T> = T extends number ? number : T extends object ? { readonly [K in keyof T]: Unbranded<T[K]> } : T;
+
+type ConsoleHeader = Omit<EventHeader, 'clockUs' | 'vector' | 'hybrid'> &
+  Partial<Pick<EventHeader, 'vector' | 'hybrid'>> & { readonly clockUs: number | null };
+
+/** What the console adds to the history under a node's id. */
+type NoteBody =
+  | {
+      readonly kind: 'command.result';
+      readonly verb: string;
+      readonly args: readonly (string | number)[];
+      readonly ok: boolean;
+      readonly error?: string;
+    }
+  /** An older history has no `state`. */
+  | { readonly kind: 'node.silent'; readonly state?: NodeState }
+  | { readonly kind: 'node.heard' };
+
+/**
+ * An entry of the console's history, as `GET /api/history` returns it: a `HistoryEvent` of a node, or a note that the
+ * console added (`noteKinds`). `seq` counts over all nodes. Live frames omit `vector` and `hybrid`, which are half the
+ * size of most events.
+ */
+export type ConsoleEvent = Unbranded<ConsoleHeader & (EventBody | NoteBody)>;
+/** Events of one kind, or of several. */
+export type ConsoleEventOf<K extends ConsoleEvent['kind']> = Extract<ConsoleEvent, { kind: K }>;
+
+/**
+ * The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`, and not from a console of
+ * release 0.1.0.
+ */
+export interface HistoryResponse<Event = ConsoleEvent> {
+  readonly events: readonly Event[];
+  /** The value of `since` for the next page. */
+  readonly next: number;
+  readonly run?: RunInfo;
+  readonly completeUntilUs?: number;
+}
+
+/**
+ * The first frame. It is sent again when the host's wall clock is changed, or when the executor of a command changes.
+ */
+export interface HelloFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'hello';
+  readonly cluster: readonly { readonly id: number; readonly name: string; readonly role: Role }[];
+  readonly world: RuntimeName;
+  /** Present on Docker Swarm and Kubernetes. */
+  readonly orchestrator?: Orchestrator | undefined;
+  /** The wall clock minus true time, so that clocks can be shown as time of day. */
+  readonly wallUs: number;
+  readonly grafana: string | null;
+  /** The true time at which this console started. A new epoch means that event numbers start again. */
+  readonly epoch: number;
+  /** The executor of each command; `null` for a read-only viewer. */
+  readonly can: Readonly<Record<string, CommandExecutor>> | null;
+  /** The algorithms that the cluster can switch to, for each part of the setup. */
+  readonly choices: Readonly<Record<keyof Choice, readonly string[]>>;
+  readonly catalogue: Catalogue;
+  /** The built-in scenarios whose timeline can run on this cluster. */
+  readonly scenarios: readonly { readonly name: string; readonly title: string }[];
+  /** The quorums or the tree, if the lock has a fixed structure. */
+  readonly structure: LockStructure;
+  /** The members' ids in the order of a ring election. Absent if the order is ascending. */
+  readonly ring?: readonly number[] | undefined;
+  /** Set in a simulated run that holds no election. */
+  readonly hasFixedLeader?: boolean;
+  /** Set in a recording whose nodes do not synchronise their clocks. */
+  readonly hasIdleClocks?: boolean;
+}
+
+/** The chart values of the last minute and the setups so far, sent after `hello`. All numbers are whole microseconds. */
+export interface PastFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'past';
+  /** Oldest first; every list of `nodes` holds one value for each of these instants. */
+  readonly atUs: readonly number[];
+  /** In the order of `cluster`. A value is `null` if the node was down or gave no estimate. */
+  readonly nodes: readonly PastCurves[];
+  /** Oldest first. The console of an older release does not send them. */
+  readonly setups?: readonly TimedSetup[];
+}
+
+export interface PastCurves {
+  readonly errorUs: readonly (number | null)[];
+  /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
+  readonly deviationUs: readonly (number | null)[];
+  readonly boundUs: readonly (number | null)[];
+}
+
+/** Sent on connecting, and whenever a node's state changes. */
+export interface StateFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'state';
+  readonly atUs: number;
+  readonly state: StateView;
+}
+
+/**
+ * Sent ten times a second, or at the viewer's rate. A tick that cannot be sent is dropped, because the next one
+ * replaces it.
+ */
+export interface TickFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'tick';
+  readonly atUs: number;
+  readonly state: TickView;
+}
+
+/** Sent at most once a second, and only if the totals have changed. */
+export interface TotalsFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'totals';
+  readonly state: TotalsView;
+}
+
+/** A batch of history events, without `clock.line` and without individual messages. */
+export interface EventsFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'events';
+  readonly events: readonly ConsoleEvent[];
+}
+
+/** Individual messages, for viewers that have requested them. */
+export interface MessagesFrame {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'messages';
+  /** All messages sent before this true time have been reported. Only their outcomes can still change. */
+  readonly uptoUs: number;
+  readonly kinds: readonly string[];
+  /** Seven integers for each message: see `shared/monitor/frames/message-outcomes.ts`. */
+  readonly rows: readonly number[];
+  /** Three numbers for each link with omitted messages: sender, receiver and count. */
+  readonly more: readonly number[];
+}
+
+/** Sent to viewers that have requested it. Later frames have only the parts that changed. */
+export interface HighlightsFrame extends Partial<Highlights> {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'highlights';
+}
+
+export type ServerFrame =
+  HelloFrame | PastFrame | StateFrame | TickFrame | TotalsFrame | EventsFrame | MessagesFrame | HighlightsFrame;
+
+export type ViewerFrame =
+  /** `highlights` requests the frames of that type. */
+  | { readonly type: 'auth'; readonly token?: string; readonly highlights?: boolean }
+  /**
+   * Requests the events after `seq`, the newest one that the viewer has received. The request is ignored if `epoch` is
+   * not this console's, because the numbers of another console do not apply.
+   */
+  | { readonly type: 'resume'; readonly seq: number; readonly epoch?: number }
+  /** Requests individual messages: those reported after this true time, and all future ones. */
+  | { readonly type: 'want'; readonly messagesSinceUs: number }
+  /** Sets how many times a second ticks and events are sent. A viewer without the operator token gets at most four. */
+  | { readonly type: 'rate'; readonly hz: number };

@@ -1,0 +1,357 @@
+/**
+ * The console's state: a record of each node, the cluster's history, the newest snapshot and the verdicts.
+ *
+ * The monitor has no sockets and no clock, so it can be tested without a cluster. The collector
+ * (`services/console/collector.ts`) passes it the nodes' frames and the current time.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
+ */
+
+import type { ElectionConfig } from '../algorithms/elections/config.ts';
+import type { MutexConfig } from '../algorithms/locks/config.ts';
+import type { ClockAssumptions } from '../checkers/clock.ts';
+import type { FaultPlan, PlannedEntry } from '../checkers/faults.ts';
+import type { MutexCheckerConfig } from '../checkers/mutex.ts';
+import { isSilent, notedState } from '../core/node-state.ts';
+import type { Incarnation, NodeId } from '../core/protocol.ts';
+import type { TrueTime } from '../core/time.ts';
+import type { HistoryEvent, Note } from '../runtime/history.ts';
+import type { RunningAlgorithms } from '../runtime/metrics/kinds.ts';
+import { heartbeatTimeoutOf, mutexConfigOf } from '../runtime/tuning.ts';
+import type { RunInfo } from '../simulation/formats/run-record.ts';
+import { ActiveFaults } from './active-faults.ts';
+import { ConvergenceRecorder } from './convergence.ts';
+import type { Highlights } from './frames/highlights.ts';
+import type { ConsoleEvent, Role, RuntimeName, SetupView, StateView, VerdictName } from './frames/live-frames.ts';
+import { Setups } from './frames/setups.ts';
+import { HistoryRing, type HistoryStore } from './history-ring.ts';
+import { ChangeRecorder } from './last-change.ts';
+import { LiveChecker } from './live-checker.ts';
+import { MessageRows } from './message-rows.ts';
+import {
+  createNodeRecord,
+  type NodeRecord,
+  recordClockEvent,
+  recordEvent,
+  recordHello,
+  recordWatermark,
+} from './node-record.ts';
+import { NodeStates } from './node-states.ts';
+import { RecentCurves } from './recent-curves.ts';
+import { sectionStateAt } from './sections.ts';
+import { nextSnapshotTime, type Snapshot, takeSnapshot } from './snapshot.ts';
+import { Suspicions } from './suspicions.ts';
+import { SwitchLog } from './switch-log.ts';
+import type { NodeFrame } from './types.ts';
+
+export interface MonitoredNode {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly role: Role;
+}
+
+interface Options {
+  readonly history?: HistoryStore;
+  /** Written into the histories that are saved from this cluster. */
+  readonly origin?: Pick<RunInfo, 'release' | 'config'>;
+  readonly faults?: FaultPlan | undefined;
+  /** Whether the events of all nodes arrive in order, and `tick` gets their time. */
+  readonly isOrdered?: boolean;
+  /** Where the checks of a recording end. */
+  readonly checkedUntil?: TrueTime | undefined;
+}
+
+/** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
+const overdueUs = 300_000;
+/** Limits what each new viewer is sent, if a script switches algorithms very often. */
+const maxSetups = 100;
+
+export class Monitor {
+  readonly history: HistoryStore;
+  readonly recentCurves = new RecentCurves();
+  readonly setups = new Setups(maxSetups);
+  readonly messages = new MessageRows();
+  readonly suspicions = new Suspicions();
+  readonly activeFaults = new ActiveFaults();
+  readonly switches = new SwitchLog();
+  readonly runtime: RuntimeName;
+  readonly nodes: readonly NodeRecord[];
+  /** The configured lock settings. They apply to whichever lock algorithm runs. */
+  readonly lock: MutexConfig;
+  /** The configured order of a ring election. */
+  readonly ring: ElectionConfig['ring'];
+  readonly #checker: LiveChecker;
+  readonly #states: NodeStates;
+  /** The newest start of an election that any node has reported. */
+  #electionStartUs = 0;
+  readonly #violations = new Map<string, number>();
+  readonly #origin: Options['origin'];
+  readonly #convergence = new ConvergenceRecorder();
+  #election: Highlights['election'] = null;
+  readonly #changes = new ChangeRecorder();
+  readonly #timeoutUs: number | null;
+  #overdue: Highlights['overdue'] = [];
+  #snapshot: Snapshot;
+  /** The algorithms that the members last reported to run. */
+  #running: RunningAlgorithms;
+
+  constructor(
+    cluster: readonly MonitoredNode[],
+    runtime: RuntimeName,
+    clocks: ClockAssumptions,
+    election?: ElectionConfig,
+    mutex?: MutexConfig & MutexCheckerConfig,
+    { history = new HistoryRing(), origin, faults, isOrdered = false, checkedUntil }: Options = {},
+  ) {
+    this.#origin = origin;
+    this.history = history;
+    this.runtime = runtime;
+    this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
+    this.#timeoutUs = election === undefined ? null : heartbeatTimeoutOf(election);
+    this.ring = election?.ring;
+    this.lock = mutex ?? mutexConfigOf({});
+    this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
+    this.#checker = new LiveChecker(
+      { clocks, election, mutex: mutex ?? null, faults, checkedUntil },
+      this.nodes,
+      isOrdered,
+    );
+    this.#states = new NodeStates(this.activeFaults, runtime !== 'browser', (node, note) => {
+      const { id, state, stateSinceUs } = node;
+      if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);
+      this.#checker.recordState(id, state, stateSinceUs);
+    });
+    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.#checker.verdicts());
+  }
+
+  /** The newest snapshot. */
+  get snapshot(): Snapshot {
+    return this.#snapshot;
+  }
+
+  /** Each part stays the same object until it changes. */
+  get highlights(): Highlights {
+    const [convergence, election, change] = [this.#convergence.view, this.#election, this.#changes.view];
+    return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue };
+  }
+
+  /** The instant that the verdicts and the last election describe. It is behind the snapshot while a node is awaited. */
+  get checkedUntilUs(): TrueTime {
+    return this.#checker.at;
+  }
+
+  get running(): RunningAlgorithms {
+    return this.#running;
+  }
+
+  get runInfo(): RunInfo | undefined {
+    const {
+      checkedUntilUs,
+      snapshot: { atUs, up },
+    } = this;
+    const isAwaited = ({ id, stateSinceUs }: NodeRecord): boolean => !up.has(id) && stateSinceUs >= checkedUntilUs;
+    const isWaiting =
+      this.runtime !== 'browser' && up.size > 0 && (checkedUntilUs < atUs || this.nodes.some(isAwaited));
+    return (
+      this.#origin && {
+        ...this.#origin,
+        runtime: this.runtime,
+        switches: this.switches.all,
+        caveats: this.#checker.caveats,
+        ...(isWaiting && { checkedUntilUs }),
+      }
+    );
+  }
+
+  /** Handles a frame from a node. `nowUs` is the console's monotonic clock. */
+  handleFrame(node: NodeRecord, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
+    switch (frame.type) {
+      case 'hello': {
+        const previousIncarnation = node.incarnation;
+        if (previousIncarnation !== frame.incarnation && (node.state === 'running' || isSilent(node.state)))
+          this.#states.set(node, 'down', this.#snapshot.atUs);
+        recordHello(node, frame.bootId, frame.incarnation as Incarnation);
+        for (const event of frame.summary ?? []) recordClockEvent(node, event);
+        this.#checker.addHello(node, frame);
+        node.setup = frame.setup ?? node.setup;
+        if (frame.setup !== undefined && frame.generation !== undefined)
+          this.switches.announce({ ...frame.setup, generation: frame.generation });
+        node.host = frame.host;
+        node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
+        if (previousIncarnation === node.incarnation) break;
+        this.suspicions.recordRestart(node.id, frame.trueUs);
+        this.activeFaults.handleRestart(node.name);
+        break;
+      }
+      case 'events':
+        node.unreadable += frame.unreadable?.length ?? 0;
+        for (const event of frame.events) {
+          if (!recordEvent(node, event)) continue;
+          this.#checker.addEvent(event);
+          this.#trackEvent(node, event);
+          this.history.append(event);
+          this.#convergence.addEvent(event);
+          this.#changes.addEvent(event);
+          this.messages.addEvent(event, this.history.newest);
+        }
+        break;
+      case 'upto':
+        recordWatermark(node, frame, nowUs);
+        this.suspicions.recordSignOfLife(node.id, frame.trueUs);
+        this.activeFaults.handleWatermark(node.name, frame.trueUs);
+        break;
+      case 'down':
+        this.handleDisconnect(node, true, Number.POSITIVE_INFINITY);
+        this.activeFaults.begin({
+          verb: 'kill',
+          args: [node.name],
+          untilUs: nowUs + frame.forUs,
+          undo: { verb: 'restart', args: [node.name] },
+        });
+        break;
+      case 'failed':
+        this.handleDisconnect(node, true, Number.POSITIVE_INFINITY);
+        node.expectedUntilUs = 0;
+        node.failure = { summary: frame.summary, output: frame.output };
+        break;
+    }
+  }
+
+  /**
+   * Records that the console has no connection to a running node. `isGone` is `false` if the process may still exist.
+   * `absentUntilUs` is a time at which it certainly did not.
+   */
+  handleDisconnect(node: NodeRecord, isGone = true, absentUntilUs = node.absentUntilUs): void {
+    node.connected = false;
+    node.gone ||= isGone;
+    node.absentUntilUs = absentUntilUs;
+  }
+
+  /**
+   * Adds an event that the console creates itself to the history: a command for a node, or an observation about a node.
+   */
+  recordNote(
+    node: NodeRecord,
+    kind: Note,
+    fields: Readonly<Record<string, unknown>>,
+    atUs: number = this.#snapshot.atUs,
+  ): void {
+    const note = {
+      ...fields,
+      seq: 0,
+      node: node.id,
+      incarnation: node.incarnation ?? 0,
+      trueUs: atUs,
+      clockUs: null,
+      lamport: 0,
+      vector: {},
+      hybrid: { l: atUs, c: 0 },
+      kind,
+    };
+    this.history.append(note as ConsoleEvent);
+    if (kind === 'command.result' && fields.ok === true) this.#states.recordCommand(node, fields.verb);
+  }
+
+  /** Takes a recording's note that a node's silence begins or ends. */
+  replayNote(node: NodeRecord, note: HistoryEvent): void {
+    this.#checker.addEvent(note);
+    node.watermark = undefined;
+    this.#states.set(node, notedState(note) ?? node.state, note.trueUs);
+  }
+
+  /** Adds entries to the timeline of a simulated cluster. */
+  schedule(entries: readonly PlannedEntry[]): void {
+    this.#checker.schedule(entries);
+  }
+
+  /** Records that the console itself stalled for `gapUs` microseconds. */
+  handleStall(gapUs: number): void {
+    this.#checker.handleStall(gapUs);
+  }
+
+  /** Takes the next snapshot and checks the history up to its time. */
+  tick(nowUs: number): Snapshot {
+    const atUs = nextSnapshotTime(this.nodes, this.#snapshot.atUs, nowUs);
+    this.#states.update(this.nodes, atUs, nowUs);
+    const snapshot = takeSnapshot(this.nodes, atUs, this.runtime, []);
+    this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up, nowUs);
+    this.suspicions.classifyDue(snapshot.atUs);
+    if (snapshot.state.setup !== this.#snapshot.state.setup)
+      this.#running = runningOf(snapshot.state.setup) ?? this.#running;
+    const verdicts = this.#checker.verdicts();
+    for (const { rule, verdict, isViolated } of verdicts) {
+      const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule);
+      if (isViolated && (verdict !== before?.verdict || !before.isViolated))
+        this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
+    }
+    this.#election = this.#checker.electionSteps();
+    const next =
+      this.#electionStartUs > this.checkedUntilUs ? 'unchecked' : this.#election?.isOver === false ? 'running' : null;
+    const elections = { last: this.#checker.lastElection(this.nodes), next } as const;
+    const checkDelayUs = verdicts.length === 0 ? 0 : Math.max(0, Math.floor((atUs - this.checkedUntilUs) / 1e6) * 1e6);
+    const before = this.#snapshot;
+    this.#snapshot = {
+      ...snapshot,
+      state: {
+        ...snapshot.state,
+        verdicts,
+        elections,
+        checkDelayUs,
+        faults: this.activeFaults.at(nowUs),
+        ...this.#mutexState(snapshot),
+      },
+    };
+    this.recentCurves.addSnapshot(this.#snapshot);
+    this.setups.add(this.#snapshot.state.setup, this.#snapshot.atUs);
+    this.messages.tick(this.#snapshot.atUs);
+    this.#convergence.addSnapshot(this.#snapshot, this.#changes);
+    this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
+    this.#updateOverdue();
+    return this.#snapshot;
+  }
+
+  #updateOverdue(): void {
+    const members = this.nodes.filter(({ id, role }) => role === 'member' && this.#snapshot.up.has(id));
+    const newestUs = Math.max(...members.map(({ watermark = 0 }) => watermark));
+    const overdue = members.flatMap(({ id, watermark = 0 }) =>
+      newestUs - watermark > overdueUs ? [{ node: id, sinceUs: watermark }] : [],
+    );
+    if (JSON.stringify(overdue) !== JSON.stringify(this.#overdue)) this.#overdue = overdue;
+  }
+
+  #trackEvent(node: NodeRecord, event: HistoryEvent): void {
+    this.suspicions.recordSignOfLife(node.id, event.trueUs);
+    if (event.kind === 'election.started') this.#electionStartUs = Math.max(this.#electionStartUs, event.trueUs);
+    if (event.kind === 'node.switched') this.switches.observe(event);
+    if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
+  }
+
+  /** Returns the nodes in the critical section and the state of the ledger. */
+  #mutexState({ atUs }: Snapshot): Pick<StateView, 'mutex' | 'ledger'> {
+    const { mutex: algorithm } = this.running;
+    // A silent node has not left, as for the checkers.
+    const holders = this.nodes.flatMap(({ name, state, sections }) =>
+      (state === 'running' || isSilent(state)) && sectionStateAt(sections, atUs).state === 'held' ? [name] : [],
+    );
+    const entries = this.nodes.reduce((sum, { sections }) => sum + sectionStateAt(sections, atUs).entries, 0);
+    const ledger = this.nodes.find(({ role }) => role === 'ledger')?.ledger;
+    return {
+      mutex: algorithm === undefined ? null : { algorithm, holders, entries },
+      ledger: ledger === undefined ? null : { ...ledger, overlaps: this.#checker.overlaps },
+    };
+  }
+
+  /** Returns how often a violation has changed the invariant's verdict to `verdict`. */
+  violations(rule: string, verdict: VerdictName): number {
+    return this.#violations.get(`${rule} ${verdict}`) ?? 0;
+  }
+}
+
+const runningOf = (setup: SetupView | null): RunningAlgorithms | undefined =>
+  setup === null
+    ? undefined
+    : {
+        clock: setup.clock,
+        election: { algorithm: setup.election, mode: setup.mode },
+        mutex: setup.mutex ?? undefined,
+      };

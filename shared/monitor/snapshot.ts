@@ -1,0 +1,207 @@
+/**
+ * Computes a snapshot: the state of the whole cluster at one instant. It uses the nodes' clock segments, each of which
+ * describes a clock for a period in which its rate is constant.
+ *
+ * All values in a snapshot belong to the same instant of true time. Clocks that are read one after another cannot be
+ * compared, because their differences would mostly be the time between the readings.
+ *
+ * A node's watermark is the time up to which it has sent all its events. The snapshot's instant is the smallest
+ * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
+ */
+
+import type { NodeId } from '../core/protocol.ts';
+import { later, type TrueTime } from '../core/time.ts';
+import { clockAt, slewAt } from '../runtime/oracle.ts';
+import { shownStatusOf } from '../runtime/sentences/sync-status.ts';
+import { newestLeaderOf } from './frames/leaders.ts';
+import type {
+  BuildView,
+  ClockView,
+  HostView,
+  MutexView,
+  NodeView,
+  RuntimeName,
+  SetupView,
+  StateView,
+  VerdictView,
+} from './frames/live-frames.ts';
+import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './node-record.ts';
+import { sectionStateAt } from './sections.ts';
+
+/** Groups the nodes by host, with each host's error bound on true time. */
+function hostsOf(nodes: readonly NodeRecord[]): readonly HostView[] {
+  const hosts = Map.groupBy(
+    nodes.filter(({ bootId }) => bootId !== undefined),
+    ({ bootId }) => bootId,
+  );
+  return [...hosts.values()].map((hostNodes) => ({
+    nodes: hostNodes.map(({ name }) => name),
+    source: hostNodes.find(({ host }) => host !== undefined)?.host?.source ?? 'unknown',
+    estimatedUs: maxError(hostNodes.map(({ host }) => host?.estimatedUs ?? null)),
+    maximumUs: maxError(hostNodes.map(({ host }) => host?.maximumUs ?? null)),
+  }));
+}
+
+const maxError = (errors: readonly (number | null)[]): number | null =>
+  errors.includes(null) ? null : Math.max(...errors.map((error) => error ?? 0));
+
+/** Groups the running nodes by build. More than one build means that the cluster is being upgraded. */
+function buildsOf(nodes: readonly NodeRecord[], up: ReadonlySet<number>): readonly BuildView[] {
+  const reported = nodes.flatMap(({ id, name, build }) =>
+    build !== undefined && up.has(id) ? [{ name, ...build }] : [],
+  );
+  const builds = Map.groupBy(reported, ({ version, wire }) => `${version} ${wire}`);
+  return [...builds.values()]
+    .flatMap((group) =>
+      group.slice(0, 1).map(({ version, wire }) => ({ version, wire, nodes: group.map(({ name }) => name) })),
+    )
+    .toSorted((a, b) => a.wire - b.wire);
+}
+
+export interface Snapshot {
+  readonly atUs: TrueTime;
+  /** The nodes that were up at that instant. */
+  readonly up: ReadonlySet<NodeId>;
+  readonly state: StateView;
+}
+
+/**
+ * Returns the time of the next snapshot: not before the last one, and not after the watermark of any node that is up.
+ */
+export function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
+  const watermarks = nodes.flatMap((node) =>
+    isUp(node, last, nowUs) && node.watermark !== undefined ? [node.watermark] : [],
+  );
+  return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
+}
+
+export function takeSnapshot(
+  nodes: readonly NodeRecord[],
+  atUs: TrueTime,
+  runtime: RuntimeName,
+  verdicts: readonly VerdictView[],
+): Snapshot {
+  const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
+  const setup = newestSetup(nodes, up);
+  const views = withCatchingUp(
+    nodes.map((node) => toNodeView(node, nodes, up, atUs)),
+    setup,
+  );
+  const followed = newestLeaderOf({ nodes: views });
+  const state: StateView = {
+    world: runtime,
+    leader: followed?.leader ?? null,
+    term: followed?.term ?? null,
+    truth: trueTimeScopeOf(nodes),
+    hosts: hostsOf(nodes),
+    builds: buildsOf(nodes, up),
+    nodes: views,
+    spreadUs: spread(views),
+    setup,
+    verdicts,
+    messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
+    elections: { last: null, next: null },
+    checkDelayUs: 0,
+    mutex: null,
+    ledger: null,
+    faults: [],
+  };
+  return { atUs, up, state };
+}
+
+/** Whether all nodes share one source of true time, or run on several machines. */
+export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'several-hosts' =>
+  new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
+
+/** A node that knows that its clock is far off is `catching-up`, even if its error bound is small. */
+const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): readonly NodeView[] =>
+  nodes.map((node) =>
+    shownStatusOf(node, { nodes, setup }) === 'catching-up'
+      ? { ...node, clock: { ...node.clock, status: 'catching-up' } }
+      : node,
+  );
+
+function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
+  const { id, name, role, state, stateSinceUs, failure } = node;
+  const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
+  if (segment === undefined)
+    return {
+      id,
+      name,
+      role,
+      state,
+      stateSinceUs,
+      up: up.has(id),
+      leader: null,
+      term: null,
+      incarnation: null,
+      clock: unknownClock,
+      mutex: null,
+      ...(failure && { failure }),
+    };
+  const leader = nodes.find((n) => n.id === segment.leader);
+  const reference = leader === undefined || !up.has(leader.id) ? undefined : clockSegmentAt(leader, at);
+  const reading = clockAt(segment, reference, at);
+  const clock: ClockView = {
+    ...reading,
+    status: segment.status,
+    // The status event may come just before or after this instant, so use its reason only if its status equals the
+    // segment's status.
+    why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,
+    driftPpm: segment.driftPpm,
+    slewing: segment.slewing,
+    clockUs: later(at, reading.errorUs),
+    ...(segment.slewing && { slew: slewAt(segment, at) }),
+    ...node.clock,
+  };
+  return {
+    id,
+    name,
+    role,
+    state,
+    stateSinceUs,
+    up: true,
+    leader: leader?.name ?? null,
+    term: segment.term,
+    incarnation: node.incarnation ?? null,
+    clock,
+    mutex: role === 'member' ? toMutexView(node, nodes, at) : null,
+  };
+}
+
+function toMutexView({ sections, awaits }: NodeRecord, nodes: readonly NodeRecord[], at: TrueTime): MutexView {
+  const section = sectionStateAt(sections, at);
+  // `awaits` is updated only with each watermark, so it can be older than `section.state`.
+  const waitingFor =
+    section.state === 'wanted' ? nodes.flatMap(({ id, name }) => (awaits.includes(id) ? [name] : [])) : [];
+  return { ...section, waitingFor };
+}
+
+/** The clock of a node that is down or has not reported yet. */
+export const unknownClock: ClockView = {
+  errorUs: null,
+  offsetUs: null,
+  trueOffsetUs: null,
+  boundUs: null,
+  status: 'unknown',
+  why: null,
+  driftPpm: null,
+  slewing: false,
+  clockUs: null,
+};
+
+/**
+ * Returns the newest setup (choice of algorithms) among the running nodes. A node that missed a change of algorithms
+ * learns of it from the other nodes.
+ */
+const newestSetup = (nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>): SetupView | null =>
+  nodes
+    .flatMap((node) => (up.has(node.id) && node.setup !== undefined ? [node.setup] : []))
+    .toSorted((a, b) => b.number - a.number)[0] ?? null;
+
+function spread(views: readonly NodeView[]): number | null {
+  const errors = views.flatMap(({ role, clock }) =>
+    role === 'member' && clock.errorUs !== null ? [clock.errorUs] : [],
+  );
+  return errors.length < 2 ? null : Math.max(...errors) - Math.min(...errors);
+}

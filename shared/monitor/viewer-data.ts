@@ -1,0 +1,33 @@
+/** Selects the parts of the monitor's state and history that are sent to the web UI. */
+import { isMessageEvent } from '../runtime/history.ts';
+import type { Highlights } from './frames/highlights.ts';
+import type { ConsoleEvent, StateView, TickView, TotalsView } from './frames/live-frames.ts';
+
+/**
+ * Splits a state into the part that is sent with every tick (a regular update of the web UI) and the part that is sent
+ * only when it changes.
+ */
+export function splitState(state: StateView): { readonly moment: TickView; readonly totals: TotalsView } {
+  const { leader, term, nodes, spreadUs, mutex, ledger, ...totals } = state;
+  return { moment: { leader, term, nodes, spreadUs, mutex, ledger }, totals };
+}
+
+/** Returns the parts that are not those which were last sent, or `undefined` if there are none. */
+export function changedHighlights(now: Highlights, sent: Partial<Highlights>): Partial<Highlights> | undefined {
+  const changed = Object.entries(now).filter(([part, value]) => value !== sent[part as keyof Highlights]);
+  return changed.length === 0 ? undefined : Object.fromEntries(changed);
+}
+
+/**
+ * Most events describe a clock's rate (`clock.line`), an individual message or a normal ledger write. They are not
+ * sent, because the ticks and totals already summarise them.
+ */
+const isShown = (event: ConsoleEvent): boolean =>
+  event.kind === 'ledger.accepted' ? event.stale : event.kind !== 'clock.line' && !isMessageEvent(event.kind);
+
+/**
+ * Returns the events to show, without their vector and hybrid clocks. These clocks are large, and the web UI retains
+ * thousands of events.
+ */
+export const eventsForViewers = (events: readonly ConsoleEvent[]): readonly ConsoleEvent[] =>
+  events.filter(isShown).map(({ vector, hybrid, ...event }) => event);
