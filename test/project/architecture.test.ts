@@ -77,6 +77,8 @@ describe('the architecture checks', () => {
     ['shared/runtime', 'shared/checkers/verdict.ts'],
     ['shared/checkers', 'shared/simulation/replay/replay.ts'],
     ['shared/simulation', 'shared/teaching/exercises/ntp.ts'],
+    ['shared/simulation', 'shared/monitor/monitor.ts'],
+    ['shared/monitor', 'services/console/collector.ts'],
     ['shared/simulation', 'node:fs'],
     ['shared/runtime', 'ws'],
     ['shared/checkers', 'services/common/config/node-config.ts'],
@@ -86,6 +88,7 @@ describe('the architecture checks', () => {
     ['services/lab', 'services/node/node.ts'],
     ['services/web/views', 'node:os'],
     ['services/web/views', 'services/console/collector.ts'],
+    ['services/web/data', 'services/console/protocol/viewer-frames.ts'],
     ['services/web/components', 'services/web/shell/app.tsx'],
   ])('refuse that %s imports %s', (folder, target) => {
     const from = target.includes('/') ? `./${posix.relative(folder, target)}` : target;
@@ -94,7 +97,7 @@ describe('the architecture checks', () => {
       `export * from '${from}';`,
       `const a = await import('${from}');`,
     ];
-    if (folder.startsWith('shared/')) forms.push(`import type { A } from '${from}';`);
+    if (folder.startsWith('shared/') || target.startsWith('services/')) forms.push(`import type { A } from '${from}';`);
     for (const source of forms)
       expect(violations({ [`${folder}/a.ts`]: source })).toEqual([
         `${folder}/a.ts: ${folder}/ may not import ${target}`,

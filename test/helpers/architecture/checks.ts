@@ -8,7 +8,7 @@ interface Module {
   readonly imports: readonly string[];
   /** Packages that it may import; `undefined`: none. */
   readonly packages?: readonly string[] | 'any';
-  /** Allows `import type` from anywhere, because types are erased before the code runs. */
+  /** Allows `import type` from anywhere in `shared/`, because types are erased before the code runs. */
   readonly mayImportAnyType?: boolean;
 }
 export type Architecture = Readonly<Record<string, Module>>;
@@ -52,7 +52,7 @@ function mayImport(
     if (module.packages === 'any') return true;
     return module.packages?.some((known) => target === known || target.startsWith(`${known}/`)) ?? false;
   }
-  if (module.mayImportAnyType && typeOnly) return true;
+  if (module.mayImportAnyType && typeOnly && target.startsWith('shared/')) return true;
   const other = moduleOf(architecture, target);
   return other !== undefined && (other === name || module.imports.includes(other));
 }
