@@ -15,23 +15,23 @@ export class History {
   readonly #lines = new LineBuffer(maxRetainedCharacters);
   readonly #summary = new HistorySummary();
   #segment: HistoryEvent | undefined;
-  #listener: (event: HistoryEvent) => void = () => undefined;
+  readonly #listeners: ((event: HistoryEvent) => void)[] = [];
 
   /** The number of the newest event; 0 before the first. */
   get last(): number {
     return this.#lines.last;
   }
 
-  /** Sets the listener that is called after each new event. */
+  /** Adds a listener that is called after each new event. */
   onEvent(listener: (event: HistoryEvent) => void): void {
-    this.#listener = listener;
+    this.#listeners.push(listener);
   }
 
   record(event: HistoryEvent): void {
     this.#lines.push(JSON.stringify(event));
     this.#summary.observe(event);
     if (event.kind === 'clock.line') this.#segment = event;
-    this.#listener(event);
+    for (const listener of this.#listeners) listener(event);
   }
 
   /**

@@ -1,0 +1,47 @@
+/** The warnings of a node that come from no event of its history. */
+import {
+  abandonedMembers,
+  detectorDefaults,
+  detectorTimeout,
+  isWaitingForMembers,
+} from '../../../shared/runtime/node/node.ts';
+import { createLogThrottle, formatForLog, routineLevel, sanitise } from '../../common/log.ts';
+import type { HandshakeFailure } from '../../common/net/handshake.ts';
+import type { Ticker } from '../../common/ticker.ts';
+import type { NodeContext } from '../context.ts';
+
+/** Warns once, when the wait for the other members has ended. */
+export function warnOfMissingMembers({ log, nameOf, runtime }: NodeContext, ticker: Ticker): void {
+  let isOver = false;
+  ticker.onTick(() => {
+    if (isOver || isWaitingForMembers(runtime().state)) return;
+    isOver = true;
+    const missing = abandonedMembers(runtime().state).map(nameOf);
+    const pronoun = missing.length === 1 ? 'it' : 'them';
+    if (missing.length > 0)
+      log.warn({ missing }, `waited for ${missing.join(', ')} to start; the cluster goes on without ${pronoun}`);
+  });
+}
+
+export function reportStall({ config, log, metrics, runtime }: NodeContext, forUs: number): void {
+  // Peers tolerate a shorter stall, and any stall while the members wait for each other.
+  const isNoticed =
+    forUs > detectorTimeout(config.node.election?.detector ?? detectorDefaults) &&
+    !isWaitingForMembers(runtime().state);
+  const text = `was paused or too busy to run for ${formatForLog(config.logFormat, forUs)}`;
+  log[isNoticed ? 'warn' : routineLevel(config.logFormat, 'warn')]({ forUs }, text);
+  metrics.meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
+}
+
+export function createHandshakeReporter({
+  log,
+  metrics,
+}: NodeContext): (peerName: string, reason: HandshakeFailure, detail: string) => void {
+  const throttle = createLogThrottle();
+  return (peerName, reason, detail) => {
+    throttle(`${peerName} ${reason}`, (repeats) =>
+      log.warn({ reason, ...repeats }, `the handshake with ${peerName} failed: ${sanitise(detail)}`),
+    );
+    metrics.meters.add({ metric: 'lockstep_peer_auth_failures_total', labels: { reason }, value: 1 });
+  };
+}

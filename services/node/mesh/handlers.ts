@@ -1,0 +1,58 @@
+/** Passes what happens on a node's connections to its runtime, its log and its metrics. */
+import type { FirstSamples } from '../../common/first-samples.ts';
+import { createLogThrottle, routineLevel, sanitise } from '../../common/log.ts';
+import type { NodeContext } from '../context.ts';
+import { createHandshakeReporter } from '../log/warnings.ts';
+import type { TransportHandlers } from './transport.ts';
+
+export function createTransportHandlers(
+  node: NodeContext,
+  firstSamples: FirstSamples,
+  onSuperseded: (reason: string) => void,
+): TransportHandlers {
+  const { config, log, metrics, runtime } = node;
+  const { meters } = metrics;
+  const connectionLevel = routineLevel(config.logFormat, 'info');
+  const throttle = createLogThrottle();
+  const reportHandshakeFailure = createHandshakeReporter(node);
+  return {
+    onFrame(from, frame, arrived) {
+      if (frame.type !== 'line') return runtime().receive(from, frame, arrived);
+      firstSamples.observePeer(from, frame.line);
+      runtime().setPeerSegment(from, frame.line);
+    },
+    onConnected(peer, isReconnect) {
+      log[connectionLevel]({ peer: peer.name }, `connected to ${peer.name}`);
+      if (isReconnect) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
+      runtime().handleConnected(peer.id);
+    },
+    onDisconnected(peer, reason) {
+      log[connectionLevel]({ peer: peer.name }, `lost the connection to ${peer.name}: ${sanitise(reason)}`);
+      metrics.onDisconnected(peer);
+      runtime().handleDisconnected(peer.id);
+    },
+    onUnreachable: (peer) => runtime().handleUnreachable(peer.id),
+    onRejected(peer, reason, detail) {
+      // A peer with a newer version may send many message kinds that this node does not know, so these are not logged
+      // as warnings.
+      const level = reason === 'unknown_kind' ? 'debug' : 'warn';
+      throttle(`${peer.name} ${reason}`, (repeats) =>
+        log[level](
+          { peer: peer.name, reason, ...repeats },
+          `rejected a message from ${peer.name}: ${sanitise(detail)}`,
+        ),
+      );
+      meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
+    },
+    onIgnoredFields: (fields) =>
+      meters.add({ metric: 'lockstep_frame_fields_ignored_total', labels: {}, value: fields }),
+    onHandshakeFailed: (peer, reason, detail) =>
+      reportHandshakeFailure(peer?.name ?? 'an unknown peer', reason, detail),
+    onSuperseded(peer) {
+      const label = `${config.self.id} (${config.self.name})`;
+      onSuperseded(
+        `another process with the id ${label} started later and is connected to ${peer.name}: give each node a unique NODE_ID`,
+      );
+    },
+  };
+}
