@@ -8,7 +8,7 @@
  */
 
 import type { NodeId, Term } from '../../../core/protocol.ts';
-import { encodeReason } from '../../../core/reasons.ts';
+import { encodeReason, type Reason } from '../../../core/reasons.ts';
 import type { Duration } from '../../../core/time.ts';
 import { isStale } from '../../failure-detector/leadership.ts';
 import type { View } from '../algorithm.ts';
@@ -28,13 +28,45 @@ export interface State {
   readonly gathering: { readonly since: Term | undefined } | undefined;
 }
 
-/** Called when the list has returned: its highest node becomes leader. */
+/** Step 1. The initiator sends ELECTION to its successor, with a list that has only its own id. */
+function startList({ attempt: last }: State, view: View, reason: Reason, lap: Duration): RingMove<Ring> {
+  const { self, incarnation } = view.member;
+  const [attempt, number] = [last + 1, view.highest + 1];
+  const list: Message = {
+    kind: 'ring.election',
+    initiator: self,
+    attempt,
+    number,
+    list: [self],
+    incarnations: [incarnation],
+    hops: 0,
+  };
+  const started = { emit: { kind: 'election.started', number, why: encodeReason(reason) } } as const;
+  return [
+    { attempt, gathering: { since: view.term } },
+    started,
+    { setTimer: 'ring.lap', after: lap },
+    { forward: list },
+  ];
+}
+
+/** Step 2. Each other node appends its id, and passes ELECTION on. `on-ring.ts` skips a successor that does not answer. */
+function joinList(s: State, message: RingElectionMessage, view: View): RingMove<Ring> {
+  const { self, incarnation } = view.member;
+  const { list, incarnations } = message;
+  if (list.includes(self)) return [s, { forward: message }];
+  const number = Math.max(message.number, view.highest + 1);
+  return [s, { forward: { ...message, number, list: [...list, self], incarnations: [...incarnations, incarnation] } }];
+}
+
+/** Step 3. When its list returns, the initiator takes the highest id as leader, and sends COORDINATOR around. */
 function electHighest(
   s: State,
   { list, incarnations, attempt, number }: RingElectionMessage,
   view: View,
 ): RingMove<Ring> {
   const { self, incarnation } = view.member;
+  if (s.gathering === undefined || attempt !== s.attempt || incarnations[0] !== incarnation) return [s];
   const node = Math.max(...list) as NodeId;
   const leaderIncarnation = incarnations[list.indexOf(node)];
   if (leaderIncarnation === undefined) return [s];
@@ -46,60 +78,33 @@ function electHighest(
   return [{ ...s, gathering: undefined }, { clearTimer: 'ring.lap' }, { elects: term }, { forward: outcome }];
 }
 
+/** Step 4. Each other node follows that leader, and passes COORDINATOR on. The initiator removes it from the ring. */
+function handleCoordinator(s: State, message: Exclude<Message, RingElectionMessage>, view: View): RingMove<Ring> {
+  if (message.initiator === view.member.self) return [s];
+  return [s, { claims: message.term, by: message.kind }, { forward: message }];
+}
+
+/** Step 5. If its list does not return in time, the initiator starts again at step 1. */
+function handleTimeout({ attempt, gathering }: State, timer: Ring['timer'], { term, leader }: View): RingMove<Ring> {
+  // No leader was elected while the list was travelling, or the elected leader has been lost again.
+  const isUnsettled = gathering !== undefined && (gathering.since === term || leader === undefined);
+  return [
+    { attempt, gathering: undefined },
+    { clearTimer: timer },
+    ...(isUnsettled ? [{ startAgain: { kind: 'ring-timeout' } } as const] : []),
+  ];
+}
+
 /** `lapWithin` returns how long an initiator waits for its list, given the number of members. */
 export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ring> => ({
   initial: { attempt: 0, gathering: undefined },
   isBusy: ({ gathering }) => gathering !== undefined,
-
-  startElection({ attempt: last }, view, reason) {
-    const { self, incarnation, members } = view.member;
-    const [attempt, number] = [last + 1, view.highest + 1];
-    const list: Message = {
-      kind: 'ring.election',
-      initiator: self,
-      attempt,
-      number,
-      list: [self],
-      incarnations: [incarnation],
-      hops: 0,
-    };
-    const started = { emit: { kind: 'election.started', number, why: encodeReason(reason) } } as const;
-    return [
-      { attempt, gathering: { since: view.term } },
-      started,
-      { setTimer: 'ring.lap', after: lapWithin(members.length) },
-      { forward: list },
-    ];
-  },
-
+  startElection: (s, view, reason) => startList(s, view, reason, lapWithin(view.member.members.length)),
   receive(s, _from, message, view) {
-    const { self, incarnation } = view.member;
-    const isOwn = message.initiator === self;
-    if (message.kind === 'ring.coordinator')
-      return isOwn ? [s] : [s, { claims: message.term, by: message.kind }, { forward: message }];
-    const { attempt, list, incarnations } = message;
-    if (isOwn)
-      return s.gathering !== undefined && attempt === s.attempt && incarnations[0] === incarnation
-        ? electHighest(s, message, view)
-        : [s];
-    if (list.includes(self)) return [s, { forward: message }];
-    const number = Math.max(message.number, view.highest + 1);
-    return [
-      s,
-      { forward: { ...message, number, list: [...list, self], incarnations: [...incarnations, incarnation] } },
-    ];
+    if (message.kind === 'ring.coordinator') return handleCoordinator(s, message, view);
+    return message.initiator === view.member.self ? electHighest(s, message, view) : joinList(s, message, view);
   },
-
-  expire({ attempt, gathering }, timer, { term, leader }) {
-    // No leader was elected while the list was travelling, or the elected leader has been lost again.
-    const isUnsettled = gathering !== undefined && (gathering.since === term || leader === undefined);
-    return [
-      { attempt, gathering: undefined },
-      { clearTimer: timer },
-      ...(isUnsettled ? [{ startAgain: { kind: 'ring-timeout' } } as const] : []),
-    ];
-  },
-
+  expire: handleTimeout,
   // An initiator still waits for its own list, because every initiator announces the result.
   endElection: (s) => [s],
 });
