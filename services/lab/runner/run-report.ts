@@ -72,7 +72,7 @@ export class RunReport {
     result: CheckResult,
     declinedSwitches: readonly DeclinedSwitch[] = this.#refusedSwitches,
   ): Iterable<string> {
-    const run = this.#hasExpectations ? given : { ...given, scenario: { ...given.scenario, lessons: {} } };
+    const run = this.#hasExpectations ? given : { ...given, scenario: { ...given.scenario, expectedVerdicts: {} } };
     if (this.#transcript === undefined) {
       // A slew continues after the last event, and the verdicts describe the end of the span.
       const clocks = this.#checker.clocks(run, Math.max(this.#lastUs ?? 0, endOf(run)) as TrueTime);

@@ -21,12 +21,12 @@ const partNames: Readonly<Record<ProgramPart, string>> = {
 };
 
 /**
- * The expectations, lessons and lab sheet text of a scenario describe its original algorithm, so they are removed when
+ * The expectations and lab sheet text of a scenario describe its original algorithm, so they are removed when
  * that is replaced.
  */
 function replaceAlgorithm(scenario: Scenario, workload: ProgramPart): Scenario {
   if (workloadsOf(scenario).includes(workload)) return scenario;
-  const { lessons: _, labSheet: __, ...rest } = scenario;
+  const { expectedVerdicts: _, labSheet: __, ...rest } = scenario;
   const part = workload === 'clock' ? 'program' : { ...scenario[workload], algorithm: 'program' };
   return { ...rest, expectations: [], [workload]: part };
 }

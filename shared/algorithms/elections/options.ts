@@ -11,7 +11,7 @@ export interface ElectionOptions {
    * with majority votes), no node leads without votes, even at the start.
    */
   readonly begins: 'by-itself' | 'when-told';
-  /** Whether a member that starts waits for the others (`shared/runtime/node/waits.ts`). Only with `by-itself`. */
+  /** Whether a member that starts waits for the others (`shared/runtime/node/startup-waits.ts`). Only with `by-itself`. */
   readonly waitsForMembers?: boolean;
   readonly detector: DetectorConfig;
   /** How long a node listens for a leader after a start or a pause, before it starts an election. */

@@ -113,7 +113,7 @@ const maxMissed = 12;
 export const maxDetectorTimeout = (config: DetectorConfig): Duration =>
   longest((maxMissed * config.every) as Duration, detectorTimeout(config));
 
-/** How long members wait for each other when the whole cluster starts (`shared/runtime/node/waits.ts`). */
+/** How long members wait for each other when the whole cluster starts (`shared/runtime/node/startup-waits.ts`). */
 export const maxStartupWait = milliseconds(15_000);
 export const startupWaitOf = (config: DetectorConfig): Duration => longest(maxStartupWait, maxDetectorTimeout(config));
 

@@ -29,8 +29,8 @@ import { handlingTime, lagLimits, promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { dataOf, type Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
+import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';
 import { checkReturningServers } from './returning-server.ts';
-import { recordUnexplained, type Waits } from './waits.ts';
 
 interface Position {
   readonly segment: SegmentEvent;
@@ -43,7 +43,7 @@ export function convergenceCheckers(
   segments: SegmentsByNode,
   hosts: Hosts,
   observer: Observer,
-  waits: Waits,
+  waits: CorrectionWaits,
   gamma: Duration,
 ): readonly InvariantChecker[] {
   const { cluster } = observer;
@@ -175,7 +175,7 @@ export function convergenceCheckers(
       .verdicts(
         at,
         corrections,
-        outlook ?? clause`the clocks are now up to ${amount(agreement.spreadUs)} apart`,
+        outlook ?? clause`the clocks are now up to ${amount(agreement.overallSpreadUs)} apart`,
         findAll(at),
       )
       .filter(({ isViolated }) => isViolated || corrections > 0)

@@ -13,14 +13,14 @@ import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { onCorrection } from './bound.ts';
-import { recordUnexplained, type Waits } from './waits.ts';
+import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';
 
 export interface ProgressVerdict extends Verdict {
   /** How often followers were corrected. A run without any correction has not tested the algorithm. */
   readonly corrections: number;
 }
 
-export function progressChecker(observer: Observer, waits: Waits): InvariantChecker {
+export function progressChecker(observer: Observer, waits: CorrectionWaits): InvariantChecker {
   // A fault puts this invariant at no risk while the corrections still come in time.
   const findings = observer.createFindings('clock.progress', []);
   let corrections = 0;

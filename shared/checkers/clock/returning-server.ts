@@ -16,7 +16,7 @@ import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { SegmentEvent, SegmentsByNode } from './bound.ts';
-import type { Waits } from './waits.ts';
+import type { CorrectionWaits } from './correction-waits.ts';
 
 interface Return {
   readonly elected: EventOf<'election.elected'>;
@@ -32,7 +32,7 @@ export function checkReturningServers(
   segments: SegmentsByNode,
   hosts: Hosts,
   { cluster, brokenAssumptions, limits }: Observer,
-  waits: Waits,
+  waits: CorrectionWaits,
   findings: Findings,
   gamma: Duration,
 ): EventHandlers {

@@ -18,9 +18,9 @@ import { andThen, emitEvent, ignoreInput, joinSteps, type Message, type NodeStep
 import { partsOf } from './parts.ts';
 import { isCommand, isOfElection, partOf, timersOf } from './routing.ts';
 import { isSameClock, isSameLock, type Setup, settingsOf } from './setup.ts';
+import { advanceWait, beginWait, defersClaim, holdsTimer, retryHeldTimerAfter } from './startup-waits.ts';
 import { type MemberNode, type SwitchableMember, switchable } from './switch.ts';
 import type { MemberState, Node, NodeConfig, ProgramParts, Wait } from './types.ts';
-import { advanceWait, beginWait, defersClaim, holdsTimer, retryHeldTimerAfter } from './waits.ts';
 
 type MemberStep = NodeStep<MemberState>;
 

@@ -22,9 +22,9 @@ export {
 } from '../../algorithms/failure-detector/heartbeat.ts';
 export type { Choice, ClockAlgorithmName, SetupVersion } from './setup.ts';
 export { compareSetupVersions, settingsOf } from './setup.ts';
+export { abandonedMembers, awaitsLedger, isAbsent, isWaitingForMembers } from './startup-waits.ts';
 export { noLeaderToSwitch } from './switch-arguments.ts';
 export type { MemberState, Node, NodeConfig, Role, State } from './types.ts';
-export { abandonedMembers, awaitsLedger, isAbsent, isWaitingForMembers } from './waits.ts';
 
 export function node(config: NodeConfig, program: ProgramParts = {}): Protocol<Node> {
   switch (config.role) {

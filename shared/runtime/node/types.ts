@@ -74,7 +74,7 @@ export interface MemberState {
   readonly wait: Wait | undefined;
 }
 
-/** What a member waits for after its start (`shared/runtime/node/waits.ts`). */
+/** What a member waits for after its start (`shared/runtime/node/startup-waits.ts`). */
 export type Wait = StartWait | ReturnWait;
 
 /** The whole cluster starts, as far as this member knows. */

@@ -11,7 +11,7 @@ import { type Duration, later } from '../../core/time.ts';
 import { type Delay, formatDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from '../../runtime/node/node.ts';
-import { lessonsFor } from '../scenario/expected-verdicts.ts';
+import { acceptedVerdictsOf } from '../scenario/expected-verdicts.ts';
 import { type CheckResult, configOf, type Run, type Scenario, withoutParts } from '../scenario/scenario.ts';
 import { formatTimelineLine } from '../scenario/text.ts';
 
@@ -155,7 +155,7 @@ export function scenarioRunRecord(
       jitterUs: jitter,
       links: links.map(formatTimelineLine),
       timeline: timeline.map(formatTimelineLine),
-      verdicts: lessonsFor(scenario, verdicts),
+      verdicts: acceptedVerdictsOf(scenario, verdicts),
       expectations: withoutParts(expectations),
     },
   };

@@ -126,7 +126,7 @@ function recordedScenario({ config, scenario, release }: RunRecord): Scenario {
       title: scenario.title,
       seed: scenario.seed,
       ...recordedFaults(scenario, nodes),
-      lessons: scenario.verdicts,
+      expectedVerdicts: scenario.verdicts,
       ...(/^0\.[0-6]\./.test(release) && { mayCountCopies: true }),
       ...(/^0\.[0-5]\./.test(release) && { hasJointElectionCount: true }),
       ...(release.startsWith('0.1.') && { isVersion1: true }),

@@ -11,7 +11,7 @@ import { formatTerm } from '../../core/protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { type CheckResult, endOf, type Run } from '../scenario/scenario.ts';
-import { Waits } from './waits.ts';
+import { LockWaits } from './lock-waits.ts';
 
 export interface Figures {
   /** The number of delivered messages, by kind. */
@@ -45,7 +45,7 @@ export class FiguresFold {
   readonly #terms = new Set<string>();
   readonly #cluster = new Cluster();
   readonly #copies = new Copies();
-  readonly #waits = new Waits();
+  readonly #waits = new LockWaits();
   readonly #counts = { delivered: 0, lost: 0, entries: 0 };
   #waited: Totals = noDurations;
   #leaderless: Totals = noDurations;

@@ -67,7 +67,7 @@ function formatFindings(
 
 /** Everything that the scenario expects, including the verdicts that it names. */
 export function listExpectations(
-  { lessons = {} }: Scenario,
+  { expectedVerdicts = {} }: Scenario,
   { verdicts, expectations, unexpected }: CheckResult,
 ): readonly { readonly met: boolean; readonly text: string; readonly parts?: readonly Part[] | undefined }[] {
   return [
@@ -77,7 +77,7 @@ export function listExpectations(
       parts,
     })),
     ...verdicts
-      .filter(({ rule, verdict }) => lessons[rule] === verdict)
+      .filter(({ rule, verdict }) => expectedVerdicts[rule] === verdict)
       .map(({ rule, verdict }) => ({ met: true, text: `the verdict on ${rule} is ${verdict}` })),
     ...unexpected.map((text) => ({ met: false, text })),
   ];

@@ -2,10 +2,10 @@
 import type { ProgressVerdict } from '../../checkers/clock/progress.ts';
 import type { Verdict, VerdictKind } from '../../checkers/verdict.ts';
 
-export interface Lessons {
+export interface VerdictExpectations {
   readonly timeline?: readonly { readonly verb: string }[];
-  /** The lessons of the scenario: for each invariant, the verdict that it expects instead of `holds`. */
-  readonly lessons?: Readonly<Record<string, VerdictKind>>;
+  /** For each invariant, the verdict that the scenario expects instead of `holds`. */
+  readonly expectedVerdicts?: Readonly<Record<string, VerdictKind>>;
   /**
    * Set if the scenario comes from a file of format version 1, or from a history of the release that wrote such files.
    */
@@ -26,7 +26,7 @@ export interface Lessons {
 const changedInvariants: readonly string[] = ['berkeley.average', 'clock.convergence', 'switch.agreement'];
 
 /** Whether a verdict comes from a check that is newer than the history. It is then shown, but fails nothing. */
-export const isNewerCheck = ({ hasOlderChecks }: Lessons, { rule }: Verdict): boolean =>
+export const isNewerCheck = ({ hasOlderChecks }: VerdictExpectations, { rule }: Verdict): boolean =>
   hasOlderChecks === true && changedInvariants.includes(rule);
 
 /** The invariants that a file of version 1 could name. This list never changes. */
@@ -59,14 +59,17 @@ const invariantsOfVersion1: readonly string[] = [
 ];
 
 /**
- * The scenario's lessons, and the verdicts that pass in their place. The author of a version 1 file could not expect the
+ * The expected verdicts, and those that pass in their place. The author of a version 1 file could not expect the
  * violation of a later invariant, so that counts as expected too.
  */
-export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Readonly<Record<string, VerdictKind>> {
-  const { lessons = {}, isVersion1, isBeforeVersion3 } = scenario;
+export function acceptedVerdictsOf(
+  scenario: VerdictExpectations,
+  verdicts: readonly Verdict[],
+): Readonly<Record<string, VerdictKind>> {
+  const { expectedVerdicts = {}, isVersion1, isBeforeVersion3 } = scenario;
   const isAccepted = (found: Verdict): boolean => {
     const { rule, verdict, isViolated, evidence } = found;
-    const expected = lessons[rule];
+    const expected = expectedVerdicts[rule];
     if (isNewerCheck(scenario, found) && (isViolated || expected !== undefined)) return true;
     // Earlier releases counted the refusal of the last node to enter as a violation of fencing, and files expect that.
     if (rule === 'mutex.fencing' && expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
@@ -100,11 +103,14 @@ export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Rea
     if (isVersion1 && expected === undefined && !invariantsOfVersion1.includes(rule)) return true;
     return isProgress(found) && isDelayAccepted(found, expected, verdicts);
   };
-  return { ...lessons, ...Object.fromEntries(verdicts.filter(isAccepted).map(({ rule, verdict }) => [rule, verdict])) };
+  return {
+    ...expectedVerdicts,
+    ...Object.fromEntries(verdicts.filter(isAccepted).map(({ rule, verdict }) => [rule, verdict])),
+  };
 }
 
 /** Whether the release of the scenario would have counted duplicated messages against this invariant. */
-const countedCopies = ({ mayCountCopies, timeline = [] }: Lessons, { rule, cause }: Verdict): boolean =>
+const countedCopies = ({ mayCountCopies, timeline = [] }: VerdictExpectations, { rule, cause }: Verdict): boolean =>
   mayCountCopies === true &&
   (rule === 'election.counts' || rule === 'mutex.counts') &&
   (cause?.assumption === 'no-duplication' || timeline.some(({ verb }) => verb === 'duplicate'));

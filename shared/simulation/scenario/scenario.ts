@@ -33,7 +33,7 @@ import {
   type Tuning,
   tuneForDelays,
 } from '../../runtime/tuning.ts';
-import { type Lessons, lessonsFor } from './expected-verdicts.ts';
+import { acceptedVerdictsOf, type VerdictExpectations } from './expected-verdicts.ts';
 
 export interface ScenarioNode {
   readonly id: NodeId;
@@ -97,7 +97,7 @@ export const isLateStart = (
 export const isClusterRequest = <A extends Action>(action: A): action is Extract<A, ClusterRequest> =>
   ['elect', 'enter', 'commit', 'switch', 'scramble', ...logicalVerbs].includes(action.verb);
 
-export interface Scenario extends Lessons {
+export interface Scenario extends VerdictExpectations {
   readonly name: string;
   /** A short description for the list of scenarios. */
   readonly title: string;
@@ -187,7 +187,7 @@ export interface CheckResult {
     readonly parts?: readonly Part[];
   }[];
   /**
-   * One message for each verdict that differs from the expected one. For an invariant that `lessons` does not name,
+   * One message for each verdict that differs from the expected one. For an invariant that `expectedVerdicts` does not name,
    * `holds` and `at-risk` both pass.
    */
   readonly unexpected: readonly string[];
@@ -327,17 +327,17 @@ export const joinExpectation = (says: Text, instead: Text | undefined): Text =>
 /** Compares the verdicts and the run with what the scenario expects. */
 export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]): CheckResult {
   const { scenario } = run;
-  const lessons = lessonsFor(scenario, verdicts);
+  const accepted = acceptedVerdictsOf(scenario, verdicts);
   // On a busy machine a frame may take longer than assumed. `at-risk` means that the invariant still held, so it
   // passes.
   const mismatches = verdicts.filter(
-    ({ rule, verdict }) => !(lessons[rule] === undefined ? ['holds', 'at-risk'] : [lessons[rule]]).includes(verdict),
+    ({ rule, verdict }) => !(accepted[rule] === undefined ? ['holds', 'at-risk'] : [accepted[rule]]).includes(verdict),
   );
-  const unchecked = Object.keys(lessons).filter((lesson) => !verdicts.some(({ rule }) => rule === lesson));
+  const unchecked = Object.keys(accepted).filter((name) => !verdicts.some(({ rule }) => rule === name));
   const unexpected = [
     ...mismatches.map(
       ({ rule, verdict }) =>
-        `${rule} was expected to end as ${lessons[rule] ?? 'holds'}, but its verdict is ${verdict}`,
+        `${rule} was expected to end as ${accepted[rule] ?? 'holds'}, but its verdict is ${verdict}`,
     ),
     ...unchecked.map((rule) => `there is no verdict on ${rule}`),
   ];

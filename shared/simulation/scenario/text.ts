@@ -185,9 +185,9 @@ function mutexSection({ mutex }: Scenario): object {
   return { mutex: { algorithm, think: typeof think === 'number' ? formatExact(think) : think, hold, ...rest } };
 }
 
-function expectSection({ expectations, lessons = {} }: Scenario): object {
+function expectSection({ expectations, expectedVerdicts = {} }: Scenario): object {
   const merged: Record<string, unknown> = {};
   for (const [key, value] of expectations.flatMap(({ field = {} }) => Object.entries(field)))
     merged[key] = typeof value === 'object' ? { ...(merged[key] as object | undefined), ...value } : value;
-  return sectionUnlessEmpty('expect', { ...merged, ...sectionUnlessEmpty('verdicts', lessons) });
+  return sectionUnlessEmpty('expect', { ...merged, ...sectionUnlessEmpty('verdicts', expectedVerdicts) });
 }

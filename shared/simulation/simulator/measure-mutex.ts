@@ -32,7 +32,7 @@ import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
 import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
-import { Waits } from '../report/waits.ts';
+import { LockWaits } from '../report/lock-waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,
@@ -139,7 +139,7 @@ export function* runMutexBatch(
       mutex: lock,
       faults: { nodes: [], delay: experiment.delay, loss: experiment.loss },
     });
-    const requests = new Waits();
+    const requests = new LockWaits();
     const run = runOnce({ ...experiment, seed }, lock, (event) => {
       checker.observe(event);
       observe(event);

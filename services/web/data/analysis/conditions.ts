@@ -11,7 +11,7 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { deadlockedNodes } from './waits.ts';
+import { deadlockedNodes } from './wait-for-graph.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
 export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>

@@ -68,7 +68,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const mutex = readMutex(fields, nodes, timeline, report);
   const counting = version < 5 ? ({ mayCountCopies: true } as const) : {};
   const expected = fields.expect && { ...resolveExpected(fields.expect, nodes, report), ...counting };
-  const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
+  const expectedVerdicts = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
   if (data === undefined || expected === undefined || mistakes.length > 0) return reject(mistakes);
   const { name, title, seed, clock, fencing, delay, loss, span } = data;
   const tuning =
@@ -89,7 +89,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     span,
     timeline,
     expectations: expectationsOf(expected),
-    lessons,
+    expectedVerdicts,
     ...counting,
     ...(version < 4 && { isBeforeVersion4: true }),
     ...(version < 3 && { isBeforeVersion3: true }),

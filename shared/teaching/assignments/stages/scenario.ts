@@ -167,7 +167,7 @@ export function readStageScenario(fields: Fields, workload: Workload): SetupResu
     [workload]: isMapping(section) ? { ...section, algorithm: 'program' } : 'program',
   });
   if ('mistakes' in result) return result;
-  const { name, title, seed, expectations, lessons, ...scenario } = result.scenario;
+  const { name, title, seed, expectations, expectedVerdicts, ...scenario } = result.scenario;
   const badCommand = findBadCommand(fields, result.scenario, workload);
   if (badCommand !== undefined) return badCommand;
   if (scenario.timeline.length > assignmentLimits.lines)

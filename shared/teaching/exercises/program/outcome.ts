@@ -19,7 +19,7 @@ export interface Outcome {
 
 /** `steps` are all steps of a run that the program completed. */
 export function judgeSteps(task: ProgramTask, steps: readonly ProgramStep[]): Outcome {
-  if (task.clocks !== undefined) return judgeClocks(task, task.clocks, steps);
+  if (task.clocks !== undefined) return judgeAdjustments(task, task.clocks, steps);
   return task.workload === 'election' ? judgeElection(task, steps) : judgeLock(steps);
 }
 
@@ -88,7 +88,7 @@ function judgeLock(steps: readonly ProgramStep[]): Outcome {
 /** The tolerance of the assignment `berkeley`. It is also above the error of any estimate in `cristian`. */
 const toleranceUs = 30_000;
 
-function judgeClocks(
+function judgeAdjustments(
   { lanes, scenario, acceptance }: ProgramTask,
   goal: ClockGoal,
   steps: readonly ProgramStep[],

@@ -17,7 +17,7 @@ test('a flag replaces one algorithm, and drops what the scenario expected of it'
     ...split,
     election: { ...split.election, algorithm: 'program' },
     expectations: [],
-    lessons: undefined,
+    expectedVerdicts: undefined,
   });
   expect(applyProgramFlags(split, {})).toBe(split);
 });

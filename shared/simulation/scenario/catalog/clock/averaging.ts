@@ -42,7 +42,7 @@ export const labSheetAverage: Scenario = {
   nodes: memberGroup([0, 0], [-600_000, 0], [1_500_000, 0]),
   tuning: { berkeley: { discipline, average: 'mean', probes: 1 } },
   span: seconds(1),
-  lessons: { 'berkeley.average': 'at-risk' },
+  expectedVerdicts: { 'berkeley.average': 'at-risk' },
   expectations: [
     expectAdjustments(1, { master: minutes(5), kmc: minutes(15), mit: minutes(-20) }, 0),
     { says: 'six messages are sent', met: (run) => countEvents(run, 'message.sent') === 6 },
@@ -72,7 +72,7 @@ export const outlier: Scenario = {
   timeline: stepClocks({ kmc: milliseconds(3), mit: milliseconds(-4), tapmi: seconds(60) }),
   span: seconds(5),
   // The raw clocks jump, so their earlier error bounds are wrong until the next round.
-  lessons: { 'clock.bound': 'expected-violation', 'clock.monotonic': 'expected-violation' },
+  expectedVerdicts: { 'clock.bound': 'expected-violation', 'clock.monotonic': 'expected-violation' },
   expectations: [
     expectAdjustments(
       3,
@@ -87,7 +87,7 @@ export const outlierByMean: Scenario = {
   name: 'outlier-by-mean',
   title: 'One clock is a minute ahead, and the plain mean moves all clocks to 15 seconds ahead.',
   tuning: averagingBy('mean'),
-  lessons: { ...outlier.lessons, 'berkeley.average': 'expected-violation' },
+  expectedVerdicts: { ...outlier.expectedVerdicts, 'berkeley.average': 'expected-violation' },
   expectations: [expectAdjustments(3, { master: 14_999_750 as Duration }, 1)],
 };
 
@@ -99,7 +99,7 @@ export const majorityGate: Scenario = {
   tuning: averagingBy('gamma'),
   timeline: stepClocks({ kmc: milliseconds(500), mit: milliseconds(1_000) }),
   span: seconds(9),
-  lessons: { 'clock.bound': 'expected-violation', 'clock.monotonic': 'at-risk' },
+  expectedVerdicts: { 'clock.bound': 'expected-violation', 'clock.monotonic': 'at-risk' },
   expectations: [roundIsRejected, ...expectAllClocksAt(milliseconds(500))],
 };
 
@@ -109,7 +109,7 @@ export const majorityGateOff: Scenario = {
   title: 'The averaging of 1989 needs no majority: if no two clocks agree, it averages the two slowest.',
   tuning: averagingBy('historical'),
   span: seconds(5),
-  lessons: { ...majorityGate.lessons, 'berkeley.average': 'expected-violation' },
+  expectedVerdicts: { ...majorityGate.expectedVerdicts, 'berkeley.average': 'expected-violation' },
   expectations: [expectAdjustments(3, { master: milliseconds(250) }, 1), ...expectAllClocksAt(milliseconds(250))],
 };
 

@@ -87,7 +87,7 @@ export const noWidening: Scenario = {
   tuning: { cristian: { discipline, rho: ppm(0), leastDelay, estimator: 'intersection', period: seconds(4) } },
   span: seconds(40),
   expectations: [],
-  lessons: { 'clock.bound': 'expected-violation' },
+  expectedVerdicts: { 'clock.bound': 'expected-violation' },
 };
 
 /** The reply takes 20 ms longer than the request. */
@@ -121,7 +121,7 @@ export const asymmetryAssumed: Scenario = {
   title:
     'The client assumes that the minimum delay is half the shortest round trip, and its error bounds become wrong.',
   tuning: { cristian: { discipline, rho, leastDelay: milliseconds(15) } },
-  lessons: { 'clock.bound': 'expected-violation' },
+  expectedVerdicts: { 'clock.bound': 'expected-violation' },
 };
 
 export const holdover: Scenario = {

@@ -45,7 +45,7 @@ export const driftChange: Scenario = {
   delay: constantDelay(none),
   span: seconds(30),
   timeline: [{ at: seconds(15), verb: 'clock', node: 'mobile', fault: { fault: 'drift', rate: ppm(150) } }],
-  lessons: { 'clock.steady': 'expected-violation' },
+  expectedVerdicts: { 'clock.steady': 'expected-violation' },
   expectations: [
     {
       says: 'ten seconds later the device follows a new fit, within 50 us of its server',

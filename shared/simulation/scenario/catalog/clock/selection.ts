@@ -22,7 +22,7 @@ const base = {
   loss: 0,
   tuning: { servers: 'all' },
   // A lying server breaks an assumption of every error bound, although no bound is violated here.
-  lessons: { 'clock.bound': 'at-risk' },
+  expectedVerdicts: { 'clock.bound': 'at-risk' },
   span: seconds(9),
 } as const;
 

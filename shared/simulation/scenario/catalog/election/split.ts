@@ -64,7 +64,7 @@ const agreesAfterHeal = {
 
 export const splitClassic: Scenario = {
   ...partitionScenario('classic', 'split-classic', 'Bully in a partitioned network: each side has a leader.'),
-  lessons: { 'election.one-leader': 'expected-violation' },
+  expectedVerdicts: { 'election.one-leader': 'expected-violation' },
   expectations: [
     {
       says: 'tapmi is elected on its side, and master remains the leader on the other side',

@@ -152,7 +152,7 @@ export const deadlock: Scenario = {
     'maekawa-deadlock',
     "Maekawa's algorithm deadlocks if arbiters never revoke a grant: three nodes wait in a cycle.",
   ),
-  lessons: { 'mutex.votes': 'expected-violation' },
+  expectedVerdicts: { 'mutex.votes': 'expected-violation' },
   expectations: [
     {
       says: 'no node ever enters',

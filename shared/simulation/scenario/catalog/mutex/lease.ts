@@ -59,7 +59,7 @@ export const holderPaused: Scenario = {
     'holder-paused',
     'A holder is paused for 5 s with a lease of 2 s: the ledger rejects its late write.',
   ),
-  lessons: { 'mutex.exclusion': 'expected-violation' },
+  expectedVerdicts: { 'mutex.exclusion': 'expected-violation' },
   expectations: [
     entersWithHigherToken,
     { says: "kmc's late write is rejected", met: (run) => runEventsOfKind(run, 'mutex.fenced', 'kmc').length === 1 },
@@ -73,7 +73,7 @@ export const holderPausedUnfenced: Scenario = {
     'holder-paused-unfenced',
     'A holder is paused for 5 s with a lease of 2 s, and no fencing: an update is lost.',
   ),
-  lessons: {
+  expectedVerdicts: {
     'mutex.exclusion': 'expected-violation',
     'mutex.fencing': 'expected-violation',
     'ledger.value': 'expected-violation',

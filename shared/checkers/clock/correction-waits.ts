@@ -43,7 +43,7 @@ interface Clock {
   lastSilentAt?: TrueTime;
 }
 
-export type Waits = ReturnType<typeof trackWaits>;
+export type CorrectionWaits = ReturnType<typeof trackWaits>;
 
 export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: ClockSetup) {
   const { cluster, faults, calm, brokenAssumptions } = observer;

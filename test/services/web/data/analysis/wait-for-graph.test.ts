@@ -1,6 +1,6 @@
 /** Tests the wait-for graph and deadlock detection. */
 import { expect, it } from 'vitest';
-import { deadlockedNodes, waitEdgesOf } from '../../../../../services/web/data/analysis/waits.ts';
+import { deadlockedNodes, waitEdgesOf } from '../../../../../services/web/data/analysis/wait-for-graph.ts';
 import type { MutexView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { nodeView } from '../../../../helpers/unit/frames.ts';
 

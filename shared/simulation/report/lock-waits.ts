@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 
-export class Waits {
+export class LockWaits {
   readonly #ended: Duration[] = [];
   /** The time of each node's pending request. */
   readonly #pending = new Map<NodeId, TrueTime>();
