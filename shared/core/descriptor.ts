@@ -33,7 +33,7 @@ export interface Descriptor {
   readonly title: string;
   /** The idea in one or two short sentences. The Overview shows it after the title and a colon. */
   readonly rule?: string;
-  /** The citation: authors, year and publication. */
+  /** The citation as the web UI shows it, with surnames and year: `Ricart and Agrawala 1981`. */
   readonly source: string;
   /**
    * The message kinds that the algorithm sends, and the purpose of each. Their schemas are in `messages.ts`, which a

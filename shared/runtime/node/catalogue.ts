@@ -44,7 +44,7 @@ const entryOf = (
   family,
   title,
   rule,
-  paper: source.replace(/,.*|[A-Z]\. /g, ''),
+  paper: source,
   purposes,
   topology,
 });

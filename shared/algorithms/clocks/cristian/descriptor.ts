@@ -8,7 +8,8 @@ export const cristian = {
   name: 'cristian',
   title: 'Cristian',
   rule: 'each node asks the leader for the time, and adds half the round trip.',
-  source: 'F. Cristian 1989, Distributed Computing 3(3):146-158',
+  // F. Cristian 1989, Distributed Computing 3(3):146-158
+  source: 'Cristian 1989',
   purposes: { 'cristian.request': 'request', 'cristian.reply': 'reply' },
   timers: ['cristian.reading', 'cristian.attempt', 'cristian.silence'],
   commands: ['cristian.reply'],

@@ -12,7 +12,8 @@ export const marzullo = {
   name: 'marzullo',
   title: 'Marzullo',
   rule: 'each node takes the time on which most of its servers agree.',
-  source: 'K. Marzullo 1984, thesis, Stanford University',
+  // K. Marzullo 1984, thesis, Stanford University
+  source: 'Marzullo 1984',
   purposes: cristian.purposes,
   timers: ['marzullo.survey', 'marzullo.gather', 'marzullo.silence'],
   commands: cristian.commands,

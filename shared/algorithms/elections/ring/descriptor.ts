@@ -8,7 +8,8 @@ export const ring = {
   name: 'ring',
   title: 'Ring',
   rule: 'ELECTION goes round the ring and collects the numbers. COORDINATOR then goes round with the highest.',
-  source: "G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form",
+  // G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form
+  source: 'Le Lann 1977',
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],
   safety: synchronousModel,

@@ -28,7 +28,8 @@ export const timed = {
   name: 'timed',
   title: 'Timed',
   rule: 'the node whose random timer ends first sends ELECTION. It wins unless a node answers REFUSE.',
-  source: 'R. Gusella and S. Zatti 1986, UCB/CSD-86-275',
+  // R. Gusella and S. Zatti 1986, UCB/CSD-86-275
+  source: 'Gusella and Zatti 1986',
   purposes: {
     'timed.election': 'request',
     'timed.accept': 'reply',

@@ -11,7 +11,8 @@ export const central = {
   rule: 'a node sends REQUEST to the coordinator, enters on its GRANT, and sends RELEASE when it leaves.',
   idea: 'a central coordinator grants one request at a time',
   costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
-  source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
+  // M. van Steen and A. S. Tanenbaum, "Distributed Systems"
+  source: 'van Steen and Tanenbaum',
   basis: 'coordinator',
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
   timers: ['central.open'],
