@@ -27,7 +27,7 @@ import { keepAlive, slowKeepAlive } from '../common/net/liveness.ts';
 import { connectTimeoutMs, payloadLimits } from '../common/net/socket-limits.ts';
 import type { Ticker } from '../common/ticker.ts';
 import type { Command } from './control/commands.ts';
-import type { SendCommand } from './control/process-control.ts';
+import type { NodeReply, SendCommand } from './control/process-control.ts';
 import { createNodeDialler, type NodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
@@ -266,19 +266,26 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     warn({ peer: node.name }, `ignored an unreadable event from ${node.name}: ${sanitise(`${kind}, ${why}`)}`);
   }
 
-  function sendCommand(node: NodeRecord, verb: string, args: Command['args']): Promise<Result> {
+  function sendCommand(node: NodeRecord, verb: string, args: Command['args']): ReturnType<SendCommand> {
     const socket = connections.get(node);
     const errors = deliveryErrorsOf(node.name);
     if (socket === undefined)
-      return Promise.resolve({ ok: false, error: isSilent(node.state) ? errors.silent : errors.down });
+      return Promise.resolve({
+        ok: false,
+        error: isSilent(node.state) ? errors.silent : errors.down,
+        isUndelivered: true,
+      });
     commandCount += 1;
     const id = `console-${commandCount}`;
     return new Promise((resolve) => {
-      const timeout = setTimeout(() => finish({ ok: false, error: errors.silent }), commandTimeoutMs);
-      const finish = ({ ok, error }: Result): void => {
+      const timeout = setTimeout(
+        () => finish({ ok: false, error: errors.silent, isUndelivered: true }),
+        commandTimeoutMs,
+      );
+      const finish = ({ ok, error, isUndelivered }: NodeReply): void => {
         clearTimeout(timeout);
         pendingCommands.delete(id);
-        resolve(error === undefined ? { ok } : { ok, error });
+        resolve({ ok, ...(error !== undefined && { error }), ...(isUndelivered && { isUndelivered }) });
       };
       pendingCommands.set(id, finish);
       socket.send(JSON.stringify({ type: 'command', id, verb, args }));

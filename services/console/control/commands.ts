@@ -35,7 +35,7 @@ import { parseClusterCommand } from '../../../shared/simulation/scenario/command
 import { type Action, isClusterRequest } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../shared/simulation/scenario/text.ts';
 import { localCommands } from '../../common/control/commands.ts';
-import type { ProcessControl, SendCommand } from './process-control.ts';
+import type { NodeReply, ProcessControl, SendCommand } from './process-control.ts';
 import { Timelines } from './timelines.ts';
 
 export interface Command {
@@ -122,7 +122,7 @@ export function createCommandRouter(
     const conflict = action.verb === 'switch' ? switchConflict(state.setup, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
     if (done && verb === 'pause' && monitor.activeFaults.isPaused(node.name)) return { ok: true, understood: true };
-    const result: Result = done ? { ok: true } : await executeOn(node, action);
+    const { isUndelivered: __, ...result }: NodeReply = done ? { ok: true } : await executeOn(node, action);
     const { shellCommand: _, ...recorded } = result;
     monitor.recordNote(node, 'command.result', { verb, args, ...recorded });
     return { ...result, understood: true };

@@ -9,7 +9,7 @@
 import { programPartsOf } from '../../../shared/core/program.ts';
 import { isNth, recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
 import { invalidCommand, noSuchFault } from '../../../shared/monitor/commands/refusals.ts';
-import { type CommandOutcome, deliveryErrorsOf, type Result } from '../../../shared/monitor/commands/results.ts';
+import type { CommandOutcome } from '../../../shared/monitor/commands/results.ts';
 import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
@@ -24,7 +24,7 @@ import {
 } from '../../../shared/runtime/faults/types.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
-import type { SendCommand } from './process-control.ts';
+import type { NodeReply, SendCommand } from './process-control.ts';
 
 const isTimed = (linkFault: LinkFault<string>): linkFault is LastingLinkFault<string> =>
   linkFault.verb !== 'heal' && linkFault.verb !== 'break';
@@ -33,8 +33,7 @@ const isTimed = (linkFault: LinkFault<string>): linkFault is LastingLinkFault<st
  * Whether the node rejected the command. A node that is down or silent has not rejected it: it receives the fault when
  * it is back.
  */
-const isRejection = ({ node, ok, error = '' }: Result & { readonly node: NodeRecord }): boolean =>
-  !ok && !Object.values(deliveryErrorsOf(node.name)).includes(error);
+const isRejection = ({ ok, isUndelivered }: NodeReply): boolean => !ok && !isUndelivered;
 
 export class LinkFaults {
   readonly #monitor: Monitor;
@@ -133,7 +132,7 @@ export class LinkFaults {
     return [healed, ...resent].find(({ ok }) => !ok) ?? { ok: true };
   }
 
-  #resendFaults(node: NodeRecord): Promise<Awaited<ReturnType<SendCommand>>[]> {
+  #resendFaults(node: NodeRecord): Promise<NodeReply[]> {
     const now = this.#nowUs();
     const faults = this.#activeLinkFaults().filter((fault) => !isNth(fault));
     return Promise.all(

@@ -28,8 +28,13 @@ const askToRun = (shellCommand: string, reason = ''): Result => ({
 /** Executes a process command, and undoes it after the duration `lasts`. */
 export type RunProcessCommand = (verb: ProcessCommandName, node: string, lasts?: Duration) => Promise<Result>;
 
+export interface NodeReply extends Result {
+  /** The command did not reach the node, or got no reply. Any other error is the node's own. */
+  readonly isUndelivered?: true;
+}
+
 /** Sends a command to the node itself. */
-export type SendCommand = (node: NodeRecord, verb: string, args: readonly (string | number)[]) => Promise<Result>;
+export type SendCommand = (node: NodeRecord, verb: string, args: readonly (string | number)[]) => Promise<NodeReply>;
 
 export interface ProcessControl {
   /** Returns how each command would be executed now. */

@@ -18,7 +18,7 @@ export interface CommandOutcome extends Result {
   readonly outdated?: true;
 }
 
-/** The errors of a command that did not reach its node, or got no reply. Any other error is the node's own. */
+/** The errors of a command that did not reach its node, or got no reply. */
 export const deliveryErrorsOf = (name: string): { readonly down: string; readonly silent: string } => ({
   down: `${name} is down`,
   silent: `${name} does not answer`,

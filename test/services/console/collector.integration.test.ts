@@ -277,6 +277,7 @@ describe('a command for a node', () => {
     expect(await collector.sendCommand(monitor.nodes[0] ?? expect.fail(), 'drift', [])).toEqual({
       ok: false,
       error: 'kmc is down',
+      isUndelivered: true,
     });
   });
 });

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { LinkFaults } from '../../../../services/console/control/link-faults.ts';
 import type { SendCommand } from '../../../../services/console/control/process-control.ts';
-import { createMonitor } from '../../../helpers/unit/fake-nodes.ts';
+import { createMonitor, startNodes } from '../../../helpers/unit/fake-nodes.ts';
 
 const monitor = createMonitor();
 const [kmc, mit] = monitor.nodes;
@@ -17,7 +17,7 @@ function setUp(): {
   const sent: string[] = [];
   const down = new Set<string>();
   const send: SendCommand = (node, verb, args) => {
-    if (down.has(node.name)) return Promise.resolve({ ok: false, error: 'is down' });
+    if (down.has(node.name)) return Promise.resolve({ ok: false, error: 'is down', isUndelivered: true });
     if (node === mit) sent.push([verb, ...args].join(' '));
     return Promise.resolve({ ok: true });
   };
@@ -111,4 +111,16 @@ it('a console that restarts takes over the faults of the first node that reports
   links.adopt([{ verb: 'partition', args: ['kmc/master', '30s'], agoUs: 0 }]);
   expect(restarted.activeFaults.at(50e6)).toMatchObject([{ verb: 'partition', args: ['kmc/mit'], untilUs: 68e6 }]);
   expect(sent).toContain('mit partition kmc/mit 18000000us');
+});
+
+it.each([
+  [{ isUndelivered: true }, { ok: true }],
+  [{}, { ok: false, error: 'mit rejected the command: mit does not answer' }],
+])('tells a rejection from a lost command by %j, not by its text', async (kind, outcome) => {
+  const running = createMonitor();
+  startNodes(running, {});
+  running.tick(100_000);
+  const send = async ({ name }) =>
+    name === 'mit' ? { ok: false, error: 'mit does not answer', ...kind } : { ok: true };
+  expect(await new LinkFaults(running, send, () => 0).execute('heal', [])).toEqual({ ...outcome, understood: true });
 });
