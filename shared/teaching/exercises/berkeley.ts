@@ -1,13 +1,21 @@
 /** Berkeley's algorithm: the master reads every clock once, takes the mean, and sends each client its adjustment. */
 
 import { type NodeId, nodeId } from '../../core/protocol.ts';
-import { formatTable } from '../../core/text/table.ts';
 import { type Duration, half, microseconds, minus, none, ppm, seconds } from '../../core/time.ts';
 import { formatBerkeleySheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
 import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulation/scenario/scenario.ts';
 import { agreeingClocks, explainLimit, type Limit } from './clock-limit.ts';
 import { baseScenario, eventsOf, limitOffset, maxRealOffset, messageEventsOf, never } from './cluster.ts';
-import { countDecimals, dayUs, fitsPage, formatClock, formatTwelveHourClock } from './format.ts';
+import {
+  countDecimals,
+  dayUs,
+  fitsPage,
+  formatClock,
+  formatTwelveHourClock,
+  toTable,
+  toWorking,
+  type WorkingLine,
+} from './format.ts';
 import { inBothWordings, withTypedDate } from './lines.ts';
 import { type BerkeleyQuestion, type Clock, readBerkeley } from './reader/berkeley.ts';
 import { readQuestion } from './reader/index.ts';
@@ -168,7 +176,7 @@ function answerOf(question: BerkeleyQuestion, run: Run): Answer | undefined {
         ? summary
         : formatBerkeleySheet({ ...run, history, epoch }, withTypedDate(wording, midnightUs)),
     ),
-    working: [
+    ...toWorking([
       ...(rows.some(({ offset, measured }) => offset !== measured) ? [measurementNote] : []),
       signNote,
       ...(hasOwnTimes(question) ? [] : [sheetNote]),
@@ -183,7 +191,7 @@ function answerOf(question: BerkeleyQuestion, run: Run): Answer | undefined {
       )}`,
       ending,
       ...after,
-    ],
+    ]),
     result: {
       averageUs: finished.average,
       endsAt: isTimeOfDay ? formatClock(masterUs + finished.average, decimals) : reading(finished.average),
@@ -191,6 +199,7 @@ function answerOf(question: BerkeleyQuestion, run: Run): Answer | undefined {
       ...(limit !== undefined && { leftOut }),
     },
     diagram: {
+      kind: 'run',
       lanes: rows.map(({ id, name }, i) => ({ id, name, note: i === 0 ? `master, ${reading(0)}` : undefined })),
       events: messageEventsOf(history, ['berkeley.poll', 'berkeley.report', 'berkeley.adjust']),
       hidesTimeAxis: hasOwnTimes(question),
@@ -220,7 +229,7 @@ function tablesOf(
   average: number,
   reading: (offset: number) => string,
   units: Units,
-): readonly string[] {
+): readonly WorkingLine[] {
   const hasRoundTrips = rows[1]?.roundTrip !== undefined;
   const table = rows.map(({ name, measured, by, roundTrip = none }, i) => [
     i === 0 ? `${name} (master)` : name,
@@ -232,10 +241,10 @@ function tablesOf(
   ]);
   const estimate = hasRoundTrips ? ['Round trip', 'Estimate = reads + RTT / 2'] : [];
   const header = ['Clock', 'Reads', ...estimate, 'Offset from master', 'Adjustment = average - offset', 'Ends at'];
-  const part = (from: number, until?: number): readonly string[] =>
-    formatTable(
+  const part = (from: number, until?: number): readonly WorkingLine[] =>
+    toTable(
       [header, ...table].map((row) => [...row.slice(0, 1), ...row.slice(from, until)]),
-      { leftColumns: header.length },
+      header.length,
     );
   return fitsPage(part(1)) ? part(1) : [...part(1, -2), '', ...part(-2)];
 }

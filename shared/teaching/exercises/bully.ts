@@ -2,7 +2,6 @@
 
 import { decodeReason } from '../../core/reasons.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
 import { formatBullySheet } from '../../simulation/scenario/catalog/election/sheet.ts';
 import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
 import type { Run } from '../../simulation/scenario/scenario.ts';
@@ -20,7 +19,7 @@ import {
   resultOf,
   summaryOf,
 } from './election.ts';
-import { fitsPage, formatSum, formatTotal } from './format.ts';
+import { fitsPage, formatSum, formatTotal, toTable, toWorking, type WorkingLine } from './format.ts';
 import { inBothWordings } from './lines.ts';
 import { describeIds, processNamer } from './processes.ts';
 import { readBully } from './reader/election.ts';
@@ -68,12 +67,12 @@ function answerOf(election: Election, run: Run): Answer | undefined {
     outcome && {
       summary: summaryOf(election, outcome),
       ...inBothWordings((wording) => linesOf(election, outcome, run, wording)),
-      working: [
+      ...toWorking([
         ...explainCrash(election, outcome),
         ...workingOf(election, outcome),
         ...formatCases(election),
         ...formatLowerOnly([outcome]),
-      ],
+      ]),
       result: resultOf(election, outcome),
       diagram: { ...diagramOf(election, outcome), prefersGroups: true },
     }
@@ -103,7 +102,7 @@ function answerWithRecoveries(election: Election, run: Run): Answer | undefined 
       ...parts.map(({ heading, outcome }) => `${heading} ${summaryOf(election, outcome)[1]}`),
     ],
     ...inBothWordings((wording) => parts.flatMap(({ write }) => write(wording))),
-    working: [
+    ...toWorking([
       ...parts.flatMap(({ heading, outcome }) => [
         heading,
         ...explainCrash(election, outcome),
@@ -112,9 +111,10 @@ function answerWithRecoveries(election: Election, run: Run): Answer | undefined 
       ]),
       `Delivered in all elections: ${formatTotal(parts.map(({ outcome }) => outcome.total))}`,
       ...formatLowerOnly(parts.map(({ outcome }) => outcome)),
-    ],
+    ]),
     result: { ...resultOf(election, whole), elections: parts.map(({ outcome }) => resultOf(election, outcome)) },
     diagram: {
+      kind: 'run',
       lanes: lanes.map((lane) => ({
         ...lane,
         recoversUs: parts.find(({ id }) => id === lane.id)?.outcome.history[0]?.trueUs,
@@ -191,7 +191,7 @@ function formatCases(election: Election): readonly string[] {
   ];
 }
 
-function workingOf(election: Election, outcome: Outcome): readonly string[] {
+function workingOf(election: Election, outcome: Outcome): readonly WorkingLine[] {
   const [{ history, counts }, nameOf] = [outcome, processNamer(election)];
   const winner = nameOf(outcome.winner);
   /** Counts how often each process occurs in `ends`. Returns the counts above zero, in the order of the ids. */
@@ -214,7 +214,7 @@ function workingOf(election: Election, outcome: Outcome): readonly string[] {
     ['OK', formatSum(perProcess(asked)), `one answer to each ELECTION${exception}`],
     ['COORDINATOR', `${counts['bully.coordinator']}`, `from ${winner} to the other running processes`],
   ];
-  const table = formatTable(rows, { leftColumns: 3 });
+  const table = toTable(rows, 3);
   return [
     `Process ${winner} wins, because no higher process answers it.`,
     ...(fitsPage(table) ? table : rows.map(([name, count, text]) => `${name}: ${count} (${text})`)),

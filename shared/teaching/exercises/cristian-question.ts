@@ -9,7 +9,6 @@
 
 import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
 import {
   type ClockTime,
   type Duration,
@@ -29,7 +28,17 @@ import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wordi
 import type { Run, Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, eventsOf, limitOffset, maxRealOffset, messageEventsOf, never } from './cluster.ts';
 import type { Flag } from './fields.ts';
-import { countDecimals, dayUs, describeOffset, formatClock, formatTwelveHourClock, halfDay } from './format.ts';
+import {
+  countDecimals,
+  dayUs,
+  describeOffset,
+  formatClock,
+  formatTwelveHourClock,
+  halfDay,
+  toTable,
+  toWorking,
+  type WorkingLine,
+} from './format.ts';
 import { inBothWordings, withTypedDate } from './lines.ts';
 import { splitMinDelays } from './min-delays.ts';
 import type { Exchange, GivenTimes } from './reader/cristian.ts';
@@ -203,7 +212,7 @@ function resultOf(question: GivenTimes, outcome: Outcome) {
   };
 }
 
-function workingOf(question: GivenTimes, outcome: Outcome): readonly string[] {
+function workingOf(question: GivenTimes, outcome: Outcome): readonly WorkingLine[] {
   const { rows, exchanges } = outcome;
   const time = timeFormatOf(question, outcome);
   const isMeasured = rows.some(({ roundTrip }, i) => roundTrip !== exchanges[i]?.roundTrip);
@@ -223,7 +232,7 @@ function answerOf(question: GivenTimes, run: Run): Answer | undefined {
   const summary = names === undefined ? summaryOf(question, first) : summaryOfClients(question, outcomes);
   // The lab sheet's lines have dates and seconds, and always add half the round trip.
   const fitsSheet = hasServerTime && !isPlain && splitMinDelays(question.minDelays).shift === 0;
-  const listEach = (heading: (name: string) => string, write: (outcome: Outcome) => readonly string[]) =>
+  const listEach = <Line>(heading: (name: string) => string, write: (outcome: Outcome) => readonly Line[]) =>
     outcomes.length === 1
       ? write(first)
       : outcomes.flatMap((each) => ['', heading(each.name), ...write(each)]).slice(1);
@@ -241,15 +250,18 @@ function answerOf(question: GivenTimes, run: Run): Answer | undefined {
           )
         : summary,
     ),
-    working: listEach(
-      (name) => `${name}:`,
-      (each) => workingOf(question, each),
+    ...toWorking(
+      listEach(
+        (name) => `${name}:`,
+        (each) => workingOf(question, each),
+      ),
     ),
     result:
       names === undefined
         ? { exchange: first.rows.indexOf(first.chosen) + 1, ...resultOf(question, first) }
         : { clients: outcomes.map(resultOfClient) },
     diagram: {
+      kind: 'run',
       lanes: [{ id: server.id, name: 'SERVER' }, ...clients.map(({ id, name }) => ({ id, name }))],
       events: messageEventsOf(run.history, ['cristian.request', 'cristian.reply']),
       hidesTimeAxis: isPlain,
@@ -295,7 +307,7 @@ function formatChoice(
   { rows, chosen }: Outcome,
   { isPlain, hasServerTime }: GivenTimes,
   time: (us: number) => string,
-): readonly string[] {
+): readonly WorkingLine[] {
   const units = unitsOf({ isPlain });
   const header = [
     'Request',
@@ -311,7 +323,7 @@ function formatChoice(
   ]);
   const shortest = rows.flatMap(({ roundTrip }, i) => (roundTrip === chosen.roundTrip ? [i + 1] : []));
   return [
-    ...formatTable([header, ...cells], { leftColumns: header.length }),
+    ...toTable([header, ...cells], header.length),
     '',
     shortest.length === 1
       ? `The client uses request ${shortest[0]}, because the shortest round trip gives the best accuracy.`
@@ -323,7 +335,7 @@ function formatArithmetic(
   { chosen: { client, roundTrip, serverUs }, newUs, accuracy }: Outcome,
   { minDelays, isPlain, hasServerTime }: GivenTimes,
   time: (us: number) => string,
-): readonly string[] {
+): readonly WorkingLine[] {
   const units = unitsOf({ isPlain });
   const halfTrip = `${units.operand(roundTrip)} / 2`;
   const bound = `±${units.operand(accuracy)}`;
@@ -349,7 +361,7 @@ function formatArithmetic(
     ['accuracy', `${minDelays === undefined ? `±RTT / 2 = ±${halfTrip}` : error} = ${bound}`],
     minDelays && request === reply && ['without Tmin', `±RTT / 2 = ±${units.operand(accuracy + request)}`],
   ].filter((row) => Array.isArray(row));
-  const table = formatTable(rows, { leftColumns: 2 });
+  const table = toTable(rows, 2);
   if (!hasServerTime) return table;
   return [
     ...table,

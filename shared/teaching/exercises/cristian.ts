@@ -5,7 +5,6 @@
 
 import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
 import { type Duration, half, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf } from '../../runtime/history.ts';
@@ -13,7 +12,15 @@ import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet
 import type { Run, ScenarioNode } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, eventsOf, messageEventsOf, never } from './cluster.ts';
 import { prepareQuestion } from './cristian-question.ts';
-import { describeOffset, formatClock, formatLength, formatSigned } from './format.ts';
+import {
+  describeOffset,
+  formatClock,
+  formatLength,
+  formatSigned,
+  toTable,
+  toWorking,
+  type WorkingLine,
+} from './format.ts';
 import { inBothWordings } from './lines.ts';
 import { readCristian } from './reader/cristian.ts';
 import { readQuestion } from './reader/index.ts';
@@ -102,7 +109,7 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
       ),
     ],
     ...inBothWordings((wording) => formatCristianSheet(run, wording).slice(0, -1)),
-    working: exchanges.flatMap((exchange, i) => [...(i === 0 ? [] : ['']), ...workingOf(exchange, epoch)]),
+    ...toWorking(exchanges.flatMap((exchange, i) => [...(i === 0 ? [] : ['']), ...workingOf(exchange, epoch)])),
     result: {
       clients: exchanges.map(({ name, offset, sample, read }) => ({
         name,
@@ -112,6 +119,7 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
       })),
     },
     diagram: {
+      kind: 'run',
       lanes: [{ id: server.id, name: 'SERVER' }, ...clients],
       events: messageEventsOf(history, ['cristian.request', 'cristian.reply']),
       labelOf: (message) =>
@@ -127,7 +135,7 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
 function workingOf(
   { name, offset, sample: { server: serverUs, roundTrip, clockUs }, read }: Exchange,
   epoch: number,
-): readonly string[] {
+): readonly WorkingLine[] {
   const time = (us: number): string => formatClock(epoch + us, 6);
   const rows = [
     ['request sent', `T0 = ${time(clockUs - roundTrip)} on the client's clock`],
@@ -142,5 +150,5 @@ function workingOf(
     ],
     ['error before', `T1 - new time = ${formatSigned(-read.by)}; this is the output's "Synchronization error"`],
   ];
-  return [`${name} ${describeStart(offset)}.`, ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`)];
+  return [`${name} ${describeStart(offset)}.`, ...toTable(rows, 2, '  ')];
 }

@@ -13,7 +13,7 @@ import { type Span, timeAxisOf } from '../../simulation/diagram/time-axis.ts';
 import type { Bar, Lane, Layout, Mark, StepDiagram } from '../../simulation/diagram/types.ts';
 import { messageName } from './format.ts';
 import { drawSkewChart } from './skew-chart.ts';
-import type { Diagram, SkewChart } from './types.ts';
+import type { AnyDiagram, Diagram } from './types.ts';
 
 const [pageWidth, fontSize] = [696, 12];
 
@@ -106,9 +106,9 @@ function drawGroups(diagram: StepDiagram, width: number, colour: Palette | undef
 }
 
 /** The colours are those of the light theme, unless `colour` gives others. */
-export function drawDiagram(diagram: Diagram | StepDiagram | SkewChart, colour?: Palette): string {
-  if ('lowShare' in diagram) return drawSkewChart(diagram, colour);
-  if (!('events' in diagram)) return drawSteps(diagram, colour);
+export function drawDiagram(diagram: AnyDiagram, colour?: Palette): string {
+  if (diagram.kind === 'skew') return drawSkewChart(diagram, colour);
+  if (diagram.kind === 'steps') return drawSteps(diagram, colour);
   const { marks, labelOf, hidesTimeAxis, showsEveryLabel = false } = diagram;
   const lanes = diagram.lanes.map(({ id, name, note, isDown, recoversUs }) => ({
     id,

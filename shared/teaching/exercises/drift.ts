@@ -3,9 +3,8 @@
  * to stay within a limit. The skew is largest between the fastest clock and the slowest.
  */
 
-import { formatTable } from '../../core/text/table.ts';
 import { type Flag, fieldOf } from './fields.ts';
-import { formatLength } from './format.ts';
+import { formatLength, toTable, toWorking } from './format.ts';
 import { type DriftQuestion, type Rate, readDrift } from './reader/drift.ts';
 import { readQuestion } from './reader/index.ts';
 import { restateDrift } from './sentences/readings.ts';
@@ -89,7 +88,7 @@ function solveDrift({ rates, nominal, intervalUs, limitUs, residualUs }: DriftQu
     );
   }
   if (apart === 0) summary.push('The clocks run at the same rate, so their skew never grows.');
-  return { apart, skewUs, longestUs, summary, working: formatTable(rows, { leftColumns: 2 }) };
+  return { apart, skewUs, longestUs, summary, working: toTable(rows, 2) };
 }
 
 export const drift: Calculation = {
@@ -121,12 +120,13 @@ export const drift: Calculation = {
       given: Object.entries(input).map(([flag, text]) => [fieldOf('drift', flag as Flag).label, text]),
       summary,
       lines: summary,
-      working,
+      ...toWorking(working),
       result: { relativeDriftPpm: clean(apart * 1e6), skewUs: skewUs ?? null, intervalUs: longestUs ?? null },
       diagram:
         intervalUs === undefined || apart === 0
           ? undefined
           : {
+              kind: 'skew',
               lowShare: residualUs / highUs,
               labels: {
                 low: residualUs === 0 ? '0' : formatSpan(residualUs),

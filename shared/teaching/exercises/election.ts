@@ -137,6 +137,7 @@ export function diagramOf(election: Election, { history, winner, counts }: Outco
   const { ids, down, crashing, initiators } = election;
   const won = eventsOf(history, 'election.elected').find(({ node, leader }) => node === winner && leader === winner);
   return {
+    kind: 'run',
     lanes: ids.map((id) => ({
       id,
       name: `Process ${processNamer(election)(id)}`,

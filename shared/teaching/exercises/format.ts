@@ -2,6 +2,7 @@
  * Formats numbers as a student would write them in a calculation. Times are in microseconds, and nothing is rounded.
  */
 import { pluralise } from '../../core/text/plural.ts';
+import { formatTable } from '../../core/text/table.ts';
 import { formatDuration, seconds } from '../../core/time.ts';
 
 export const dayUs = 86_400e6;
@@ -9,17 +10,36 @@ export const halfDay = seconds(12 * 3_600);
 
 /** The number of characters that fit on a line of a report. */
 export const pageColumns = 96;
-export const fitsPage = (lines: readonly string[]): boolean => lines.every(({ length }) => length <= pageColumns);
 
-/** Only the rows of a table have two spaces in a row. */
-export const isTableRow = (line: string): boolean => line.includes('  ');
+/** A line of the worked arithmetic: a sentence, which may wrap, or the row of a table. */
+export type WorkingLine = string | { readonly row: string };
 
-/** Each block is a table, or the lines between two tables. */
-export function splitAtTables(lines: readonly string[]): readonly (readonly string[])[] {
-  const starts = lines.flatMap((line, i) =>
-    i === 0 || isTableRow(line) !== isTableRow(lines[i - 1] ?? '') ? [i] : [],
+/** A table, or the sentences between two tables. */
+export interface WorkingBlock {
+  readonly kind: 'table' | 'text';
+  readonly lines: readonly string[];
+}
+
+const textOf = (line: WorkingLine): string => (typeof line === 'string' ? line : line.row);
+export const fitsPage = (lines: readonly WorkingLine[]): boolean =>
+  lines.every((line) => textOf(line).length <= pageColumns);
+
+export const toTable = (rows: readonly (readonly string[])[], leftColumns = 1, indent = ''): readonly WorkingLine[] =>
+  formatTable(rows, { leftColumns }).map((row) => ({ row: indent + row }));
+
+export function toWorking(lines: readonly WorkingLine[]): {
+  readonly working: readonly string[];
+  readonly blocks: readonly WorkingBlock[];
+} {
+  const working = lines.map(textOf);
+  const starts = lines.flatMap((line, i) => (typeof line === typeof lines[i - 1] ? [] : [i]));
+  const blocks = starts.map(
+    (start, i): WorkingBlock => ({
+      kind: typeof lines[start] === 'string' ? 'text' : 'table',
+      lines: working.slice(start, starts[i + 1]),
+    }),
   );
-  return starts.map((start, i) => lines.slice(start, starts[i + 1]));
+  return { working, blocks };
 }
 
 /** `25 min`, `1 h 5 min 3.25 s`, `350 ms` or `0`, without a sign. */

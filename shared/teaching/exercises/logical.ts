@@ -7,9 +7,9 @@ import { receive as receiveLamport } from '../../algorithms/logical-clocks/lampo
 import { happenedBefore, receive, tick, type VectorTime } from '../../algorithms/logical-clocks/vector.ts';
 import { nodeId } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
 import type { StepDiagram } from '../../simulation/diagram/types.ts';
 import type { Input } from './fields.ts';
+import { toTable, toWorking, type WorkingLine } from './format.ts';
 import type { LogicalEvent } from './reader/events.ts';
 import { InputError, type Reading } from './reader/form.ts';
 import { readQuestion } from './reader/index.ts';
@@ -114,13 +114,13 @@ export const logical: Calculation = {
       given: describeInput(question, input),
       summary: [...answers, totalOrder, ...timestamps],
       lines: [...timestamps, totalOrder, ...answers],
-      working: [
+      ...toWorking([
         ...formatRules(all, processes),
         '',
         `The total order sorts by Lamport timestamp. If two are equal, the order of the processes decides: ${processes.join(', ')}.`,
         ...comparisons.flatMap(({ reasons }) => ['', ...reasons]),
         ...(hasFastReceiver ? ['', rateNote] : []),
-      ],
+      ]),
       result: {
         processes,
         events: all.map(({ name, processIndex, lamport, entries }) => ({
@@ -132,7 +132,7 @@ export const logical: Calculation = {
         order: namesOf(order),
         comparisons: comparisons.map(({ result }) => result),
       },
-      diagram: diagramOf(all, processes),
+      diagram: { kind: 'steps', ...diagramOf(all, processes) },
     };
   },
 };
@@ -148,7 +148,7 @@ function solveVectors({ question, input, remarks }: Reading<LogicalQuestion>): S
     given: groups.map((vectors) => ['Vectors', vectors.map(formatVector).join(', ')]),
     summary: answers,
     lines: answers,
-    working: comparisons.flatMap(({ reasons }) => ['', ...reasons]).slice(1),
+    ...toWorking(comparisons.flatMap(({ reasons }) => ['', ...reasons]).slice(1)),
     result: { processes: [], events: [], order: [], comparisons: comparisons.map(({ result }) => result) },
     diagram: undefined,
   };
@@ -168,7 +168,7 @@ function describeInput(question: LogicalQuestion, input: Input): Solution['given
   return given;
 }
 
-function formatRules(all: readonly Stamped[], processes: readonly string[]): readonly string[] {
+function formatRules(all: readonly Stamped[], processes: readonly string[]): readonly WorkingLine[] {
   const rows = all.map((event) => {
     const { name, processIndex, previous, sender, lamport, lamportRule, entries } = event;
     const receivers = namesOf(all.filter((other) => other.sender === event));
@@ -186,7 +186,7 @@ function formatRules(all: readonly Stamped[], processes: readonly string[]): rea
       `${start} + ${one} = ${formatVector(entries)}`,
     ];
   });
-  return formatTable([['Event', 'Kind', 'Lamport timestamp L', 'Vector timestamp V'], ...rows], { leftColumns: 4 });
+  return toTable([['Event', 'Kind', 'Lamport timestamp L', 'Vector timestamp V'], ...rows], 4);
 }
 
 /** The events that lead from `first` to `last`, which happened after it. */

@@ -5,14 +5,13 @@ import { quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
 import { pathBetween, type TreeShape } from '../../algorithms/locks/raymond/trees.ts';
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
 import { milliseconds, seconds, sum } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import type { Node } from '../../runtime/node/node.ts';
 import { formatMutexSheet } from '../../simulation/scenario/catalog/mutex/sheet.ts';
 import type { Run } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, deliveriesOf, eventsOf, messageEventsOf, processName, processNode } from './cluster.ts';
-import { formatLength, formatTotal, messageName } from './format.ts';
+import { formatLength, formatTotal, messageName, toTable, toWorking } from './format.ts';
 import { describeIds, idToJson, type Namer, processNamer } from './processes.ts';
 import { readQuestion } from './reader/index.ts';
 import { type MutexQuestion, readMutex } from './reader/mutex.ts';
@@ -191,7 +190,7 @@ function explainQuorums({ algorithm, ids, requesters }: MutexQuestion, nameOf: N
   const [all, width] = [quorumsOf('grid', ids), gridWidthOf(ids)];
   const rows = ids.flatMap((_, i) => (i % width === 0 ? [ids.slice(i, i + width).map(nameOf)] : []));
   return {
-    grid: ["A process's quorum is its row and its column of this grid:", ...formatTable(rows).map((row) => `  ${row}`)],
+    grid: ["A process's quorum is its row and its column of this grid:", ...toTable(rows, 1, '  ')],
     quorums: requesters.map((id) => {
       const quorum = all[ids.indexOf(id)] ?? [];
       return `The quorum of process ${nameOf(id)} has k = ${quorum.length} members: ${formatAll(quorum.map(nameOf))}.`;
@@ -246,22 +245,23 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
       ...token,
     ],
     lines: formatMutexSheet(run, nameOf),
-    working: [
+    ...toWorking([
       `Order of entry: ${order.map(nameOf).join(', ')}${hasTimestamps && turns.length > 1 ? `, by (Lamport time, id) of the requests: ${stamps}` : ''}`,
       ...(timestamps === undefined ? [] : explainTimestamps(turns, timestamps, run, nameOf)),
       ...grid,
       ...quorums,
       ...token,
       `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${cost}.`,
-      ...formatTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
+      ...toTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
       `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,
-    ],
+    ]),
     result: {
       order: order.map((id) => idToJson(question, id)),
       messages: Object.fromEntries(counts),
       total,
     },
     diagram: {
+      kind: 'run',
       lanes: ids.map((id) => ({
         id,
         name: `Process ${nameOf(id)}`,

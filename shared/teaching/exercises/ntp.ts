@@ -7,9 +7,16 @@
  */
 
 import { formatAll } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
 import type { StepDiagram } from '../../simulation/diagram/types.ts';
-import { formatClock, formatLength, formatOperand, formatTwelveHourClock } from './format.ts';
+import {
+  formatClock,
+  formatLength,
+  formatOperand,
+  formatTwelveHourClock,
+  toTable,
+  toWorking,
+  type WorkingLine,
+} from './format.ts';
 import { InputError } from './reader/form.ts';
 import { readQuestion } from './reader/index.ts';
 import { type NtpQuestion, readNtp, type Times } from './reader/ntp.ts';
@@ -117,7 +124,7 @@ export const ntp: Calculation = {
         `Accuracy: ±${length(accuracy)}`,
         onClient,
       ],
-      working: [
+      ...toWorking([
         ...(isTable ? formatChoice(estimates, best, format) : []),
         ...formatArithmetic(best, format),
         '',
@@ -129,7 +136,7 @@ export const ntp: Calculation = {
           : [
               `If no clock drifts, request ${combined.request} with reply ${combined.reply} is more accurate: the offset is ${signed(combined.adjustment)} ±${length(combined.accuracy)}.`,
             ]),
-      ],
+      ]),
       result: {
         exchange: estimates.indexOf(best) + 1,
         ...toJson(best, question),
@@ -143,7 +150,7 @@ export const ntp: Calculation = {
             ? null
             : { request: combined.request, reply: combined.reply, ...toJson(combined, question) },
       },
-      diagram: diagramOf(best, format),
+      diagram: { kind: 'steps', ...diagramOf(best, format) },
     };
   },
 };
@@ -173,7 +180,7 @@ function combine(estimates: readonly Estimate[], best: Estimate) {
   return { ...pair, request: estimates.indexOf(request) + 1, reply: estimates.indexOf(reply) + 1 };
 }
 
-function formatChoice(estimates: readonly Estimate[], best: Estimate, format: Format): readonly string[] {
+function formatChoice(estimates: readonly Estimate[], best: Estimate, format: Format): readonly WorkingLine[] {
   const { time, length, signed } = format;
   const rows = estimates.map(({ times, delay, adjustment }, i) => [
     `${i + 1}`,
@@ -183,7 +190,7 @@ function formatChoice(estimates: readonly Estimate[], best: Estimate, format: Fo
   ]);
   const least = estimates.flatMap(({ delay }, i) => (delay === best.delay ? [i + 1] : []));
   return [
-    ...formatTable([['Exchange', 'T1', 'T2', 'T3', 'T4', 'Delay', 'Offset'], ...rows], { leftColumns: 7 }),
+    ...toTable([['Exchange', 'T1', 'T2', 'T3', 'T4', 'Delay', 'Offset'], ...rows], 7),
     '',
     least.length === 1
       ? `The client uses exchange ${least[0]}, because the least delay gives the best accuracy.`
@@ -194,7 +201,7 @@ function formatChoice(estimates: readonly Estimate[], best: Estimate, format: Fo
 function formatArithmetic(
   { times: [t1, t2, t3, t4], there, back, delay, adjustment, accuracy }: Estimate,
   { time, length, signed, operand }: Format,
-): readonly string[] {
+): readonly WorkingLine[] {
   const rows = [
     ['request', `T2 - T1 = ${time(t2)} - ${time(t1)} = ${signed(there)}`],
     ['reply', `T3 - T4 = ${time(t3)} - ${time(t4)} = ${signed(back)}`],
@@ -202,7 +209,7 @@ function formatArithmetic(
     ['delay', `(T4 - T1) - (T3 - T2) = ${operand(t4 - t1)} - ${operand(t3 - t2)} = ${length(delay)}`],
     ['accuracy', `±delay / 2 = ±${operand(delay)} / 2 = ±${operand(accuracy)}`],
   ];
-  return formatTable(rows, { leftColumns: 2 });
+  return toTable(rows, 2);
 }
 
 /** The steps are evenly spaced. A reply that left before its request arrived is drawn so. */

@@ -29,6 +29,9 @@ export interface Entry {
 
 export const recordTitle = 'Lab record';
 
+/** The web UI prints the record, and its Content Security Policy forbids `style` attributes. */
+const fontSizes = Array.from({ length: 99 }, (_, i) => `.size-${i + 1}{font-size:${i + 1}%}`).join('');
+
 const style = `
 body { max-width: 720px; margin: 32px auto; padding: 0 16px; color: #1b2330; background: white; font: 14px/1.4 system-ui, sans-serif; }
 h1 { margin: 0 0 14px; font-size: 1.6em; }
@@ -45,6 +48,7 @@ p, pre, figure, dl { margin: 6px 0; }
 pre, code { font: 12px/1.4 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere; }
 pre.short-lines { columns: 2; }
 .table { display: block; white-space: pre; overflow-x: auto; }
+${fontSizes}
 dl { display: flex; flex-wrap: wrap; gap: 0 32px; }
 dl div { display: flex; gap: 0.5em; }
 dt { font-weight: 600; white-space: nowrap; }

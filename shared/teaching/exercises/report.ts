@@ -3,11 +3,11 @@
 import { element, escapeXml } from '../../simulation/diagram/markup.ts';
 import { drawDiagram } from './diagram.ts';
 import { type AnyExerciseName, fieldOf } from './fields.ts';
-import { isTableRow, pageColumns, splitAtTables } from './format.ts';
+import { pageColumns, type WorkingBlock } from './format.ts';
 import { type Entry, type ReportSource, tag, writeRecord } from './record.ts';
 import { describeRemark } from './sentences/remarks.ts';
 import { labelVoice } from './sentences/voice.ts';
-import type { ExerciseDescription, Solution, Task } from './types.ts';
+import type { AnyDiagram, ExerciseDescription, Solution, Task } from './types.ts';
 
 /** It has no functions, so a worker can send it. */
 export interface WorkedAnswer extends Pick<Task, 'given' | 'remarks'> {
@@ -21,23 +21,23 @@ export const outputClass = (lines: readonly string[]): string | undefined =>
   lines.length > 8 && lines.every(({ length }) => length <= 44) ? 'short-lines' : undefined;
 
 /** A sentence may wrap, but a table may not. A table that is wider than the page gets a smaller font. */
-function writeWorking(lines: readonly string[]): string {
-  const blocks = splitAtTables(lines).map((block) => {
-    const text = escapeXml(block.map((line) => `${line}\n`).join(''));
-    if (!block.some(isTableRow)) return text;
-    const percent = Math.floor(100 * Math.min(1, pageColumns / Math.max(...block.map(({ length }) => length))));
-    return element('span', { class: 'table', style: `font-size: ${percent}%` }, text);
+function writeWorking(blocks: readonly WorkingBlock[]): string {
+  const parts = blocks.map(({ kind, lines }) => {
+    const text = escapeXml(lines.map((line) => `${line}\n`).join(''));
+    if (kind === 'text') return text;
+    const percent = Math.floor(100 * Math.min(1, pageColumns / Math.max(...lines.map(({ length }) => length))));
+    return element('span', { class: `table size-${percent}` }, text);
   });
-  return element('pre', { class: 'working' }, blocks.join(''));
+  return element('pre', { class: 'working' }, parts.join(''));
 }
 
 const caption = 'Time runs from left to right. Each horizontal line is a process, and each arrow is a message.';
 
 const chartCaption = 'Time runs from left to right. The skew grows until the clocks are synchronised.';
 
-export const writeFigure = (diagram: NonNullable<Solution['diagram']>): string => `<figure>
+export const writeFigure = (diagram: AnyDiagram): string => `<figure>
 ${drawDiagram(diagram)}
-${tag('figcaption', 'lowShare' in diagram ? chartCaption : caption)}
+${tag('figcaption', diagram.kind === 'skew' ? chartCaption : caption)}
 </figure>`;
 
 /** A heading and its HTML, which stay on one page if they fit. */
@@ -60,7 +60,7 @@ export const writeInput = ({ exercise, given, remarks }: Omit<WorkedAnswer, 'sec
 ];
 
 export function writeWorkedAnswer({ name, difference }: ExerciseDescription, solution: Solution): WorkedAnswer {
-  const { given, remarks, working, diagram } = solution;
+  const { given, remarks, blocks, diagram } = solution;
   const lines = solution.workedLines ?? solution.lines;
   const sections = [
     '<h3>Output</h3>',
@@ -68,8 +68,8 @@ export function writeWorkedAnswer({ name, difference }: ExerciseDescription, sol
     tag('p', difference, 'note'),
     ...(diagram === undefined
       ? []
-      : [keepTogether(tag('h3', 'lowShare' in diagram ? 'Skew' : 'Space-time diagram'), writeFigure(diagram))]),
-    keepTogether('<h3>Arithmetic</h3>', writeWorking(working)),
+      : [keepTogether(tag('h3', diagram.kind === 'skew' ? 'Skew' : 'Space-time diagram'), writeFigure(diagram))]),
+    keepTogether('<h3>Arithmetic</h3>', writeWorking(blocks)),
   ];
   return { exercise: name, given, remarks, sections };
 }

@@ -1,7 +1,8 @@
 /** The phases of Hirschberg and Sinclair's election, and the messages of each. */
-import { formatTable } from '../../core/text/table.ts';
+
 import { eventsOf } from './cluster.ts';
 import type { Election, Outcome } from './election.ts';
+import { toTable, type WorkingLine } from './format.ts';
 import { idToJson, processNamer } from './processes.ts';
 
 interface Phase {
@@ -23,7 +24,7 @@ export function listPhases(election: Election, { history }: Outcome): readonly P
   });
 }
 
-export function formatPhases(election: Election, outcome: Outcome): readonly string[] {
+export function formatPhases(election: Election, outcome: Outcome): readonly WorkingLine[] {
   const winner = processNamer(election)(outcome.winner);
   const rows = listPhases(election, outcome).map(({ phase, candidates, probes, replies }) =>
     [phase, 2 ** phase, probes, replies, probes + replies, candidates.join(', ')].map(String),
@@ -31,7 +32,7 @@ export function formatPhases(election: Election, outcome: Outcome): readonly str
   if (rows.length === 0) return [`Process ${winner} wins, because no other process is running.`];
   return [
     `Process ${winner} wins, because only its PROBE goes all the way round. A higher process stops every other PROBE.`,
-    ...formatTable([['Phase', 'Distance', 'PROBE', 'REPLY', 'Messages', 'Candidates'], ...rows], { leftColumns: 6 }),
+    ...toTable([['Phase', 'Distance', 'PROBE', 'REPLY', 'Messages', 'Candidates'], ...rows], 6),
     `ELECTED then goes round once, in ${outcome.counts['hirschberg-sinclair.elected']} messages.`,
   ];
 }

@@ -4,7 +4,6 @@
  */
 
 import type { NodeId } from '../../core/protocol.ts';
-import { formatTable } from '../../core/text/table.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import { formatRingSheet } from '../../simulation/scenario/catalog/election/sheet.ts';
 import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
@@ -23,7 +22,7 @@ import {
   resultOf,
   summaryOf,
 } from './election.ts';
-import { formatSum, pageColumns } from './format.ts';
+import { formatSum, pageColumns, toTable, toWorking, type WorkingLine } from './format.ts';
 import { inBothWordings } from './lines.ts';
 import { type Namer, processNamer } from './processes.ts';
 import { readRing, ringAlgorithms } from './reader/election.ts';
@@ -102,7 +101,7 @@ export const ring: Exercise = {
         return {
           summary: summaryOf(election, outcome),
           ...inBothWordings((wording) => linesOf(run, outcome, nameOf, wording)),
-          working: [...workingOf(election, outcome), ...formatTotals(outcome), ...cases],
+          ...toWorking([...workingOf(election, outcome), ...formatTotals(outcome), ...cases]),
           result: { ...resultOf(election, outcome), ...(election.algorithm === 'hirschberg-sinclair' && { phases }) },
           diagram: { ...diagramOf(election, outcome), labelOf: (message) => labelOf(message, nameOf) },
         };
@@ -132,7 +131,7 @@ function pathRows(name: string, hops: readonly Hop[], nameOf: Namer, ending = ''
   return lines.map((line, i) => (i === 0 ? [name, `${hops.length}`, line] : ['', '', line]));
 }
 
-function listWorking(election: Election, { history, winner }: Outcome): readonly string[] {
+function listWorking(election: Election, { history, winner }: Outcome): readonly WorkingLine[] {
   const [{ initiators }, nameOf] = [election, processNamer(election)];
   const hopsOf = (kind: string, initiator: NodeId): readonly Hop[] =>
     deliveriesOf(history, kind).filter(({ message }) => 'initiator' in message && message.initiator === initiator);
@@ -151,7 +150,7 @@ function listWorking(election: Election, { history, winner }: Outcome): readonly
   );
   return [
     `Process ${nameOf(winner)} wins, because it is the highest in ${lists.join(' and in ')}.`,
-    ...formatTable(rows, { leftColumns: 3 }),
+    ...toTable(rows, 3),
   ];
 }
 
@@ -168,7 +167,7 @@ function linesOf(run: Run, outcome: Outcome, nameOf: Namer, wording: SheetWordin
   return formatRingSheet(run, nameOf, wording).toSpliced(-1, 0, ...hops);
 }
 
-function changRobertsWorking(election: Election, outcome: Outcome): readonly string[] {
+function changRobertsWorking(election: Election, outcome: Outcome): readonly WorkingLine[] {
   const [{ history, winner }, nameOf] = [outcome, processNamer(election)];
   const byCandidate = [...Map.groupBy(listElections(outcome), ({ candidate }) => candidate)];
   const rows = [
@@ -179,7 +178,7 @@ function changRobertsWorking(election: Election, outcome: Outcome): readonly str
   ];
   return [
     `Process ${nameOf(winner)} wins, because only its id goes all the way round. A higher process stops every other id.`,
-    ...formatTable(rows, { leftColumns: 3 }),
+    ...toTable(rows, 3),
     `ELECTION messages: ${formatSum(byCandidate.map(([, { length }]) => length))}`,
   ];
 }

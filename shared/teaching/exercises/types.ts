@@ -9,6 +9,7 @@ import type { Node } from '../../runtime/node/node.ts';
 import type { StepDiagram } from '../../simulation/diagram/types.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
 import type { AnyExerciseName, Input } from './fields.ts';
+import type { WorkingBlock } from './format.ts';
 import type { Mistake } from './sentences/mistakes.ts';
 import type { Readings } from './sentences/readings.ts';
 import type { Remark } from './sentences/remarks.ts';
@@ -34,7 +35,7 @@ export interface Calculation extends ExerciseDescription {
 /** The input of an exercise and its answer. */
 export interface Solution extends Pick<Task, 'input' | 'remarks' | 'readings' | 'given'>, Omit<Answer, 'diagram'> {
   /** A question without events has none. */
-  readonly diagram: Diagram | StepDiagram | SkewChart | undefined;
+  readonly diagram: AnyDiagram | undefined;
 }
 
 export interface Exercise extends ExerciseDescription {
@@ -73,13 +74,18 @@ export interface Answer {
   readonly workedLines?: readonly string[];
   /** The worked arithmetic, for a fixed-width font. */
   readonly working: readonly string[];
+  /** The same lines, for a page. */
+  readonly blocks: readonly WorkingBlock[];
   /** The figures of `working`, for programs. Times are in microseconds. */
   readonly result: Readonly<Record<string, unknown>>;
   readonly diagram: Diagram;
 }
 
-/** What a space-time diagram shows. */
+export type AnyDiagram = Diagram | ({ readonly kind: 'steps' } & StepDiagram) | SkewChart;
+
+/** What the space-time diagram of a run shows. */
 export interface Diagram {
+  readonly kind: 'run';
   readonly lanes: readonly Lane[];
   /** The events whose messages are drawn. */
   readonly events: readonly HistoryEvent[];
@@ -96,6 +102,7 @@ export interface Diagram {
 
 /** The skew between two clocks, which grows until each synchronisation. */
 export interface SkewChart {
+  readonly kind: 'skew';
   /** The skew just after a synchronisation, as a share of the largest. */
   readonly lowShare: number;
   readonly labels: { readonly low: string; readonly high: string; readonly interval: string };

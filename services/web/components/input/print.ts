@@ -14,14 +14,10 @@ const onlyReport = `
  * a frame. A shadow root keeps the styles of the page and of the report apart.
  */
 export function printAs({ title, pageStyle, style, body: html }: RecordDocument): () => void {
-  // The Content Security Policy forbids styles in markup, so they are applied by script.
-  const markup = html.replaceAll(' style="', ' data-style="');
-  const { body } = new DOMParser().parseFromString(markup, 'text/html');
+  const { body } = new DOMParser().parseFromString(html, 'text/html');
   const host = Object.assign(document.createElement('div'), { id: 'printed' });
   const root = host.attachShadow({ mode: 'open' });
   root.append(body);
-  for (const element of root.querySelectorAll<HTMLElement>('[data-style]'))
-    element.style.cssText = element.dataset.style ?? '';
   root.adoptedStyleSheets = [toSheet(style)];
   // A shadow root cannot set the margins of the paper.
   const outer = toSheet(pageStyle + onlyReport);

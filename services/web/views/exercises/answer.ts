@@ -14,7 +14,7 @@ import type { ExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 
 export type Question = Pick<ExerciseUrl, 'exercise' | 'input'>;
 
-export interface Answered extends Pick<Solution, 'input' | 'summary' | 'lines' | 'working'> {
+export interface Answered extends Pick<Solution, 'input' | 'summary' | 'lines' | 'blocks'> {
   readonly is: 'answered';
   readonly difference: string;
   /** For each list that was given or assumed. */
@@ -58,15 +58,15 @@ export function answerQuestion({ exercise: name, input: typed }: Question): Repl
     const solution = isCalculation(name)
       ? calculations[name].solve(typed)
       : simulateTask(exercises[name].prepare(typed, false));
-    const { input, remarks, summary, working, diagram } = solution;
-    const isDiagramLarge = diagram !== undefined && 'events' in diagram && diagram.events.length > maxDrawnEvents;
+    const { input, remarks, summary, blocks, diagram } = solution;
+    const isDiagramLarge = diagram?.kind === 'run' && diagram.events.length > maxDrawnEvents;
     const description = { ...exercises, ...calculations }[name];
     return {
       is: 'answered',
       input,
       summary,
       lines: solution.workedLines ?? solution.lines,
-      working,
+      blocks,
       difference: description.difference,
       readings: chooseReadings(solution, typed),
       remarks: remarks.map((remark) => ({

@@ -1,6 +1,5 @@
 /** What follows the answer: its diagram, its arithmetic and the output of the lab sheet's programs. */
 
-import { isTableRow, splitAtTables } from '../../../../shared/teaching/exercises/format.ts';
 import type { Answered } from './answer.ts';
 import { Scroller } from './scroller.tsx';
 
@@ -18,7 +17,7 @@ function Diagram({ svg }: { readonly svg: string }) {
 }
 
 export const Working = ({
-  answer: { svg, isDiagramLarge, summary, working, lines, difference },
+  answer: { svg, isDiagramLarge, summary, blocks, lines, difference },
 }: {
   readonly answer: Answered;
 }) => (
@@ -26,13 +25,13 @@ export const Working = ({
     {svg !== undefined && <Diagram svg={svg} />}
     {isDiagramLarge && <p class="soft">The diagram is too large for this page. The report has it.</p>}
     <h3>Arithmetic</h3>
-    {splitAtTables(working).map((block, i) =>
-      block.some(isTableRow) ? (
+    {blocks.map((block, i) =>
+      block.kind === 'table' ? (
         <Scroller key={i}>
-          <pre>{block.join('\n')}</pre>
+          <pre>{block.lines.join('\n')}</pre>
         </Scroller>
       ) : (
-        <p key={i}>{block.join('\n').trim()}</p>
+        <p key={i}>{block.lines.join('\n').trim()}</p>
       ),
     )}
     <p class="soft">{difference}</p>

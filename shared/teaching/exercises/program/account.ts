@@ -85,7 +85,8 @@ export function describeRun(given: ProgramTask, played: ProgramRun): Account {
   const skipsElection = task.workload === 'election' && task.from > 0;
   const earlier = skipsElection ? [] : played.steps.filter(({ at }) => at < task.from);
   const { counts, total, sentence } = countMessages(task, all);
-  const diagram = {
+  const diagram: Diagram = {
+    kind: 'run',
     lanes: task.from === given.from ? task.lanes : task.lanes.map(({ id, name }) => ({ id, name })),
     events: eventsOf(run.history, task.from, shown.findLast(sends)?.at ?? -1, lastUs),
     marks: marksOf(all.filter(({ at }) => at <= lastUs)),

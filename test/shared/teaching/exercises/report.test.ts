@@ -53,7 +53,7 @@ it.each([
   ['ring', { order: '9990-9999', initiator: '9990' }, 1],
   ['bully', { nodes: '12', initiator: '1' }, 0],
 ])('every table of %s with %j fits on the page', (name, input, count) => {
-  const tables = [...reportOf(name, input).html.matchAll(/<span class="table" style="font-size: (\d+)%">([^<]*)/g)];
+  const tables = [...reportOf(name, input).html.matchAll(/<span class="table size-(\d+)">([^<]*)/g)];
   expect(tables).toHaveLength(count);
   for (const [, percent, text] of tables)
     for (const line of textOf(text).split('\n')) expect((line.length * percent) / 100).toBeLessThanOrEqual(pageColumns);
@@ -158,7 +158,9 @@ it('makes space for a name and a timestamp at each of many events', () => {
   const marks = Array.from({ length: 14 }, (_, i) =>
     lanes.map(({ id }) => ({ node: id, atUs: i, kind: 'step', text: `e${i}`, effect: `${i} (${i},10,0)` })),
   ).flat();
-  expect(readableLabelsOf(drawDiagram({ lanes, marks, arrows: [], bars: [] }))).toHaveLength(2 * marks.length);
+  expect(readableLabelsOf(drawDiagram({ kind: 'steps', lanes, marks, arrows: [], bars: [] }))).toHaveLength(
+    2 * marks.length,
+  );
 });
 
 it('shortens a period without messages to the length of a message', () => {

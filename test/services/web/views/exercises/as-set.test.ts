@@ -23,12 +23,12 @@ async function expectAnswer(exercise, input, result, text = /./) {
   const { json, reply } = await ask(exercise, input);
   expect(json).toMatchObject({ result });
   expect(removeDates(reply.lines)).toEqual(removeDates(formatWorkedLines(json)));
-  expect(reply).toMatchObject({ working: json.working });
+  expect(reply.blocks.flatMap(({ lines }) => lines)).toEqual(json.working);
   expect(reply.remarks.map(({ flag, kind }) => [flag, kind])).toEqual(
     json.remarks.map(({ option, kind }) => [option, kind]),
   );
   const remarks = json.remarks.map((remark) => `${remark.option}: ${remark.text}`);
-  expect([...remarks, ...reply.summary, ...reply.working].join('\n')).toMatch(text);
+  expect([...remarks, ...reply.summary, ...json.working].join('\n')).toMatch(text);
   expect((await inTerminal(...argumentsOf(formatCommand(exercise, json.input)))).result).toEqual(json.result);
 }
 
@@ -232,8 +232,8 @@ it.each([
   ['mutex', { requests: 'A, C', algorithm: 'central' }],
   ['mutex', { requests: 'A, C', algorithm: 'token-ring' }],
 ])('%s with %j names no process by a number', (exercise, input) => {
-  const { summary, lines, working, svg } = answerQuestion({ exercise, input });
-  expect([...summary, ...lines, ...working, svg].join('\n')).not.toMatch(
+  const { summary, lines, blocks, svg } = answerQuestion({ exercise, input });
+  expect([...summary, ...lines, ...blocks.flatMap((block) => block.lines), svg].join('\n')).not.toMatch(
     /rocess(?:es)? \d|(?:to|from|->|then) \d\b(?! more)|\[\d|, \d\)/,
   );
 });

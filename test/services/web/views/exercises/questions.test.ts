@@ -47,8 +47,8 @@ it.each([
   const { code, json, reply } = await ask(question);
   expect([code, json.result]).toMatchObject([0, result]);
   expect(removeDates(reply.lines)).toEqual(removeDates(formatWorkedLines(json)));
-  expect(reply).toMatchObject({ working: json.working });
-  expect([...reply.summary, ...reply.working].join('\n')).toMatch(text);
+  expect(reply.blocks.flatMap(({ lines }) => lines)).toEqual(json.working);
+  expect([...reply.summary, ...json.working].join('\n')).toMatch(text);
 });
 
 it.each([
