@@ -48,7 +48,7 @@ export class ConvergenceRecorder {
     this.#previous = sample;
 
     const { view } = this;
-    const { kind, overallSpreadUs } = judgeClocks(state);
+    const { kind, spreadUs } = judgeClocks(state);
     const [wasApart, isApart] = [this.#isApart, kind !== 'agree' && kind !== 'too-few'];
     this.#isApart = isApart;
     const isSettled = view?.togetherUs != null && atUs - view.togetherUs > settledUs;
@@ -59,14 +59,14 @@ export class ConvergenceRecorder {
       const same = view.cause === 'jump' && atUs - view.fromUs < sameJumpUs ? view : undefined;
       this.#begin('jump', [...new Set([...(same?.nodes ?? []), ...stepped])], sample, same?.fromUs);
     } else if (!isSettled) {
-      this.#peakUs = Math.max(this.#peakUs, overallSpreadUs);
+      this.#peakUs = Math.max(this.#peakUs, spreadUs);
       const togetherUs = isApart ? null : (view.togetherUs ?? atUs);
       const samples = this.#withSample(view, previous, sample);
       // A node that connects later may have started earlier.
       const fromUs = view.cause === 'start' ? Math.min(view.fromUs, changes.firstStartUs) : view.fromUs;
       if (togetherUs !== view.togetherUs || samples !== view.samples)
         this.view = { ...view, fromUs, togetherUs, samples };
-    } else if (overallSpreadUs > minRestartSpreadUs && returned.length > 0 && !wasApart) {
+    } else if (spreadUs > minRestartSpreadUs && returned.length > 0 && !wasApart) {
       const backUs = nodes.flatMap(({ id, stateSinceUs }) => (returned.includes(id) && stateSinceUs) || []);
       this.#begin('restart', returned, sample, Math.min(atUs, ...backUs));
     }

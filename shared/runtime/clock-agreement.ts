@@ -61,8 +61,11 @@ export type Obstacle =
 export const keyOfObstacle = (obstacle: Obstacle): string =>
   [obstacle.reason, obstacle.node, ...(obstacle.remedy === 'restart' ? obstacle.together : [])].join();
 
-/** `overallSpreadUs` is the largest difference between two clocks. Unlike the state's `spreadUs`, it counts the devices. */
-export type Agreement = { readonly overallSpreadUs: number } & (
+/**
+ * The console logs this as JSON, so its keys must stay. `spreadUs` is the largest difference between two clocks. Unlike
+ * the state's `spreadUs`, it counts the devices.
+ */
+export type Agreement = { readonly spreadUs: number } & (
   | { readonly kind: 'too-few' | 'agree' }
   /** Names the clock that needs the most time. */
   | ({ readonly kind: 'converging'; readonly neededUs: number } & Distance)
@@ -105,18 +108,18 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const running = listRunning(cluster);
   const leader = running.find(({ name }) => name === cluster.leader);
   const isBerkeley = cluster.setup?.clock === 'berkeley';
-  const overallSpreadUs = spreadOf(running.map(errorOf));
-  const stuck = (obstacle: Obstacle): Agreement => ({ kind: 'stuck', overallSpreadUs, ...obstacle });
+  const spreadUs = spreadOf(running.map(errorOf));
+  const stuck = (obstacle: Obstacle): Agreement => ({ kind: 'stuck', spreadUs, ...obstacle });
 
   const isAlone = isBerkeley && running.filter(isMember).length === 1;
   if (isAlone && leader?.clock.awaitsMember && leader.clock.status === 'unknown')
     return stuck({ reason: 'alone', remedy: 'second-member', node: leader.name });
-  if (running.length < 2) return { kind: 'too-few', overallSpreadUs };
+  if (running.length < 2) return { kind: 'too-few', spreadUs };
   const [fault] = running.flatMap(({ name: node, clock }): readonly Obstacle[] => {
     if (clock.driftPpm === frozenPpm) return [{ reason: 'frozen', remedy: 'thaw', node }];
     return keepsJumping(clock) ? [{ reason: 'jumping', remedy: 'steady', node, byUs: clock.strobeUs ?? 0 }] : [];
   });
-  if (fault === undefined && overallSpreadUs <= maxInSyncUs) return { kind: 'agree', overallSpreadUs };
+  if (fault === undefined && spreadUs <= maxInSyncUs) return { kind: 'agree', spreadUs };
   // A clock that runs normally again could follow a wrong one, or be averaged with it. So the wrong one comes first,
   // unless the jumps are so large that they decide which one that is.
   const hasLargeJumps = running.some(({ clock }) => Math.abs(clock.strobeUs ?? 0) > usualErrorUs);
@@ -128,7 +131,7 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const distanceOf = (node: NodeFacts): Distance => {
     if (leader !== undefined && node !== leader && offsetOf(leader) <= maxInSyncUs)
       return measureDistance(node, leader);
-    if (offsetOf(node) <= overallSpreadUs) return { node: node.name, distanceUs: offsetOf(node), from: null };
+    if (offsetOf(node) <= spreadUs) return { node: node.name, distanceUs: offsetOf(node), from: null };
     // No clock has the group's time yet, so the distance to it says nothing about the spread.
     return measureDistance(
       node,
@@ -149,16 +152,16 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const laterUs = spreadOf(running.map(errorLaterOf));
   const driftUs = (spreadOf(running.map(({ clock }) => clock.driftPpm)) * horizonUs) / 1e6;
   // A clock that slews towards a wrong time will be sent back.
-  const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(maxInSyncUs, overallSpreadUs / 2);
-  if (haveOneTarget && laterUs + driftUs + marginUs < overallSpreadUs) {
+  const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(maxInSyncUs, spreadUs / 2);
+  if (haveOneTarget && laterUs + driftUs + marginUs < spreadUs) {
     const timeNeededBy = (node: NodeFacts): number => offsetOf(node) / rateOf(node);
     const far = running.filter((node) => offsetOf(node) > maxInSyncUs / 2);
     const last = findLargest(far, timeNeededBy);
-    return { kind: 'converging', overallSpreadUs, neededUs: timeNeededBy(last), ...distanceOf(last) };
+    return { kind: 'converging', spreadUs, neededUs: timeNeededBy(last), ...distanceOf(last) };
   }
   const farthest = findLargest(running, offsetOf);
   const reason = farthest.clock.awaitsCorrection ? 'awaits-correction' : 'not-known';
-  return { kind: 'apart', overallSpreadUs, reason, ...distanceOf(farthest) };
+  return { kind: 'apart', spreadUs, reason, ...distanceOf(farthest) };
 }
 
 /** The leader's target, unless there is no leader, or most members outvote a Berkeley leader. */

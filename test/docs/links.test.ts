@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
+import { release } from '../../shared/core/release.ts';
 import { filesUnder } from '../helpers/architecture/sources.ts';
 
 const files = filesUnder('.').filter((path) => !path.startsWith('test/fixtures/'));
@@ -70,4 +71,9 @@ it('reports a missing file, anchor or path, and nothing else', () => {
   expect(
     missingPaths('shared/core/time.ts. shared/none.ts, shared/algorithms/locks/NAME/a.ts, test/none/*.ts'),
   ).toEqual(['shared/none.ts', 'test/none/*.ts']);
+});
+
+it('names only the files of this release in the installation', () => {
+  const versions = readFileSync('docs/installation.md', 'utf8').match(/(?<=lockstep-(?:site-)?)\d+\.\d+\.\d+/g);
+  expect(new Set(versions)).toEqual(new Set([release]));
 });

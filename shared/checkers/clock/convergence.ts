@@ -175,7 +175,7 @@ export function convergenceCheckers(
       .verdicts(
         at,
         corrections,
-        outlook ?? clause`the clocks are now up to ${amount(agreement.overallSpreadUs)} apart`,
+        outlook ?? clause`the clocks are now up to ${amount(agreement.spreadUs)} apart`,
         findAll(at),
       )
       .filter(({ isViolated }) => isViolated || corrections > 0)

@@ -5,7 +5,7 @@ import type { Agreement, Distance, Obstacle } from '../clock-agreement.ts';
 
 /** The answer as a title, without a full stop. */
 export function describeAgreement(agreement: Agreement, format: (us: number) => string = describeDuration): string {
-  const spread = format(agreement.overallSpreadUs);
+  const spread = format(agreement.spreadUs);
   switch (agreement.kind) {
     case 'too-few':
       return 'Fewer than two clocks are running';
@@ -54,8 +54,7 @@ export function describeInFull(
 ): string {
   const outlook = outlookOf(agreement)?.describe();
   const hasSpread = agreement.kind !== 'stuck' || (agreement.reason !== 'alone' && agreement.reason !== 'jumping');
-  const whose =
-    hasSpread && agreement.overallSpreadUs > (membersUs ?? agreement.overallSpreadUs) ? ' (members and devices)' : '';
+  const whose = hasSpread && agreement.spreadUs > (membersUs ?? agreement.spreadUs) ? ' (members and devices)' : '';
   return `${describeAgreement(agreement, format)}${whose}.${outlook === undefined ? '' : ` ${outlook}.`}`;
 }
 

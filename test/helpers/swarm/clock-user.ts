@@ -45,7 +45,7 @@ export function followRemedies(fields, rightUs = 0) {
     const clocks = listClocks();
     const answer = judgeClocks({ nodes: clocks, setup, leader: clocks.findLast(({ leads }) => leads)?.name ?? null });
     const text = describeInFull(answer);
-    if (answer.distanceUs > answer.overallSpreadUs) fail(`a distance is larger than the spread: ${text}`);
+    if (answer.distanceUs > answer.spreadUs) fail(`a distance is larger than the spread: ${text}`);
     return { text, remedy: /to repair it, (.*)\.$/.exec(text)?.[1] };
   }
 

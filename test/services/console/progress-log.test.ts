@@ -129,3 +129,14 @@ it('logs at once that the clocks are stuck, repeats it with each status, and say
   expect([at(1, frozen), at(2, frozen), at(10_000, frozen)]).toEqual([[stuck], [], [status, stuck]]);
   expect([at(10_001, healthy), at(10_002, healthy)]).toEqual([[expect.stringMatching(/^The clocks agree/)], []]);
 });
+
+it("logs the members' spread, and that of all clocks, under their released keys", () => {
+  const entries = [];
+  const logProgress = progressLogger(pino({}, { write: (line) => entries.push(JSON.parse(line)) }), url, () => 0);
+  const mobile = nodeView('mobile', { errorUs: 50_000, driftPpm: -1e6 }, { state: 'running', role: 'device' });
+  logProgress({ ...healthy, nodes: [...healthy.nodes, mobile] });
+  expect(entries).toMatchObject([
+    { spreadUs: 310 },
+    { clocks: { kind: 'stuck', spreadUs: 50_000, node: 'mobile', reason: 'frozen', remedy: 'thaw' } },
+  ]);
+});

@@ -18,7 +18,7 @@ const lone = { status: 'unknown', awaitsMember: true };
 const notKnown = { kind: 'apart', reason: 'not-known' };
 
 it.each([
-  ['10 ms', { a: { errorUs: 10_000 }, ledger: { errorUs: 1e6 } }, { kind: 'agree', overallSpreadUs: 10_000 }],
+  ['10 ms', { a: { errorUs: 10_000 }, ledger: { errorUs: 1e6 } }, { kind: 'agree', spreadUs: 10_000 }],
   ['one clock', { a: down, b: down, d: down }, { kind: 'too-few' }],
   ['a device that slews', { d: slewing(1e6) }, { kind: 'converging', node: 'd', from: 'c', neededUs: 20e6 }],
   ['a leader before its fast slew', { c: slewing(1e6, -1e6, 500) }, { node: 'c', from: null, neededUs: 20e6 }],
