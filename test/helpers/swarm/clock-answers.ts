@@ -10,9 +10,9 @@ const fiveRoundsUs = 10e6;
 /** A node's events reach the console up to this much before the snapshot of their instant. */
 const leadUs = 300_000;
 const obstacles = {
-  refuses: /(\w+) is [^.;]*(?:\.\d[^.;]*)?, and refuses/,
-  refused: /(\w+)(?:, the leader,)? is \d[^;]* which refuses/,
-  far: /(\w+) is \d[^,;]* from the clock of \w+; to repair/,
+  refuses: /(\w+) is [^.;\n]*(?:\.\d[^.;\n]*)?, and refuses/,
+  refused: /(\w+)(?:, the leader,)? is \d[^;\n]* which refuses/,
+  far: /(\w+) is \d[^,;\n]* from the clock of \w+; to repair/,
   frozen: /(\w+) has a frozen clock/,
   jumping: /(\w+) has a clock that keeps jumping/,
   alone: /(\w+), the leader, waits for a second member/,

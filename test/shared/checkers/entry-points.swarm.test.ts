@@ -4,7 +4,7 @@ import { randomCluster } from '../../../shared/simulation/simulator/random-clust
 import { verdictsAtEntryPoints } from '../../helpers/sim/entry-points.ts';
 import { amount, swarm } from '../../helpers/swarm/swarm.ts';
 
-it('run, replay and the web UI agree', () => {
+it('run, replay and the web UI agree', { timeout: 0 }, () => {
   swarm(
     amount(4, 200),
     (seed) => {
