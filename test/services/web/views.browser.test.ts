@@ -27,7 +27,7 @@ it('reports a deadlock and says whom each node waits for', async () => {
     .locator('.part-status.bad')
     .getByText(/ wait for each other, which is a deadlock/)
     .waitFor();
-  await page.getByRole('heading', { name: /asked for the lock, and still waits$/ }).waitFor();
+  await page.getByRole('heading', { name: /still waits for the lock, which it requested$/ }).waitFor();
   expect(await page.locator('.queue li', { hasText: 'waits for' }).count()).toBeGreaterThan(2);
 });
 

@@ -183,7 +183,7 @@ export function entryDiagramOf(
 
 /** The title of the diagram. `messages` are those of the entry, if they are known. */
 export function describeEntry(entry: Entry, name: string, messages: readonly Message[] | undefined): string {
-  if (!hasEntered(entry)) return `${name} asked for the lock, and still waits`;
+  if (!hasEntered(entry)) return `${name} still waits for the lock, which it requested`;
   const wait = formatTimeSpan(entry.enterUs - entry.requestUs);
   const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
   if (!hasEnded(entry)) return `${entered}, and is still inside`;
