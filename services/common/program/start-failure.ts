@@ -22,6 +22,8 @@ const failStart = (isRefused: boolean, cause: string, lacks?: WrongCommand['lack
   wrongCommand: { isRefused, lacks },
 });
 
+const languageOf = (command: string): 'python' | undefined => (command.startsWith('py') ? 'python' : undefined);
+
 function canEnter(folder: string): boolean {
   try {
     accessSync(folder, constants.X_OK);
@@ -42,10 +44,7 @@ export function explainSpawnError({ file, cwd }: SpawnPlan, { code, message }: N
     return refuse(`${file} is not executable. ${hint}`);
   if (code !== 'ENOENT') return refuse(message);
   if (!withForwardSlashes(file).includes('/'))
-    return refuse(
-      `there is no command ${file}${exists ? `. ${hint}` : ''}`,
-      file.startsWith('py') ? 'python' : undefined,
-    );
+    return refuse(`there is no command ${file}${exists ? `. ${hint}` : ''}`, languageOf(file));
   return exists
     ? refuse(`the interpreter in the first line of ${file} does not exist, or that line ends with CRLF`)
     : refuse(`there is no file ${file}`, 'file');
@@ -59,7 +58,7 @@ export function explainEarlyExit(plan: SpawnPlan, code: number | null, output: s
     isCommandError(code, output) || (plan.shell && code === 2 && /sh: .*(?:syntax error|unexpected EOF)/i.test(output));
   // On Windows, cmd.exe searches for a command that is not an .exe file. Its message repeats the quotes around it.
   if (isShellError && !plan.shell && output.replaceAll('"', '').includes(`'${plan.file}`))
-    return failStart(false, `there is no command ${plan.file}`);
+    return failStart(false, `there is no command ${plan.file}`, languageOf(plan.file));
   // The message of cmd.exe has two lines.
   const message = output
     .replace(/(?<=external command,)\n/, ' ')
