@@ -33,8 +33,8 @@ export interface Descriptor {
   readonly title: string;
   /** The idea in one or two short sentences. The Overview shows it after the title and a colon. */
   readonly rule?: string;
-  /** The citation as the web UI shows it, with surnames and year: `Ricart and Agrawala 1981`. */
-  readonly source: string;
+  /** The web UI shows only the paper, as surnames and year: `Ricart and Agrawala 1981`. */
+  readonly source: readonly [paper: string, publication?: string];
   /**
    * The message kinds that the algorithm sends, and the purpose of each. Their schemas are in `messages.ts`, which a
    * descriptor must not import.

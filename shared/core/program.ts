@@ -29,7 +29,7 @@ export const maxBodyLength = 4_096;
 export const programDescriptor = {
   name: 'program',
   title: 'Your program',
-  source: 'Your own code',
+  source: ['Your own code'],
 } as const satisfies Partial<Descriptor>;
 
 /** The error for an attempt to run the algorithm `program` without a program. */

@@ -44,7 +44,7 @@ const entryOf = (
   family,
   title,
   rule,
-  paper: source,
+  paper: source[0],
   purposes,
   topology,
 });

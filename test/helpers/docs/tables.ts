@@ -309,7 +309,7 @@ export const generators = {
           .map(({ name, title, source }) => [
             code(name === 'marzullo' ? 'SERVERS=all' : `${variable}=${name}`),
             title,
-            source,
+            [source].flat().join(', '),
           ]),
       ),
     ),

@@ -8,8 +8,7 @@ export const berkeley = {
   name: 'berkeley',
   title: 'Berkeley',
   rule: 'the leader moves all clocks to the members’ average.',
-  // R. Gusella and S. Zatti 1989, IEEE TSE 15(7):847-853
-  source: 'Gusella and Zatti 1989',
+  source: ['Gusella and Zatti 1989', 'IEEE TSE 15(7):847-853'],
   purposes: { 'berkeley.poll': 'request', 'berkeley.report': 'reply', 'berkeley.adjust': 'announcement' },
   timers: ['berkeley.round', 'berkeley.probe', 'berkeley.gather', 'berkeley.silence'],
   commands: ['berkeley.poll', 'berkeley.adjust'],

@@ -12,8 +12,7 @@ export const marzullo = {
   name: 'marzullo',
   title: 'Marzullo',
   rule: 'each node takes the time on which most of its servers agree.',
-  // K. Marzullo 1984, thesis, Stanford University
-  source: 'Marzullo 1984',
+  source: ['Marzullo 1984', 'thesis, Stanford University'],
   purposes: cristian.purposes,
   timers: ['marzullo.survey', 'marzullo.gather', 'marzullo.silence'],
   commands: cristian.commands,

@@ -9,8 +9,7 @@ export const bully = {
   name: 'bully',
   title: 'Bully',
   rule: 'a node sends ELECTION to every higher node. If none answers OK, it wins and sends COORDINATOR to all.',
-  // H. Garcia-Molina 1982, IEEE ToC C-31(1):48-59, in Tanenbaum's form
-  source: 'Garcia-Molina 1982',
+  source: ['Garcia-Molina 1982', "IEEE ToC C-31(1):48-59, in Tanenbaum's form"],
   purposes,
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator'],

@@ -9,8 +9,7 @@ export const changRoberts = {
   name: 'chang-roberts',
   title: 'Chang and Roberts',
   rule: 'ELECTION carries the highest number so far round the ring. The node that gets its own number back wins.',
-  // E. Chang and R. Roberts 1979, CACM 22(5):281-283
-  source: 'Chang and Roberts 1979',
+  source: ['Chang and Roberts 1979', 'CACM 22(5):281-283'],
   purposes: { 'chang-roberts.election': 'request', 'chang-roberts.elected': 'announcement' },
   timers: ['chang-roberts.lap'],
   joinKind: 'chang-roberts.election',

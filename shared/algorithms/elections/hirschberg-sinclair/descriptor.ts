@@ -9,8 +9,7 @@ export const hirschbergSinclair = {
   name: 'hirschberg-sinclair',
   title: 'Hirschberg and Sinclair',
   rule: 'a node sends PROBE both ways, twice as far each time. Only the highest node’s PROBE goes all the way round.',
-  // D. Hirschberg and J. Sinclair 1980, CACM 23(11):627-628
-  source: 'Hirschberg and Sinclair 1980',
+  source: ['Hirschberg and Sinclair 1980', 'CACM 23(11):627-628'],
   purposes: {
     'hirschberg-sinclair.probe': 'request',
     'hirschberg-sinclair.reply': 'reply',

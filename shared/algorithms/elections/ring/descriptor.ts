@@ -8,8 +8,7 @@ export const ring = {
   name: 'ring',
   title: 'Ring',
   rule: 'ELECTION goes round the ring and collects the numbers. COORDINATOR then goes round with the highest.',
-  // G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form
-  source: 'Le Lann 1977',
+  source: ['Le Lann 1977', "IFIP Congress, pages 155-160, in Tanenbaum's form"],
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],
   safety: synchronousModel,

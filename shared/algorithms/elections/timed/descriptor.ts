@@ -28,8 +28,7 @@ export const timed = {
   name: 'timed',
   title: 'Timed',
   rule: 'the node whose random timer ends first sends ELECTION. It wins unless a node answers REFUSE.',
-  // R. Gusella and S. Zatti 1986, UCB/CSD-86-275
-  source: 'Gusella and Zatti 1986',
+  source: ['Gusella and Zatti 1986', 'UCB/CSD-86-275'],
   purposes: {
     'timed.election': 'request',
     'timed.accept': 'reply',

@@ -13,8 +13,7 @@ export const centralLease = {
   rule: 'a node sends REQUEST to the coordinator, enters on its GRANT, and sends RELEASE. A GRANT expires.',
   idea: 'the coordinator grants leases, and the ledger checks their fencing tokens',
   costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
-  // C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"
-  source: 'Gray and Cheriton 1989',
+  source: ['Gray and Cheriton 1989', 'SOSP 12; Kleppmann 2016, "How to do distributed locking"'],
   basis: 'coordinator',
   purposes: {
     'central-lease.request': 'request',

@@ -11,8 +11,7 @@ export const central = {
   rule: 'a node sends REQUEST to the coordinator, enters on its GRANT, and sends RELEASE when it leaves.',
   idea: 'a central coordinator grants one request at a time',
   costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
-  // M. van Steen and A. S. Tanenbaum, "Distributed Systems"
-  source: 'van Steen and Tanenbaum',
+  source: ['van Steen and Tanenbaum', '"Distributed Systems"'],
   basis: 'coordinator',
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
   timers: ['central.open'],

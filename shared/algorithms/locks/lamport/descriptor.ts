@@ -9,8 +9,7 @@ export const lamport = {
   rule: 'a node sends REQUEST to all, and enters when all have answered and its request is the oldest.',
   idea: "every node has a copy of Lamport's request queue, over FIFO links",
   costInWords: (n) => `3(n - 1) = 3 x ${n - 1} = ${3 * (n - 1)} messages`,
-  // L. Lamport 1978, CACM 21(7):558-565
-  source: 'Lamport 1978',
+  source: ['Lamport 1978', 'CACM 21(7):558-565'],
   basis: 'permission',
   purposes: { 'lamport.request': 'request', 'lamport.ack': 'reply', 'lamport.release': 'release' },
   fairness: 'request-order',

@@ -14,8 +14,7 @@ export const maekawa = {
   idea: 'a node needs the grants of its quorum, a row and a column of a grid',
   costInWords: () =>
     '3(k - 1) messages with a quorum of k processes, and up to 5(k - 1) on average if requests compete',
-  // M. Maekawa 1985, ACM TOCS 3(2):145-159; B. A. Sanders 1987, ACM TOCS 5(3):284-299
-  source: 'Maekawa 1985',
+  source: ['Maekawa 1985', 'ACM TOCS 3(2):145-159; Sanders 1987, ACM TOCS 5(3):284-299'],
   basis: 'permission',
   topology: 'quorums',
   purposes: {

@@ -12,8 +12,7 @@ export const raymond = {
   rule: 'a REQUEST travels along a tree towards the TOKEN, which comes back on the same path.',
   idea: 'requests and the token travel along a tree',
   costInWords: () => 'up to 2 messages for each edge of the tree between the process and the token',
-  // K. Raymond 1989, ACM TOCS 7(1):61-77
-  source: 'Raymond 1989',
+  source: ['Raymond 1989', 'ACM TOCS 7(1):61-77'],
   basis: 'token',
   topology: 'tree',
   purposes: { 'raymond.request': 'request', 'raymond.token': 'token' },

@@ -9,8 +9,7 @@ export const ricartAgrawala = {
   rule: 'a node sends REQUEST to all, and enters when all REPLY. A node that is inside, or asked earlier, replies later.',
   idea: 'every node must reply, and a node with an earlier request defers its reply',
   costInWords: (n) => `2(n - 1) = 2 x ${n - 1} = ${2 * (n - 1)} messages`,
-  // G. Ricart and A. K. Agrawala 1981, CACM 24(1):9-17
-  source: 'Ricart and Agrawala 1981',
+  source: ['Ricart and Agrawala 1981', 'CACM 24(1):9-17'],
   basis: 'permission',
   purposes: { 'ricart-agrawala.request': 'request', 'ricart-agrawala.reply': 'reply' },
   fairness: 'request-order',

@@ -9,8 +9,7 @@ export const roucairolCarvalho = {
   rule: 'a node needs a REPLY from all. It keeps each REPLY until its sender asks with a REQUEST.',
   idea: 'a permission stays valid until the other node requests it back',
   costInWords: (n) => `2 messages for each permission that the process lacks, so up to 2(n - 1) = ${2 * (n - 1)}`,
-  // O. S. F. Carvalho and G. Roucairol 1983, CACM 26(2):146-147
-  source: 'Carvalho and Roucairol 1983',
+  source: ['Carvalho and Roucairol 1983', 'CACM 26(2):146-147'],
   basis: 'permission',
   purposes: { 'roucairol-carvalho.request': 'request', 'roucairol-carvalho.reply': 'reply' },
   timers: [],

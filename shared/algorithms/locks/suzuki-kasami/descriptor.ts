@@ -11,8 +11,7 @@ export const suzukiKasami = {
   rule: 'a node sends REQUEST to all, and the node that has the TOKEN passes it on when it is not inside.',
   idea: 'a node broadcasts a request for the token',
   costInWords: (n) => `(n - 1) + 1 = ${n} messages, or none if the process has the token`,
-  // I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349
-  source: 'Suzuki and Kasami 1985',
+  source: ['Suzuki and Kasami 1985', 'ACM TOCS 3(4):344-349'],
   basis: 'token',
   purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },
   fairness: 'bounded-bypass',

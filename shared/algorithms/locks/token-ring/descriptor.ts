@@ -12,8 +12,7 @@ export const tokenRing = {
   rule: 'one TOKEN goes from node to node. Only the node that has it may enter.',
   idea: 'a token circulates around a ring',
   costInWords: (n) => `up to n = ${n} passes of the token, which also travels when no process wants it`,
-  // G. Le Lann 1977, IFIP Congress, pages 155-160
-  source: 'Le Lann 1977',
+  source: ['Le Lann 1977', 'IFIP Congress, pages 155-160'],
   basis: 'token',
   topology: 'ring',
   purposes: { 'token-ring.token': 'token' },

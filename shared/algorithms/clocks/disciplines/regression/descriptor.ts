@@ -7,7 +7,7 @@ import { regression as fit } from './regression.ts';
 export const regression = {
   name: 'regression',
   title: 'Regression',
-  source: 'R. Curnow and M. Lichvar, chrony: regress.c, sourcestats.c',
+  source: 'Curnow and Lichvar, chrony: regress.c, sourcestats.c',
   fit,
   scatter: (exchanges: number): number => 0.5 / Math.sqrt(exchanges),
 } as const satisfies DisciplineDescriptor;

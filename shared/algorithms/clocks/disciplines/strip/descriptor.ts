@@ -6,7 +6,7 @@ export const strip = {
   name: 'strip',
   title: 'Widest strip',
   source:
-    'S. Moon, P. Skelly and D. Towsley 1999, INFOCOM; D. Jeske 2005, IEEE Trans. Reliability 54(3); Y. Geng and others 2018, NSDI',
+    'Moon, Skelly and Towsley 1999, INFOCOM; Jeske 2005, IEEE Trans. Reliability 54(3); Geng and others 2018, NSDI',
   fit: widestStrip,
   scatter: (exchanges: number): number => 1.5 / exchanges,
 } as const satisfies DisciplineDescriptor;
