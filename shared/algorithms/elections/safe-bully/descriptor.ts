@@ -14,7 +14,7 @@ import { safe } from './safe-bully.ts';
 
 export const safeBully = {
   title: 'Bully with votes',
-  source: ['ours', 'after Stoller 1997 and the leases of Gray and Cheriton 1989, SOSP 12:202-210'],
+  source: ['ours'],
   purposes: { ...purposes, 'bully.propose': 'request', 'bully.accept': 'reply', 'bully.refuse': 'refusal' },
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator', 'bully.votes', 'bully.propose', 'bully.lease'],
