@@ -124,6 +124,8 @@ const stored = () => localStorage.getItem('lockstep.code.bully.python');
 export async function typeAfterBack(context, url) {
   const tab = await openTab(context, url);
   await tab.type('ONE');
+  // Firefox does not cache a page that is still loading something.
+  await tab.page.waitForNetworkIdle();
   await tab.leave();
   await tab.type('TWO');
   const isRestored = await tab.goBack();
