@@ -103,9 +103,17 @@ describe.each(Object.keys(checks).filter((section) => recordsOf(section).length 
 
 describe('the records', () => {
   it('include every release', () => {
-    const files = ['0913cc4', '86be207', '6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].map(
-      (commit) => join(commit, 'surface.json'),
-    );
+    const files = [
+      '0913cc4',
+      '86be207',
+      '6ff4177',
+      '9d941c63',
+      '690dceca',
+      '8d7ef3b7',
+      'd0694a04',
+      '729c4230',
+      'afb936a7',
+    ].map((commit) => join(commit, 'surface.json'));
     expect(records.map(({ file }) => file)).toEqual(expect.arrayContaining(files));
   });
 

@@ -84,6 +84,7 @@ describe('the editor', () => {
     ['8d7ef3b7', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
     ['d0694a04', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
     ['729c4230', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
+    ['afb936a7', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
   ])('finds the last assignment and every draft that %s stored', async (commit, last, languages) => {
     const stored = new Map<string, string>(Object.entries(JSON.parse(textOf(`${commit}/editor-local-storage.json`))));
     const texts = new Set([...stored.values()].filter((text) => text.includes('\n')));

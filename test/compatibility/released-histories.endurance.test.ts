@@ -39,6 +39,7 @@ const releases = [
   { commit: '8d7ef3b7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
   { commit: 'd0694a04', scenarios: 57, hasTodaysEvents: true, corrected: {} },
   { commit: '729c4230', scenarios: 57, hasTodaysEvents: true, corrected: {} },
+  { commit: 'afb936a7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
 ];
 
 it.for(releases)(

@@ -71,10 +71,12 @@ describe('an assignment folder', () => {
     ['8d7ef3b7/assignments/copy-of-vector-clock', '8d7ef3b7', 'javascript', 'node vector-clock.mjs', 5],
     ['d0694a04/assignments/copy-of-vector-clock', 'd0694a04', 'javascript', 'node vector-clock.mjs', 5],
     ['729c4230/assignments/copy-of-vector-clock', '729c4230', 'javascript', 'node vector-clock.mjs', 5],
+    ['afb936a7/assignments/copy-of-vector-clock', 'afb936a7', 'javascript', 'node vector-clock.mjs', 5],
     ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
     ['8d7ef3b7/assignments/time-lab', '8d7ef3b7', 'python', 'python3 lamport_clock.py', 4.5],
     ['d0694a04/assignments/time-lab', 'd0694a04', 'python', 'python3 lamport_clock.py', 4.5],
     ['729c4230/assignments/time-lab', '729c4230', 'python', 'python3 lamport_clock.py', 4.5],
+    ['afb936a7/assignments/time-lab', 'afb936a7', 'python', 'python3 lamport_clock.py', 4.5],
     ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
@@ -101,6 +103,7 @@ it.each([
   ['8d7ef3b7', 'time-lab', 2.5, 4.5],
   ['d0694a04', 'time-lab', 2.5, 4.5],
   ['729c4230', 'time-lab', 2.5, 4.5],
+  ['afb936a7', 'time-lab', 2.5, 4.5],
 ])(
   "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
   async (commit, lab, shown, all) => {
@@ -135,7 +138,7 @@ const following = (leader: number) => ({
 const faultyPrograms = [
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
-  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].map((commit) => ({
+  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'lamport_clock.py',
@@ -219,7 +222,7 @@ function scoresIn(csv: string): readonly (readonly string[])[] {
 it.for([
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
-  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].map((commit) => ({
+  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'time_lab.py',
@@ -239,7 +242,7 @@ it.for([
 
 const splitWords = (line) => line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
 
-const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04', '729c4230'].flatMap((commit) =>
+const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].flatMap((commit) =>
   readReleased(`${commit}/gradebook/commands.txt`)
     .match(/.+/g)
     .map((line) => [commit, line]),
@@ -282,13 +285,14 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
   });
 });
 
-const labGrades = readReleased('729c4230/lab-record/grades.jsonl').match(/.+/g);
-
-it.each(
-  readReleased('729c4230/lab-record/commands.txt')
+const labCommands = ['729c4230', 'afb936a7'].flatMap((commit) => {
+  const grades = readReleased(`${commit}/lab-record/grades.jsonl`).match(/.+/g);
+  return readReleased(`${commit}/lab-record/commands.txt`)
     .match(/.+/g)
-    .map((line, i) => [line, JSON.parse(labGrades[i])]),
-)('the zip file of a lab record gets the same marks: %s', async (line, recorded) => {
-  const { out } = await run(splitWords(line), {}, copyReleased('729c4230'));
+    .map((line, i) => [commit, line, JSON.parse(grades[i])]);
+});
+
+it.each(labCommands)('the zip file of a lab record of %s gets the same marks: %s', async (commit, line, recorded) => {
+  const { out } = await run(splitWords(line), {}, copyReleased(commit));
   expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
 });

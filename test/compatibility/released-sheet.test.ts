@@ -6,13 +6,15 @@ import { releasedPath } from '../helpers/interface/records.ts';
 import { lockstep } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
-const read = (name) => readFileSync(releasedPath(`729c4230/${name}`), 'utf8');
-const tasks = read('lab-record/tasks.jsonl')
-  .match(/.+/g)
-  .map((line) => JSON.parse(line));
+const read = (commit, name) => readFileSync(releasedPath(`${commit}/${name}`), 'utf8');
+const tasks = ['729c4230', 'afb936a7'].flatMap((commit) =>
+  read(commit, 'lab-record/tasks.jsonl')
+    .match(/.+/g)
+    .map((line) => ({ commit, ...JSON.parse(line) })),
+);
 
-it.each(tasks)('$task of 0.7.0', async ({ task, command, result }) => {
-  const stored = new Map(Object.entries(JSON.parse(read('sheet-local-storage.json'))));
+it.each(tasks)('$task of $commit', async ({ commit, task, command, result }) => {
+  const stored = new Map(Object.entries(JSON.parse(read(commit, 'sheet-local-storage.json'))));
   const input = withoutEmptyFields(createRemembered(pageOn(storageOf(stored))).inputOf({ task }));
   expect(Object.entries(input).map(([flag, text]) => `--${flag}=${text}`)).toEqual(command.slice(2));
   const { code, out } = await lockstep(...command, '--json');

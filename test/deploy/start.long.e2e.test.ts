@@ -120,6 +120,7 @@ test.each([
   ['0.5.0', '8d7ef3b7'],
   ['0.6.0', 'd0694a04'],
   ['0.7.0', '729c4230'],
+  ['0.8.0', 'afb936a7'],
 ])('runs the Compose file of %s with the image of this checkout', async (_, commit) => {
   const compose = composeWithFile(execFileSync('git', ['show', `${commit}:docker-compose.yml`]), []);
   const { having } = await watchStart(() => compose('up', '--detach', '--no-build'));

@@ -55,6 +55,11 @@ export const releasedSolutions: readonly ReleasedSolution[] = [
     ['javascript', 'vector-clock', 'node vector-clock.mjs'],
     ['typescript', 'vector-clock', 'node vector-clock.mts'],
   ]),
+  ...solutionsOf('0.8.0', 'afb936a7', [
+    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
+    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
+    ['typescript', 'vector-clock', 'node vector-clock.mts'],
+  ]),
 ];
 
 /** `name` starts with the commit, as in `6ff4177/check/failed.json`. */

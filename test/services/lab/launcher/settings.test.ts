@@ -104,3 +104,6 @@ it.each([
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(await lockstep('up', ...args)).toMatchObject({ code: 2, err: expect.stringContaining(error) });
 });
+
+it('reads the file that 0.8.0 accepted', () =>
+  expect(readSettings(releasedPath('afb936a7/lab.env'), [])).toEqual({ values: { LINK_DELAY: '50ms' }, notices: [] }));

@@ -47,6 +47,7 @@ describe('a released history', () => {
     expect(found('8d7ef3b7/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([3, 4]);
     expect(found('d0694a04/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 5, 5]);
     expect(found('729c4230/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 6]);
+    expect(found('afb936a7/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 5, 6]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -69,7 +70,7 @@ describe('a released history', () => {
     expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
-  it.each(found('{690dceca,8d7ef3b7,d0694a04,729c4230}/check/failures/*/history.jsonl'))(
+  it.each(found('{690dceca,8d7ef3b7,d0694a04,729c4230,afb936a7}/check/failures/*/history.jsonl'))(
     'of a logical clock opens completely: %s',
     (name) => expectFullyReadable(join(folder, name)),
   );
@@ -151,6 +152,7 @@ describe.each([
   ['0.5.0', '8d7ef3b7'],
   ['0.6.0', 'd0694a04'],
   ['0.7.0', '729c4230'],
+  ['0.8.0', 'afb936a7'],
 ])('a run shared by %s', (release, commit) => {
   const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
 
@@ -175,23 +177,29 @@ describe.each([
   });
 });
 
-it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230'])('a run that %s saved opens from its file', (commit) => {
-  const text = textOf(`${commit}/saved-run.json`);
-  const { scenario, edits, recorded } = JSON.parse(text);
-  const { shared } = readSavedRun(text, 'run.json');
-  expect(shared).toEqual({ scenario, edits, recorded });
-  expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
-});
-
-it('a run of version 3 opens from its URL and from its file, with all commands', async () => {
-  const text = textOf('729c4230/saved-run-version-3.json');
-  const { scenario, edits, recorded } = JSON.parse(text);
-  const fromUrl = await decodeSharedRun(parseUrlState(textOf('729c4230/share-address-version-3.txt').trim()).run);
-  for (const { shared } of [fromUrl, readSavedRun(text, 'run.json')]) {
+it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'])(
+  'a run that %s saved opens from its file',
+  (commit) => {
+    const text = textOf(`${commit}/saved-run.json`);
+    const { scenario, edits, recorded } = JSON.parse(text);
+    const { shared } = readSavedRun(text, 'run.json');
     expect(shared).toEqual({ scenario, edits, recorded });
     expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
-  }
-});
+  },
+);
+
+it.each(['729c4230', 'afb936a7'])(
+  'a run of version 3 of %s opens from its URL and from its file, with all commands',
+  async (commit) => {
+    const text = textOf(`${commit}/saved-run-version-3.json`);
+    const { scenario, edits, recorded } = JSON.parse(text);
+    const fromUrl = await decodeSharedRun(parseUrlState(textOf(`${commit}/share-address-version-3.txt`).trim()).run);
+    for (const { shared } of [fromUrl, readSavedRun(text, 'run.json')]) {
+      expect(shared).toEqual({ scenario, edits, recorded });
+      expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+    }
+  },
+);
 
 describe('an export of 0.2.0', () => {
   const exportAs = async (format) => {
@@ -216,7 +224,7 @@ describe('an export of 0.2.0', () => {
   });
 });
 
-describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230'])(
+describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'])(
   'an exercise of %s',
   (commit) => {
     const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
