@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
+import { savedWorkNames } from '../../../shared/simulation/formats/version.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { isFolder } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
@@ -23,7 +24,8 @@ import type { Language } from '../../starter/languages.ts';
 import { decodeSourceFile, decodeText } from './code-pages.ts';
 import { stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, simplifyName } from './file-names.ts';
-import { areDifferentTasks } from './labs.ts';
+import { areDifferentTasks, isNamedAfterAnotherLab } from './labs.ts';
+import { findSavedPrograms, type GradedAssignment, type SavedPrograms } from './saved-work.ts';
 
 export interface Commands {
   readonly command: ProgramCommand;
@@ -60,6 +62,7 @@ export function findProgram(
   files: readonly string[],
   commands: Commands,
   skeletons: readonly string[] = [],
+  assignment?: GradedAssignment,
 ): Found {
   const wanted = findWantedFile(commands);
   const words = [commands.build ?? [], commands.command].flatMap(listWords);
@@ -93,29 +96,45 @@ export function findProgram(
   }
 
   const isPattern = wanted.includes('*');
+  const saved = findSavedPrograms(files, sourceOf, assignment);
+  const isSkeleton = matchSkeletons(skeletons, sourceOf);
+  const inOtherLanguage = files.find(
+    (path) => !isPattern && isInOtherLanguage(path, wanted, saved) && !isSkeleton(path),
+  );
+  const isForOtherTask = (path: string): boolean =>
+    saved.others.includes(path)
+      ? saved.own.length > 0 || (inOtherLanguage !== undefined && simplifyName(path) !== simplifyName(wanted))
+      : inOtherLanguage !== undefined && !saved.own.includes(path) && isNamedAfterAnotherLab(path, wanted);
+  const usable = files.filter((path) => !isForOtherTask(path));
+  const namesakes = files.filter((path) => isForOtherTask(path) && simplifyName(path) === simplifyName(wanted));
   const { candidates, unused } = isPattern
     ? findByExtension(wanted, files)
-    : findOwnProgram(wanted, files, sourceOf, skeletons);
+    : findOwnProgram(wanted, usable, sourceOf, isSkeleton);
   const [found] = candidates;
+  const isOwnFile = (path: string): boolean =>
+    (saved.own.includes(path) || simplifyName(path) === simplifyName(wanted)) && !isSkeleton(path);
+  if (inOtherLanguage !== undefined && !candidates.some(isOwnFile)) remarks.push(adviseOnLanguage(inOtherLanguage));
   if (candidates.length > 1)
     return { problem: `several files could be ${wanted}: ${formatNames(candidates, 10)}`, remarks };
   if (found === undefined) {
     // The build may write the file. A file in a hidden folder is not listed.
-    if (commands.build !== undefined || existsSync(join(root, wanted))) return { cwd: root, remarks };
-    const others = files.filter((path) => !isLibrary(path));
+    if (commands.build !== undefined || (existsSync(join(root, wanted)) && !files.includes(wanted)))
+      return { cwd: root, remarks };
+    const others = files.filter((path) => !isLibrary(path) && posix.basename(path) !== savedWorkNames.list);
     const contents =
       files.length === 0
         ? ['the submission has no files']
         : others.length === 0
           ? []
           : [`the submission has ${formatNames(others)}`];
-    return { problem: `there is no file ${wanted}`, remarks: [...remarks, ...contents, ...adviseOnFormats(others)] };
+    const problem = `there is no file ${wanted}${namesakes.length > 0 ? ' for this assignment' : ''}`;
+    return { problem, remarks: [...remarks, ...contents, ...adviseOnFormats(others)] };
   }
 
   const folder = posix.dirname(found);
   if (isPattern ? folder !== posix.dirname(wanted) : found !== wanted)
     remarks.unshift(isPattern ? `the program was found in ${folder}` : `${found} was used as ${wanted}`);
-  if (unused.length > 0) remarks.push(`not used: ${formatNames(unused)}`);
+  if (unused.length + namesakes.length > 0) remarks.push(`not used: ${formatNames([...unused, ...namesakes])}`);
   addLibrary(folder, found);
   const beside = files.filter(
     (path) => posix.dirname(path) === folder && !isLibrary(path) && (isPattern || path !== found),
@@ -128,10 +147,29 @@ export function findProgram(
     // Zip files from Windows have no permissions.
     chmodSync(program, 0o755);
   }
-  const doubt = areDifferentTasks(found, wanted)
+  const isDoubtful = saved.others.includes(found)
+    ? simplifyName(found) !== simplifyName(wanted)
+    : !saved.own.includes(found) && areDifferentTasks(found, wanted);
+  const doubt = isDoubtful
     ? `${found} may be for another task. If it is not, rename it to ${posix.basename(wanted)}, and grade again`
     : undefined;
   return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks, doubt };
+}
+
+/** Whether the file is the task's own program, in another language than the command's. */
+function isInOtherLanguage(path: string, wanted: string, saved: SavedPrograms): boolean {
+  const name = simplifyName(path);
+  const wantedName = simplifyName(wanted);
+  if (!isSourceName(name) || !isSourceName(wantedName) || posix.extname(name) === posix.extname(wantedName))
+    return false;
+  return saved.own.includes(path) || (!saved.others.includes(path) && stemOf(name) === stemOf(wantedName));
+}
+
+function adviseOnLanguage(path: string): string {
+  const name = posix.basename(path);
+  const starter = /\.py$/i.test(name) ? 'python3' : /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
+  const advice = `${path} needs another command`;
+  return starter === undefined ? advice : `${advice}: grade again with -- ${starter} ${quoteArgument(name)}`;
 }
 
 function adviseOnFormats(files: readonly string[]): readonly string[] {
@@ -190,6 +228,13 @@ interface Candidates {
 export const looksLikeProgram = (source: string): boolean =>
   /^\s*(?:lockstep\.)?run\(|\b(?:void|int|func|fn) main\s*\(|\bstdin\b/m.test(source);
 
+/** Returns a function that says whether a file is a skeleton in which at most white space has changed. */
+function matchSkeletons(skeletons: readonly string[], sourceOf: (path: string) => string): (path: string) => boolean {
+  const withoutSpaces = (text: string): string => text.replaceAll(/[^!-~]/g, '');
+  const texts = new Set(skeletons.map(withoutSpaces));
+  return (path) => isSourceName(simplifyName(path)) && texts.has(withoutSpaces(sourceOf(path)));
+}
+
 /**
  * A skeleton is not graded if the submission has another program. A student may also work in the folder of the
  * assignment, so a changed file there is the second choice.
@@ -198,12 +243,8 @@ function findOwnProgram(
   wanted: string,
   files: readonly string[],
   sourceOf: (path: string) => string,
-  skeletons: readonly string[],
+  isSkeleton: (path: string) => boolean,
 ): Candidates {
-  const withoutSpaces = (text: string): string => text.replaceAll(/[^!-~]/g, '');
-  const texts = new Set(skeletons.map(withoutSpaces));
-  const isSkeleton = (path: string): boolean =>
-    isSourceName(simplifyName(path)) && texts.has(withoutSpaces(sourceOf(path)));
   const handouts = files.filter((path) => path.endsWith(`/${mainFileName}`)).map(posix.dirname);
   const changed = files.filter((path) => !isSkeleton(path));
   const outside = changed.filter((path) => !handouts.some((folder) => isBelow(folder, path)));

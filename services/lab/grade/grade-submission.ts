@@ -13,6 +13,7 @@ import type { FileEntry } from './entries.ts';
 import { isDocument, isOtherArchive, isZipName } from './file-names.ts';
 import { findProgram, maxSourceBytes, resolveOuterPaths } from './find-program.ts';
 import type { Submission } from './platforms.ts';
+import type { GradedAssignment } from './saved-work.ts';
 import type { Grade } from './scores.ts';
 
 interface GradeOptions {
@@ -22,6 +23,7 @@ interface GradeOptions {
   /** The files beside the submission. */
   readonly looseFiles: readonly FileEntry[];
   readonly skeletons: readonly string[];
+  readonly assignment: GradedAssignment;
   onProgress(text: string): void;
 }
 
@@ -42,7 +44,7 @@ export async function gradeSubmission(
   program: Program,
   options: GradeOptions,
 ): Promise<Grade & Ending> {
-  const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
+  const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, assignment, onProgress } = options;
   const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeLimitMs)]);
   const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
@@ -56,7 +58,7 @@ export async function gradeSubmission(
     const copy = await copySubmission(submission, root, signal);
     remarks.push(...copy.remarks);
     if (signal.aborted) return timedOut;
-    const found = findProgram(root, copy.files, program, skeletons);
+    const found = findProgram(root, copy.files, program, skeletons, assignment);
     remarks.push(...found.remarks);
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
     programDoubt = found.doubt;

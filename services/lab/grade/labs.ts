@@ -1,6 +1,6 @@
 /** Tells one student's programs for several labs from the programs of several students, by their names. */
 import { posix } from 'node:path';
-import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
+import { assignmentNames, exampleNames } from '../../../shared/teaching/assignments/types.ts';
 import { sheetTasks } from '../../../shared/teaching/exercises/examples.ts';
 import { stemOf } from './entries.ts';
 
@@ -54,6 +54,16 @@ export function areDifferentTasks(path: string, other: string): boolean {
   };
   const [tasks, otherTasks] = [tasksOf(path), tasksOf(other)];
   return tasks.size > 0 && otherTasks.size > 0 && tasks.isDisjointFrom(otherTasks);
+}
+
+/** Whether the file has the name of one of Lockstep's assignments, and not that of `wanted`. */
+export function isNamedAfterAnotherLab(path: string, wanted: string): boolean {
+  const wordsOf = (file: string): string => spellOut(stemOf(posix.basename(file)));
+  const words = wordsOf(path);
+  const names = [...assignmentNames, ...exampleNames].map(spellOut).filter((name) => words.includes(name));
+  // `token_ring.py` has the word `ring`, but is no program for that lab.
+  const isOtherLab = (name: string): boolean => name.includes(wordsOf(wanted)) && name !== wordsOf(wanted);
+  return words.includes(wordsOf(wanted)) ? names.some(isOtherLab) : names.length > 0;
 }
 
 /** The words in the name of the file or folder that do not name a lab, and so may name a student. */

@@ -4,6 +4,7 @@
  */
 import { extname, posix } from 'node:path';
 import { buffer as readBytes } from 'node:stream/consumers';
+import { savedWorkNames } from '../../../shared/simulation/formats/version.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
@@ -104,7 +105,9 @@ async function findClassIn(
   namedFolders: readonly string[],
   depth = 0,
 ): Promise<InnerClass | undefined> {
-  const programs = await withoutOtherLabs(await filterPrograms(await listInside(entry), wanted), wanted, namedFolders);
+  const inside = await listInside(entry);
+  if (isSavedWork(inside)) return undefined;
+  const programs = await withoutOtherLabs(await filterPrograms(inside, wanted), wanted, namedFolders);
   const [first, second] = programs;
   if (first === undefined || depth >= maxDepth) return undefined;
   if (second === undefined) {
@@ -148,7 +151,17 @@ function hasOneProgramAndDocuments(entries: readonly Entry[]): boolean {
   return own.some(({ name }) => stemOf(name) !== stemOf(program.name));
 }
 
-/** The zip file of a lab record has a program for each assignment, and no student has the name of one. */
+/** Beside other folders or zip files, the list of saved work may have been unpacked into the folder of a class. */
+function isSavedWork(entries: readonly Entry[]): boolean {
+  const ownFolders: readonly string[] = [savedWorkNames.otherTexts, savedWorkNames.morePrograms];
+  const belongs = (entry: Entry): boolean =>
+    entry.kind === 'folder'
+      ? ownFolders.includes(entry.name) || isWrittenByLockstep(entry)
+      : !isZipName(entry.name) && !isOtherArchive(entry.name);
+  return entries.some(({ name }) => name === savedWorkNames.list) && entries.every(belongs);
+}
+
+/** Saved work up to version 2 has a program for each assignment, and no student has the name of one. */
 function hasProgramsOfAssignments(entries: readonly Entry[]): boolean {
   const own = entries.filter((entry) => !isWrittenByLockstep(entry));
   const isProgram = ({ kind, name }: Entry): boolean =>
@@ -161,7 +174,7 @@ function hasProgramsOfAssignments(entries: readonly Entry[]): boolean {
  * students, that file is the lecturer's.
  */
 export async function isOneSubmission(entries: readonly Entry[], wanted: Wanted): Promise<'yes' | 'no' | 'perhaps'> {
-  if (hasProgramsOfAssignments(entries)) return 'yes';
+  if (isSavedWork(entries) || hasProgramsOfAssignments(entries)) return 'yes';
   const program = entries.find((entry) => isWanted(entry, wanted));
   if (program === undefined) return hasOneProgramAndDocuments(entries) ? 'perhaps' : 'no';
   const others = entries.filter((entry) => entry !== program && !isWrittenByLockstep(entry));

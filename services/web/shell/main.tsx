@@ -11,6 +11,7 @@ import { storedToken, takeToken } from '../data/connection/token.ts';
 import { store, syncWithUrl } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import { App } from './app.tsx';
+import { handleDrops } from './drops.tsx';
 import { renderTranslatable } from './translation.ts';
 import '../data/simulation/workers.ts';
 
@@ -29,6 +30,7 @@ else {
     const previous = storedToken();
     if (takeToken() !== previous) location.reload();
   });
+  handleDrops();
   syncWithUrl();
   renderTranslatable(<App />, app);
 }

@@ -11,6 +11,7 @@ import { hasServedHistory } from '../data/state/simulated.ts';
 import { parseUrlState } from '../data/state/url-state.ts';
 import { OtherRun } from '../views/scenarios/other-run.tsx';
 import { App } from './app.tsx';
+import { handleDrops } from './drops.tsx';
 import { renderTranslatable } from './translation.ts';
 
 /** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
@@ -41,12 +42,7 @@ export function start(app: HTMLElement): void {
 
 /** Shows the full application with the Operate switch on, and opens any file that is dropped on the page. */
 function showApp(app: HTMLElement): void {
-  document.addEventListener('dragover', (event) => event.preventDefault());
-  document.addEventListener('drop', (event) => {
-    event.preventDefault();
-    const [file] = event.dataTransfer?.files ?? [];
-    if (file !== undefined) void openFile(file);
-  });
+  handleDrops(openFile);
   setOperating(true);
   const hasNoFragment = location.hash === '';
   // The home page names no run, so that a reload begins again with the clocks apart, and does not repeat the visitor's

@@ -45,6 +45,18 @@ export async function saveFile(page, button) {
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }
 
+export const dropFile = (page, { name, bytes }) =>
+  page.evaluate(
+    ([fileName, numbers]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(numbers)], fileName));
+      document
+        .querySelector('main')
+        .dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [name, [...bytes]],
+  );
+
 export const textOf = (html) =>
   html.replaceAll(/<[^>]*>/g, '').replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code));
 
@@ -88,7 +100,7 @@ export async function handInLabRecord(url) {
   await rowOf(page, 'Task 4b').waitFor();
   expect(await page.locator('.program-link').allTextContents()).toEqual([
     ...['cristian', 'berkeley', 'berkeley', 'cristian'].map((name) => `${name}.mjs passes`),
-    ...['bully.py has not passed yet', 'ring.mjs passes'].flatMap((text) => [text, text]),
+    ...['Check bully.py', 'ring.mjs passes'].flatMap((text) => [text, text]),
   ]);
   await press(page, 'Lab record');
   const record = await saveFile(page, 'Save');
@@ -101,7 +113,7 @@ export async function handInLabRecord(url) {
   const html = record.bytes.toString();
   expect(record.name).toBe('Lab record - 180905 - Zoë img src x.html');
   expect(html.split('<body>')[1].split(student.Number)).toHaveLength(2);
-  expect(html).not.toMatch(/<img|synchroniztion|2021-06-01|To count from 0|Correct:|is correct/);
+  expect(html).not.toMatch(/<img|synchroniztion|2021-06-01|To count from 0|The processes are|Correct:|is correct/);
   expect(html.match(/npx lockstep check/g)).toHaveLength(4);
 
   const [folder, submissions] = [temporaryFolder(), temporaryFolder()];

@@ -53,6 +53,13 @@ export async function openTab(context, url) {
   }
   const editor = () =>
     eventually(() => document.querySelector('.text-editor').shadowRoot.querySelector('.cm-content').textContent);
+  async function pressInEditor(key) {
+    await showCode();
+    await page.evaluate(() => document.querySelector('.text-editor').shadowRoot.querySelector('.cm-content').focus());
+    await page.keyboard.down('Control');
+    await page.keyboard.press(key);
+    await page.keyboard.up('Control');
+  }
   let earlierPages = 0;
 
   return {
@@ -66,13 +73,10 @@ export async function openTab(context, url) {
     showList,
     showCode,
     press: (text) => click('button', text),
+    undo: () => pressInEditor('z'),
     /** Adds a word at the start of the program. */
     async type(word) {
-      await showCode();
-      await page.evaluate(() => document.querySelector('.text-editor').shadowRoot.querySelector('.cm-content').focus());
-      await page.keyboard.down('Control');
-      await page.keyboard.press('Home');
-      await page.keyboard.up('Control');
+      await pressInEditor('Home');
       await page.keyboard.type(`#${word} `);
       await editor().toContain(word);
     },

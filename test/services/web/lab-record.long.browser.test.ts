@@ -1,5 +1,6 @@
 /** The lab record on the site. `test/deploy/lab-record.long.e2e.test.ts` repeats the first test in containers. */
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
@@ -7,6 +8,7 @@ import { bullyInJavaScript, codeViewOf } from '../../helpers/browser/code-view.t
 import { answerOn, fieldOf, press, student } from '../../helpers/browser/exercises.ts';
 import { startLab } from '../../helpers/browser/lab.ts';
 import {
+  dropFile,
   handInLabRecord,
   programs,
   rowOf,
@@ -18,6 +20,7 @@ import {
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
 import { releasedPath } from '../../helpers/interface/records.ts';
+import { temporaryFolder } from '../../helpers/run-command.ts';
 
 let [site, browser] = [];
 beforeAll(async () => {
@@ -115,26 +118,107 @@ it('works without storage, and without its cluster it saves the work but no reco
   await home.getByText('Opened cristian.mjs and the numbers of Task 1.').waitFor();
 });
 
-it('shows what 0.7.0 left in the browser, and a refused file changes nothing', async () => {
-  const read = (name) => readFileSync(releasedPath(`729c4230/${name}`), 'utf8');
-  const stored = JSON.parse(read('sheet-local-storage.json'));
-  const page = await openSheet(stored);
-  const shown = read('lab-record/tasks.jsonl')
+const readReleased = (name) => readFileSync(releasedPath(name), 'utf8');
+/** The releases had other words for a program that has not passed. */
+const shownBy = (commit) =>
+  readReleased(`${commit}/lab-record/tasks.jsonl`)
     .match(/.+/g)
-    .flatMap((line) => JSON.parse(line).shown);
-  await expect.poll(() => page.locator('.sheet li a').allTextContents()).toEqual(shown);
-  await openZip(page, releasedPath('729c4230/gradebook/moodle-feedback.zip'));
-  await page.getByRole('alert').getByText('was not opened').waitFor();
-  expect(await page.evaluate(() => ({ ...localStorage }))).toEqual(stored);
+    .flatMap((line) => JSON.parse(line).shown)
+    .map((text) => text.replace(/(.*) has not passed yet/, 'Check $1'));
+const shownOn = (page) => page.locator('.sheet li a').allTextContents();
 
-  await openZip(page, releasedPath('729c4230/editor-download.zip'));
-  await page.getByRole('dialog').waitFor();
-  expect(await seriousViolationsOn(page)).toEqual([]);
-  await press(page, 'Open');
-  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(stored);
+async function expectLecturersProgram(page) {
   await showView(page, 'Code');
   await codeViewOf(page).choose({ label: 'time-lab' }, 'JavaScript');
   await codeViewOf(page).editor.getByText('Every receipt is an event').waitFor();
+}
+
+it.each(['729c4230', 'afb936a7'])(
+  'shows what %s left in the browser, and a refused file changes nothing',
+  async (commit) => {
+    const stored = JSON.parse(readReleased(`${commit}/sheet-local-storage.json`));
+    const page = await openSheet(stored);
+    await expect.poll(() => shownOn(page)).toEqual(shownBy(commit));
+    await saveFile(page, 'Save my work');
+    const before = await page.evaluate(() => ({ ...localStorage }));
+    await openZip(page, releasedPath(`${commit}/gradebook/moodle-feedback.zip`));
+    await page.getByRole('alert').getByText('was not opened').waitFor();
+    expect(await page.evaluate(() => ({ ...localStorage }))).toEqual(before);
+
+    await openZip(page, releasedPath(`${commit}/editor-download.zip`));
+    await page.getByRole('dialog').waitFor();
+    expect(await seriousViolationsOn(page)).toEqual([]);
+    await press(page, 'Open');
+    expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(stored);
+    await expectLecturersProgram(page);
+  },
+);
+
+it('opens the zip file of 0.8.0 whole', async () => {
+  const page = await openSheet();
+  await openZip(page, releasedPath('afb936a7/lab-record/Lab programs - 007 - Amal Gil.zip'));
+  const unchecked = shownBy('afb936a7').map((text) => text.replace(/(.*) passes/, 'Check $1'));
+  await expect.poll(() => shownOn(page)).toEqual(unchecked);
+  await expectLecturersProgram(page);
+  await codeViewOf(page).choose('ring', 'JavaScript');
+  await press(page, 'Show the other text');
+  await codeViewOf(page).editor.getByText('Zoë’s text from another tab').waitFor();
+});
+
+it('shows the programs that the editor of 0.8.0 left in the browser', async () => {
+  const page = await openSheet(JSON.parse(readReleased('afb936a7/editor-local-storage.json')));
+  await expectLecturersProgram(page);
+  await codeViewOf(page).choose('vector-clock', 'JavaScript');
+  await codeViewOf(page).editor.getByText('A vector clock as a list').waitFor();
+});
+
+it('takes the language that was chosen, changed or checked last', async () => {
+  const page = await openSheet({ 'lockstep.code.ring.python': 'pass', 'lockstep.code.ring.javascript': '// mine' });
+  const link = rowOf(page, 'Task 4a').locator('.program-link a');
+  const chooseElsewhere = () => page.evaluate(() => localStorage.setItem('lockstep.code.language.ring', 'python'));
+  const view = codeViewOf(page);
+  await link.click();
+  for (const act of [() => view.choose('ring', 'JavaScript'), () => view.editor.press('x'), view.check]) {
+    await chooseElsewhere();
+    await act();
+    await showView(page, 'Exercises');
+    expect(await link.textContent()).toBe('Check ring.mjs');
+    await link.click();
+  }
+});
+
+it('says what to do with a dropped file that it does not open', async () => {
+  const page = await openSheet();
+  const expectAdvice = async (advice) => {
+    await page.getByRole('dialog', { name: 'was not opened' }).getByText(advice).waitFor();
+    await press(page, 'Close');
+  };
+  await page.locator('.sheet').waitFor();
+  for (const [name, advice] of [
+    ['ring.py', 'paste its text'],
+    ['lockstep-work.json', 'compress its folder'],
+    ['record.pdf', 'Save my work'],
+  ]) {
+    await dropFile(page, { name, bytes: [] });
+    await expectAdvice(advice);
+  }
+  const session = await page.context().newCDPSession(page);
+  async function drag(path) {
+    const data = { items: [], files: [path], dragOperationsMask: 1 };
+    for (const type of ['dragEnter', 'dragOver', 'drop'])
+      await session.send('Input.dispatchDragEvent', { type, x: 400, y: 300, data });
+  }
+  await drag(temporaryFolder());
+  await expectAdvice('It is a folder');
+  await showView(page, 'Code');
+  await codeViewOf(page).editor.waitFor();
+  await drag(temporaryFolder());
+  await expectAdvice('It is a folder');
+  await drag(resolve('test/programs/solutions/ring.mjs'));
+  await codeViewOf(page).editor.getByText('The ring election with a list').waitFor();
+  expect(await page.getByRole('dialog').count()).toBe(0);
+  await dropFile(page, { name: 'broken.jsonl', bytes: [120] });
+  await page.getByRole('alert').getByText('broken.jsonl').waitFor();
 });
 
 it('spoils only the task of a wrong, endless or missing program, or of a mistake', { timeout: 600_000 }, async () => {

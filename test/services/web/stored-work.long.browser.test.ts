@@ -37,6 +37,33 @@ it('gives either text back if two tabs have changed a program', async () => {
   await tab.eventually(() => JSON.stringify(localStorage)).not.toContain('SECOND');
 });
 
+it('does not undo what another tab has written', async () => {
+  const context = await openContext();
+  const first = await openTab(context, site.url);
+  await first.type('FIRST');
+  const second = await openTab(context, site.url);
+  await second.type('SECOND');
+  await second.page.close();
+  await first.editor().toContain('SECOND');
+  await first.undo();
+  await first.type('THIRD');
+  await first.eventually(() => JSON.stringify(localStorage)).toContain('#THIRD #SECOND #FIRST');
+});
+
+it('keeps the text in the editor when the data of the site is cleared', async () => {
+  const tab = await openTab(await openContext(), site.url);
+  await tab.type('ONLY');
+  const session = await tab.page.createCDPSession();
+  await session.send('Storage.clearDataForOrigin', { origin: new URL(site.url).origin, storageTypes: 'all' });
+  await tab.page.evaluate(() => dispatchEvent(new Event('focus')));
+  await tab.waitFor('.workspace [role=alert]');
+  await tab.editor().toContain('ONLY');
+  await tab.eventually(() => JSON.stringify(localStorage)).not.toContain('ONLY');
+  await tab.press('Store it again');
+  await tab.eventually(() => JSON.stringify(localStorage)).toContain('ONLY');
+  expect(await tab.has('.workspace [role=alert]')).toBe(false);
+});
+
 it('does not show removed numbers when a tab returns to its task', async () => {
   const context = await openContext();
   const first = await openTab(context, site.url);
@@ -52,8 +79,9 @@ it('does not show removed numbers when a tab returns to its task', async () => {
 });
 
 const editing = ['type', 'type', 'type', 'number', 'number', 'leave', 'leave', 'back', 'back', 'reload', 'freeze'];
-const everything = [...editing, 'name', 'save', 'save', 'open', 'open', 'remove'];
-const runs = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => [i + 1, i === 0 ? editing : everything]);
+const undoing = [...editing, 'undo', 'undo', 'undo'];
+const everything = [...undoing, 'name', 'save', 'save', 'save', 'open', 'open', 'open', 'open', 'remove'];
+const runs = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => [i + 1, i === 0 ? undoing : everything]);
 
 it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000 }, async (seed, names) => {
   const [downloads, kept] = [temporaryFolder(), temporaryFolder()];
@@ -62,14 +90,33 @@ it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000
   onTestFailed(() => console.error(played.join('\n')));
   /** The words that the work must have, and the only names that a tab may have. */
   let [words, students] = [[], []];
+  /** The task of each word that is a number, and the tab that typed each other word. */
+  const [taskOf, typistOf] = [new Map(), new Map()];
+  const storedWords = (tab) => tab.page.evaluate(() => JSON.stringify(localStorage).match(/W\d+X/g) ?? []);
   const answer = async (tab, agrees) => {
     await tab.click(agrees ? 'dialog[open] .acts' : 'dialog[open] .answers button', '');
     await expect.poll(() => tab.has('dialog.ask')).toBe(false);
   };
 
   const actions = {
-    type: (tab, word) => tab.type(word).then(() => words.push(word)),
-    number: (tab, word, n) => tab.addClient(n % 2 ? 'Task 2' : 'Example 1', word).then(() => words.push(word)),
+    async type(tab, word) {
+      await tab.type(word);
+      typistOf.set(word, tab);
+      words.push(word);
+    },
+    async number(tab, word, n) {
+      await tab.addClient(n % 2 ? 'Task 2' : 'Example 1', word);
+      taskOf.set(word, await tab.page.$eval('.exercise h2', ({ textContent }) => textContent));
+      words.push(word);
+    },
+    /** It may take back only the words that this tab has typed since another tab last typed one. */
+    async undo(tab) {
+      await tab.undo();
+      const left = await storedWords(tab);
+      const typed = words.filter((word) => typistOf.has(word));
+      const own = typed.slice(typed.findLastIndex((word) => typistOf.get(word) !== tab) + 1);
+      words = words.filter((word) => left.includes(word) || !own.includes(word));
+    },
     leave: (tab) => tab.leave(),
     back: async (tab) => played.push(`  from the cache: ${await tab.goBack()}`),
     reload: (tab) => tab.page.reload(),
@@ -106,9 +153,15 @@ it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000
       await tab.eventually(() => document.querySelector('.sheet').textContent).toMatch(/Opened|\.zip\?/);
       const asks = await tab.has('dialog.ask');
       if (words.some((word) => !zip.words.includes(word))) expect(asks).toBe(true);
-      if (asks && (await tab.has('dialog.ask input'))) await tab.click('dialog[open] input', '');
-      if (asks) await answer(tab, n % 4 > 0);
-      if (!asks || n % 4 > 0) words = [...zip.words];
+      const choice = asks ? ['cancel', 'keep', 'keep', 'remove'][n % 4] : 'keep';
+      played.push(`  ${asks ? choice : 'no question'}`);
+      if (choice === 'remove') await tab.click('dialog[open] input[value=remove]', '');
+      if (asks) await answer(tab, choice !== 'cancel');
+      if (choice === 'remove') [words, students] = [[...zip.words], []];
+      if (choice === 'keep') {
+        const replacedTasks = zip.words.flatMap((word) => taskOf.get(word) ?? []);
+        words = [...new Set([...zip.words, ...words.filter((word) => !replacedTasks.includes(taskOf.get(word)))])];
+      }
     },
     async remove(tab, _, n) {
       await tab.showList();
@@ -120,7 +173,7 @@ it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000
 
   async function check(tab) {
     await tab
-      .eventually(() => (JSON.stringify(localStorage).match(/W\d+X/g) ?? []).toSorted())
+      .eventually(() => [...new Set(JSON.stringify(localStorage).match(/W\d+X/g))].toSorted())
       .toEqual(words.toSorted());
     await tab
       .eventually(

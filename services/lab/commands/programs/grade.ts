@@ -8,7 +8,7 @@ import { printable } from '../../../../shared/core/text/printable.ts';
 import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { programOf } from '../../../starter/kit.ts';
 import { languages } from '../../../starter/languages.ts';
-import { loadAssignment, readStarterFile } from '../../check/assignment.ts';
+import { openAssignment, readStarterFile } from '../../check/assignment.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
@@ -90,7 +90,7 @@ export function registerGrade(program: Command): void {
 
 async function gradeAll(typed: string, path: string, words: readonly string[], flags: Flags): Promise<void> {
   const { json = false, reveal = false, timeLimit = defaultTimeLimitMs } = flags;
-  const assignment = loadAssignment(typed);
+  const { assignment, path: assignmentPath } = openAssignment(typed);
   const { name } = assignment;
   const submitted = existsSync(path) ? realpathSync(path) : path;
   const csv = flags.csv === undefined ? undefined : locateReportFile(flags.csv, submitted);
@@ -172,6 +172,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         interrupted,
         looseFiles,
         skeletons,
+        assignment: { name, isFromFolder: assignmentPath !== undefined },
         onProgress,
       });
       showProgress('');

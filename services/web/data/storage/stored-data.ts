@@ -27,6 +27,8 @@ export interface Area {
   write(key: string, text: string, guard?: Guard): boolean;
   /** As `write`, but a text that the browser refuses is dropped. */
   tryWrite(key: string, text: string): boolean;
+  /** Treats a text as one that the browser has refused, and does not try to store it. */
+  hold(key: string, text: string): void;
   remove(key: string): void;
   /** The keys whose texts the browser has refused. */
   unsavedKeys(): readonly string[];
@@ -101,6 +103,10 @@ function createArea(backend: Backend, isOutdated: (key: string) => boolean) {
       const isStored = !isOutdated(key) && store(key, text);
       notify();
       return isStored;
+    },
+    hold(key, text) {
+      if (!isOutdated(key)) unsaved.set(key, { text, seen: undefined });
+      notify();
     },
     remove(key) {
       unsaved.delete(key);

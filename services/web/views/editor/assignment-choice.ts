@@ -53,7 +53,7 @@ export function createChoice(
     if (!value.startsWith(unsharedPrefix)) drafts.write('assignment', value);
     const added = opened.studentsCopy === undefined ? [] : [{ name: opened.assignment.name, value }];
     // Another tab, or a zip file that was opened, may have added entries.
-    entries.value = keepNewest([...added, ...entries.peek(), ...readEntries(drafts)]);
+    entries.value = keepNewest(drafts, [...added, ...entries.peek(), ...readEntries(drafts)]);
     if (added.length > 0)
       writeEntries(
         drafts,

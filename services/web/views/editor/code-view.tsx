@@ -65,7 +65,10 @@ export function CodeView() {
           Language
           <select
             value={language.value}
-            onChange={({ currentTarget }) => (language.value = currentTarget.value as Language)}
+            onChange={({ currentTarget }) => {
+              language.value = currentTarget.value as Language;
+              drafts.chooseLanguage(opened.key, language.value);
+            }}
           >
             {languages.map((option) => (
               <option key={option} value={option}>
@@ -108,6 +111,8 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const text = useSignal(stored ?? main.text);
   const earlierText = useMemo(() => drafts.readNamesake(assignment.name, language, key), []);
   const isSaved = !storage.browser.isBlocked() && !drafts.listUnsaved().includes(key);
+  /** Whether the stored text has gone although the work was not removed, as when the site's data is cleared. */
+  const hasGone = useSignal(false);
   const editor = useRef<EditorControls | null>(null);
 
   const ownCheck = () => {
@@ -121,17 +126,21 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const currentProgram = () => ({ ...starter, main: { ...main, text: text.peek() } });
   const startCheck = (): void => {
     showsResult.value = true;
+    drafts.chooseLanguage(opened.key, language);
     void checkProgram(opened, currentProgram());
   };
   const isReportOpen = useSignal(false);
   const openReport = (): void => {
+    drafts.chooseLanguage(opened.key, language);
     isReportOpen.value = showsResult.value = true;
   };
   const save = (changed: string): void => {
-    if (changed === text.peek() || removals.current !== storage.removals.peek()) return;
+    if (removals.current !== storage.removals.peek()) return;
     text.value = changed;
     drafts.save(key, changed, seen.current);
+    if (drafts.read(key) !== undefined) drafts.describe(key, main.name, main.text);
     seen.current = changed;
+    hasGone.value = false;
   };
   const reset = (): void => {
     if (
@@ -147,12 +156,16 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
     const line = status?.is === 'failed' ? errorLineOf(status.failure.output, main.name) : undefined;
     if (line !== undefined && request?.program.main.text === text.peek()) editor.current?.markLine(line);
   });
-  // The editor follows what another tab has stored. Undo brings back the text that it had.
+  // The editor follows what another tab has stored. An undo would then write over that tab's work, so none is left.
   useLayoutEffect(() => {
-    if (stored === seen.current) return;
-    seen.current = stored;
-    text.value = stored ?? main.text;
-    editor.current?.replaceText(text.peek());
+    if (stored === seen.current || removals.current !== storage.removals.peek()) return;
+    if (stored === undefined) {
+      hasGone.value = true;
+      drafts.hold(key, text.peek());
+      return;
+    }
+    seen.current = text.value = stored;
+    editor.current?.loadText(stored);
   });
 
   return (
@@ -218,7 +231,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           initialText={text.peek()}
           label={main.name}
           controls={editor}
-          onChange={save}
+          onChange={(changed) => changed !== text.peek() && save(changed)}
           onCheck={startCheck}
         />
         <pre class="printed-code" data-name={main.name} data-text={text.value} />
@@ -226,6 +239,13 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           <p class="code-note">
             Your text is saved in this browser. {keyNames.modifier}+Enter checks it. Escape and then Tab leaves the
             editor.
+          </p>
+        ) : hasGone.value ? (
+          <p class="error-box warn" role="alert">
+            <span>Your text has gone from the browser’s storage. Only this tab still has it.</span>
+            <button type="button" onClick={() => save(text.peek())}>
+              Store it again
+            </button>
           </p>
         ) : (
           <p class="error-box warn" role="alert">

@@ -1,4 +1,5 @@
-/** Offers the texts of a program that two tabs have both changed. */
+/** Offers the other texts of a program. */
+import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { OtherText } from './work/drafts.ts';
 import { drafts } from './work/session.ts';
 
@@ -24,11 +25,15 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
   function remove({ key }: OtherText): void {
     if (confirm(`Remove the other text of ${fileName}? The text in the editor stays.`)) drafts.remove(key);
   }
+  const others = drafts.otherTextsOf(programKey);
+  if (others.length === 0) return null;
   return (
-    <>
-      {drafts.otherTextsOf(programKey).map((other, i) => (
+    <div class="other-texts">
+      {others.map((other, i) => (
         <p key={i} class="error-box warn other-text" role="alert">
-          <span>Two tabs changed {fileName}. Both texts are kept.</span>
+          <span>
+            {fileName} has another text, with {pluralise(other.text.trimEnd().split('\n').length, 'line')}.
+          </span>
           <button type="button" onClick={() => swap(other)}>
             Show the other text
           </button>
@@ -37,6 +42,6 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
           </button>
         </p>
       ))}
-    </>
+    </div>
   );
 }

@@ -19,6 +19,8 @@ import type { Language } from './worker/messages.ts';
 export interface EditorControls {
   /** Replaces the whole text. The user can undo this. */
   replaceText(text: string): void;
+  /** Replaces the whole text, and clears the undo history. It does not call `onChange`. */
+  loadText(text: string): void;
   /** Marks a line until the text changes, and scrolls to it. Lines count from 1. */
   markLine(line: number): void;
   /** Moves the cursor and the focus to a line. */
@@ -57,6 +59,7 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
       theme,
       syntaxHighlighting(highlighting),
       markedLine,
+      EditorView.domEventHandlers({ drop: (event) => !isTextDrop(event) }),
       EditorView.contentAttributes.of({
         'aria-label': `${label}. Press Escape and then Tab to leave the editor.`,
         tabindex: '0',
@@ -64,14 +67,21 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
       EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
     ];
     const view = new EditorView({ root, parent: root, state: EditorState.create({ doc: initialText, extensions }) });
-    controls.current = controlsOf(view);
+    controls.current = controlsOf(view, extensions);
     return () => view.destroy();
   }, []);
-  // Otherwise the page's own listeners would treat the keys as shortcuts, and would open a dropped file as a history.
+  // Otherwise the page's own listeners would treat the keys as shortcuts.
   const keepInside = (event: Event): void => event.stopPropagation();
+  const keepInserted = (event: DragEvent): void => {
+    if (event.defaultPrevented && isTextDrop(event)) keepInside(event);
+  };
   // biome-ignore lint/a11y/noStaticElementInteractions: the listeners only stop events from the editor inside.
-  return <div class="text-editor" ref={host} onKeyDown={keepInside} onDrop={keepInside} />;
+  return <div class="text-editor" ref={host} onKeyDown={keepInside} onDrop={keepInserted} />;
 }
+
+/** The editor inserts a dropped program or text. It leaves any other file to the page. */
+const isTextDrop = ({ dataTransfer }: DragEvent): boolean =>
+  [...(dataTransfer?.files ?? [])].every(({ name }) => /\.(?:py|m?js|txt)$/i.test(name));
 
 /**
  * Leaves the Tab key to the browser for two seconds. CodeMirror does this by itself after Escape, but not if Escape
@@ -82,7 +92,7 @@ function releaseTabKey(view: EditorView): boolean {
   return false;
 }
 
-function controlsOf(view: EditorView): EditorControls {
+function controlsOf(view: EditorView, extensions: Extension): EditorControls {
   const startOf = (line: number): number => view.state.doc.line(Math.min(Math.max(1, line), view.state.doc.lines)).from;
   const scrollTo = (line: number) => EditorView.scrollIntoView(startOf(line), { y: 'center' });
   return {
@@ -91,6 +101,7 @@ function controlsOf(view: EditorView): EditorControls {
         changes: { from: 0, to: view.state.doc.length, insert },
         annotations: isolateHistory.of('full'),
       }),
+    loadText: (doc) => view.setState(EditorState.create({ doc, extensions })),
     markLine: (line) => view.dispatch({ effects: [markLineAt.of(startOf(line)), scrollTo(line)] }),
     goToLine(line) {
       view.dispatch({ selection: { anchor: startOf(line) }, effects: scrollTo(line) });

@@ -4,6 +4,7 @@ import type { SheetTask } from '../../../../shared/teaching/exercises/examples.t
 import { formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { assignment, exerciseText, openExercise, openView, view } from '../../data/state/model.ts';
 import { language } from '../editor/work/session.ts';
+import type { SavedProgram } from './saved-work/programs.ts';
 import { findProgram, lastTask, remembered } from './sheet.ts';
 
 interface Props {
@@ -43,6 +44,9 @@ export const TaskLink = ({ task, children }: Props & { readonly task: SheetTask 
   <ExerciseLink to={formatExerciseUrl({ ...task, input: remembered.inputOf(task) })}>{children}</ExerciseLink>
 );
 
+/** A program that has not passed in this browser may have passed in another. */
+const labelOf = ({ name, hasPassed }: SavedProgram): string => (hasPassed ? `${name} passes` : `Check ${name}`);
+
 /** Opens the task's program in the Code view, and says whether it has passed its check. */
 export function ProgramLink({ task }: { readonly task: SheetTask }) {
   const program = findProgram(task.exercise);
@@ -55,9 +59,7 @@ export function ProgramLink({ task }: { readonly task: SheetTask }) {
   return (
     <span class={program?.hasPassed ? 'program-link passes' : 'program-link'}>
       <Link href={`#view=code&assignment=${task.exercise}`} open={open}>
-        {program === undefined
-          ? 'Write the program'
-          : `${program.name} ${program.hasPassed ? 'passes' : 'has not passed yet'}`}
+        {program === undefined ? 'Write the program' : labelOf(program)}
       </Link>
     </span>
   );

@@ -9,7 +9,8 @@ import { ReportDialog } from '../../components/panels/report-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { adoptStyles } from '../../styles/adopt.ts';
 import { checker, drafts } from '../editor/work/session.ts';
-import { listPrograms, remembered, storageWarnings } from './sheet.ts';
+import { listPrograms } from './saved-work/programs.ts';
+import { findProgram, remembered, storageWarnings } from './sheet.ts';
 
 adoptStyles(`
 .record-programs { padding-bottom: 10px; border-bottom: 1px solid var(--edge); }
@@ -44,7 +45,7 @@ function TakenProgram({
   readonly assignment: SheetTask['exercise'];
   readonly entries: readonly Entry[];
 }) {
-  const [taken, other] = listPrograms(assignment);
+  const [taken, other] = listPrograms(drafts, assignment);
   if (taken === undefined) return <p class="soft">No program for {assignment}.</p>;
   return (
     <p>
@@ -65,7 +66,7 @@ export function RecordDialog({ writers, usesSheet, assignments = [], onClose, ch
   // If the work changes, here or in another tab, the record is written again.
   const work = JSON.stringify([
     usesSheet && numbers,
-    assignments.map((each) => listPrograms(each)[0]).map((taken) => [taken?.name, taken?.text]),
+    assignments.map(findProgram).map((taken) => [taken?.name, taken?.text]),
   ]);
   useLayoutEffect(() => {
     const controller = new AbortController();

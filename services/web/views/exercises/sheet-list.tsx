@@ -1,19 +1,11 @@
 /** The lab sheet in the list of exercises: each task with its numbers and its program, and what is handed in. */
 import { useSignal } from '@preact/signals';
-import { type SheetTask, sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
-import { type Flag, fieldOf } from '../../../../shared/teaching/exercises/fields.ts';
+import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { ProgramLink, TaskLink } from './link.tsx';
 import { RecordDialog } from './record-dialog.tsx';
 import { writeQuestionEntry } from './record-entries.ts';
-import { loadWork, questionOf, sheetAssignments } from './sheet.ts';
+import { formatNumbers, loadWork, questionOf, remembered, sheetAssignments } from './sheet.ts';
 import { WorkButtons } from './work-buttons.tsx';
-
-const formatNumbers = (task: SheetTask): string =>
-  Object.entries(questionOf(task).input)
-    .map(
-      ([flag, text]) => `${fieldOf(task.exercise, flag as Flag).label}: ${text.trim().replaceAll(/,?\s*\n\s*/g, ', ')}`,
-    )
-    .join(' · ');
 
 const writers = sheetTasks.map(
   (task) => async (signal: AbortSignal) =>
@@ -31,7 +23,7 @@ export function SheetList() {
             <TaskLink task={task}>
               <span class="soft">{task.number} </span>
               <span class="sheet-task">
-                {task.title} <small>{formatNumbers(task)}</small>
+                {task.title} <small>{formatNumbers(task, remembered.inputOf(task))}</small>
               </span>
             </TaskLink>
             <ProgramLink task={task} />

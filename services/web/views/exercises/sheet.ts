@@ -1,14 +1,16 @@
 /** The student's lab sheet in this browser: the numbers and the program of each task. */
 import { effect, signal } from '@preact/signals';
 import { type SheetTask, sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
-import { programNameOf } from '../../../starter/languages.ts';
+import { type Flag, fieldOf, type Input } from '../../../../shared/teaching/exercises/fields.ts';
 import { storage } from '../../data/storage/storage.ts';
-import { language as chosenLanguage, drafts } from '../editor/work/session.ts';
-import { type Language, languages, type SourceFile } from '../editor/worker/messages.ts';
+import { drafts } from '../editor/work/session.ts';
 import type { NumberedQuestion, Work } from './record-entries.ts';
+import { listPrograms, type SavedProgram } from './saved-work/programs.ts';
 import { createRemembered, type StorageProblem, withoutEmptyFields } from './saved-work/remembered.ts';
+import type { Stores } from './stored-work.ts';
 
 export const remembered = createRemembered(storage);
+export const stores: Stores = { storage, drafts, remembered };
 
 // The browser asks before it closes a page with work that is stored nowhere.
 effect(() => {
@@ -27,6 +29,18 @@ export const storageWarnings: Readonly<Record<StorageProblem, string>> = {
     'This browser does not save your work. Press “Save my work” in the list before you close or reload the page.',
 };
 
+export function listUnreadable(): readonly string[] {
+  const { problem } = remembered.state.value;
+  return problem === 'unreadable' || problem === 'later-version' ? ['the numbers that this page cannot read'] : [];
+}
+
+export const formatNumbers = (task: SheetTask, input: Input): string =>
+  Object.entries(withoutEmptyFields(input))
+    .map(
+      ([flag, text]) => `${fieldOf(task.exercise, flag as Flag).label}: ${text.trim().replaceAll(/,?\s*\n\s*/g, ', ')}`,
+    )
+    .join(' · ');
+
 export const questionOf = (task: SheetTask): NumberedQuestion => ({
   exercise: task.exercise,
   input: withoutEmptyFields(remembered.inputOf(task)),
@@ -42,43 +56,10 @@ export const findTaskOf = (assignment: string): SheetTask | undefined =>
     (task) => task?.exercise === assignment,
   );
 
-const skeletons = import.meta.glob<string>(
-  '../../../starter/{python,javascript}/{cristian,berkeley,bully,ring}.{py,mjs}',
-  { query: '?raw', import: 'default', eager: true },
-);
-
 export const sheetAssignments = [...new Set(sheetTasks.map(({ exercise }) => exercise))];
 
-/** An empty text is no program, and neither is the unchanged skeleton of a task. */
-export function isProgram(assignment: string, language: Language, text: string): boolean {
-  const skeleton = skeletons[`../../../starter/${language}/${programNameOf(assignment, language)}`];
-  return text.trim() !== '' && text.trim() !== skeleton?.replaceAll('\r\n', '\n').trim();
-}
-
-export interface SavedProgram extends SourceFile {
-  readonly language: Language;
-  readonly hasPassed: boolean;
-}
-
-/**
- * Reads signals. The record takes the first: the one that was changed or chosen last. Earlier releases did not store
- * which that is, and took one that has passed, or else the one in the language of the Code view.
- */
-export function listPrograms(assignment: SheetTask['exercise']): readonly SavedProgram[] {
-  const rankOf = ({ language, hasPassed }: SavedProgram): number =>
-    [language === drafts.languageOf(assignment), hasPassed, true].indexOf(true);
-  return [...new Set([chosenLanguage.value, ...languages])]
-    .flatMap((language) => {
-      const [key, name] = [`${assignment}.${language}`, programNameOf(assignment, language)];
-      const text = drafts.read(key) ?? '';
-      return isProgram(assignment, language, text)
-        ? [{ language, name, text, hasPassed: drafts.hasPassed(key, text) }]
-        : [];
-    })
-    .toSorted((a, b) => rankOf(a) - rankOf(b));
-}
-
-export const findProgram = (assignment: SheetTask['exercise']): SavedProgram | undefined => listPrograms(assignment)[0];
+export const findProgram = (assignment: SheetTask['exercise']): SavedProgram | undefined =>
+  listPrograms(drafts, assignment)[0];
 
 /** The assignments are large, so they are loaded only for a student who has a program. */
 export async function loadWork(assignment: SheetTask['exercise']): Promise<Work | undefined> {

@@ -5,75 +5,34 @@ import { useEffect, useRef } from 'preact/hooks';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { nameFile } from '../../../../shared/teaching/exercises/signature.ts';
 import { download } from '../../components/input/download.ts';
-import { listenToDrops } from '../../components/input/drops.ts';
 import { signature } from '../../components/panels/report-dialog.tsx';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
+import { droppedWork } from '../../data/storage/dropped-work.ts';
 import { storage } from '../../data/storage/storage.ts';
-import { type SavedWork, writeWorkZip } from './saved-work/zip-writer.ts';
-import { remembered } from './sheet.ts';
-import { collectWork, compareWith, listWork, storeWork } from './stored-work.ts';
+import { hasOtherWork, OpenDialog } from './open-dialog.tsx';
+import { recoverFileNames } from './saved-work/programs.ts';
+import type { SavedWork } from './saved-work/zip-writer.ts';
+import { listUnreadable, stores } from './sheet.ts';
+import { collectWork, listWork, type Opening, storeWork, zipWork } from './stored-work.ts';
 
 type Status =
   | { readonly is: 'idle' | 'removing' | 'removed' | 'not-loaded' }
-  | { readonly is: 'opening' | 'opened'; readonly file: string; readonly work: SavedWork }
+  | { readonly is: 'opening'; readonly file: string; readonly work: SavedWork }
+  | { readonly is: 'opened'; readonly work: SavedWork; readonly removals: number }
   | { readonly is: 'refused'; readonly file: string; readonly refusal: string };
 
-function saveWork(): void {
-  storage.catchUp();
-  download(writeWorkZip(collectWork()), `${nameFile('Lab programs', signature.value)}.zip`, 'application/zip');
+const listOwnWork = (): readonly string[] => listWork(collectWork(stores));
+
+async function saveWork(): Promise<void> {
+  download(await zipWork(stores), `${nameFile('Lab programs', signature.value)}.zip`, 'application/zip');
 }
 
 const SaveButton = ({ label }: { readonly label: string }) => (
-  <button type="button" disabled={listWork(collectWork()).length === 0} onClick={saveWork}>
+  <button type="button" disabled={listOwnWork().length === 0} onClick={() => void saveWork()}>
     {label}
   </button>
 );
-
-function listUnreadable(): readonly string[] {
-  const { problem } = remembered.state.value;
-  return problem === 'unreadable' || problem === 'later-version' ? ['the numbers that this page cannot read'] : [];
-}
-
-/** What opening `work` replaces, and what else this browser has. */
-function listOtherWork(work: SavedWork): readonly [replaced: readonly string[], extra: readonly string[]] {
-  const { replaced, extra } = compareWith(work);
-  const hasNumbers = Object.keys({ ...work.numbers, ...extra.numbers }).length > 0;
-  return [[...listWork(replaced), ...(hasNumbers ? listUnreadable() : [])], listWork(extra)];
-}
-
-interface OpenProps {
-  readonly file: string;
-  readonly work: SavedWork;
-  readonly onOpen: (removesExtra: boolean) => void;
-  readonly onClose: () => void;
-}
-
-function OpenDialog({ file, work, onOpen, onClose }: OpenProps) {
-  const removesExtra = useSignal(false);
-  const [replaced, extra] = listOtherWork(work);
-  return (
-    <FormDialog
-      title={`Open ${file}?`}
-      submitLabel={replaced.length > 0 ? 'Replace' : 'Open'}
-      submit={() => onOpen(removesExtra.value)}
-      onClose={onClose}
-    >
-      {replaced.length > 0 && (
-        <p>
-          The file replaces this work in the browser: <b>{formatAll(replaced)}</b>.
-        </p>
-      )}
-      {extra.length > 0 && (
-        <label>
-          <input type="checkbox" onChange={({ currentTarget }) => (removesExtra.value = currentTarget.checked)} /> Also
-          remove the work that is not in the file: <b>{formatAll(extra)}</b>.
-        </label>
-      )}
-      <SaveButton label="Save the browser’s work first" />
-    </FormDialog>
-  );
-}
 
 function Note({ status }: { readonly status: Status }) {
   if (status.is === 'refused' || status.is === 'not-loaded')
@@ -87,7 +46,7 @@ function Note({ status }: { readonly status: Status }) {
       </p>
     );
   function describe(): string {
-    const hasWork = listWork(collectWork()).length > 0;
+    const hasWork = listOwnWork().length > 0;
     if (status.is === 'opened' && hasWork)
       return `Opened ${formatAll(listWork(status.work))}.${Object.keys(status.work.numbers).length === 0 ? ' The file has no numbers.' : ''}`;
     if (status.is === 'removed' && !hasWork) return 'Your work and your name are removed from this browser.';
@@ -111,9 +70,9 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
     if (status.peek() === now) status.value = { is: 'idle' };
   };
 
-  function open(file: string, work: SavedWork, removesExtra: boolean): void {
-    storeWork(work, removesExtra);
-    status.value = { is: 'opened', file, work };
+  function open(work: SavedWork, opening: Opening): void {
+    storeWork(stores, work, opening);
+    status.value = { is: 'opened', work, removals: storage.removals.peek() };
   }
   async function read(file: File): Promise<void> {
     status.value = { is: 'idle' };
@@ -122,8 +81,8 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
     storage.catchUp();
     if (work === undefined) status.value = { is: 'not-loaded' };
     else if ('refusal' in work) status.value = { is: 'refused', file: file.name, ...work };
-    else if (listOtherWork(work).flat().length > 0) status.value = { is: 'opening', file: file.name, work };
-    else open(file.name, work, false);
+    else if (hasOtherWork(work)) status.value = { is: 'opening', file: file.name, work };
+    else open(work, 'keep');
   }
   function remove(): void {
     storage.removeWork();
@@ -131,10 +90,16 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
   }
   // A file that waits for an answer must not outlast a removal in another tab.
   useEffect(() => {
-    if (now.is !== 'removed') cancel();
+    const isOwnRemoval = now.is === 'removed' || (now.is === 'opened' && now.removals === storage.removals.peek());
+    if (!isOwnRemoval) cancel();
   }, [storage.removals.value]);
-  // The page's own listener would open a dropped file as a history.
-  useEffect(() => listenToDrops(/\.zip$/i, ([file]) => file && void read(file)), []);
+  useEffect(() => {
+    const file = droppedWork.peek();
+    droppedWork.value = undefined;
+    if (file !== undefined) void read(file);
+  }, [droppedWork.value]);
+  // The names are needed to save the work, and by then the cluster that serves this page may have stopped.
+  useEffect(() => void recoverFileNames(stores.drafts), [now.is]);
 
   return (
     <>
@@ -144,7 +109,7 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
         <button type="button" onClick={() => input.current?.click()}>
           Open saved work
         </button>
-        <button type="button" onClick={() => (status.value = { is: 'removing' })}>
+        <button type="button" class="removes" onClick={() => (status.value = { is: 'removing' })}>
           Remove my work
         </button>
       </div>
@@ -162,13 +127,15 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
       />
       <Note status={now} />
       {now.is === 'opening' && (
-        <OpenDialog {...now} onOpen={(removesExtra) => open(now.file, now.work, removesExtra)} onClose={cancel} />
+        <OpenDialog {...now} onOpen={(opening) => open(now.work, opening)} onClose={cancel}>
+          <SaveButton label="Save the browser’s work first" />
+        </OpenDialog>
       )}
       {now.is === 'removing' && (
         <FormDialog title="Remove your work from this browser?" submitLabel="Remove" submit={remove} onClose={cancel}>
           <p>
-            This removes <b>{formatAll(['your name', ...listWork(collectWork()), ...listUnreadable()])}</b>. You cannot
-            undo it. Files that you have downloaded stay on this computer.
+            This removes <b>{formatAll(['your name', ...listOwnWork(), ...listUnreadable()])}</b>. You cannot undo it.
+            Files that you have downloaded stay on this computer.
           </p>
           <SaveButton label="Save my work first" />
         </FormDialog>

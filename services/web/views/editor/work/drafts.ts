@@ -1,6 +1,7 @@
 /**
  * The stored programs. A program's key is that of its assignment and its language, as in `bully.python`.
- * Beside it are `passed.KEY`, the text that passed last, and `other.KEY.ID`. These keys are a stored format.
+ * Beside it are `passed.KEY`, the text that passed last, and `other.KEY.ID`. A program for a lecturer's assignment also
+ * has `file.KEY` and `skeleton.KEY`. These keys are a stored format.
  */
 import { batch } from '@preact/signals';
 import { type Area, newId, programsPrefix as prefix } from '../../../data/storage/stored-data.ts';
@@ -20,7 +21,10 @@ export function parseProgramKey(key: string): ProgramKey | undefined {
   return assignment && language ? { assignment, name: folderName ?? assignment, language } : undefined;
 }
 
-/** A second text of a program, from two tabs that both changed it. */
+/** Whether the key is that of a lecturer's assignment, or of a program for one. */
+export const isFromFolder = (key: string): boolean => key.startsWith('folder.');
+
+/** A second text of a program: two tabs have both changed it, or saved work has replaced it. */
 export interface OtherText {
   readonly key: string;
   readonly text: string;
@@ -33,10 +37,17 @@ export interface Drafts {
   read(key: string): string | undefined;
   /** For a choice, such as the language. The last tab to write wins. */
   write(key: string, text: string): void;
+  /** A program may have only other texts. */
   listPrograms(): readonly string[];
   /** `seen` is the stored text that the student has changed. Any other stored text is kept as an `OtherText`. */
   save(key: string, text: string, seen: string | undefined): void;
-  /** Removes a program with its copies, or one `OtherText`. */
+  /** Keeps a text that has gone from the storage, but only until the page is closed. */
+  hold(key: string, text: string): void;
+  /** Stores what only a lecturer's assignment tells about a program. It does nothing for other assignments. */
+  describe(key: string, fileName: string, skeleton?: string): void;
+  fileNameOf(key: string): string | undefined;
+  skeletonOf(key: string): string | undefined;
+  /** Removes one `OtherText`. */
   remove(key: string): void;
   /** The programs of which some text lasts only until the page is closed. */
   listUnsaved(): readonly string[];
@@ -49,7 +60,9 @@ export interface Drafts {
    * last for that name, unless its key is `ownKey`.
    */
   readNamesake(name: string, language: string, ownKey: string): string | undefined;
-  /** The language that was saved or chosen last for an assignment. */
+  /** The program that was saved last for an assignment of this name. */
+  lastKeyOf(name: string, language: string): string | undefined;
+  /** The language that was chosen, changed or checked last for an assignment. */
   languageOf(assignment: string): Language | undefined;
   chooseLanguage(assignment: string, language: Language): void;
   recordCheck(key: string, text: string, hasPassed: boolean): void;
@@ -68,7 +81,7 @@ export function createDrafts(area: Area): Drafts {
   const drafts: Drafts = {
     read: (key) => area.read(prefix + key),
     write: (key, text) => void area.write(prefix + key, text),
-    listPrograms: () => withoutPrefix(area.keys()).filter(parseProgramKey),
+    listPrograms: () => [...new Set(withoutPrefix(area.keys()).map(originalKeyOf))].filter(parseProgramKey).toSorted(),
     save: (key, text, seen) =>
       batch(() => {
         area.write(prefix + key, text, { seen, copyKey: newCopyKey(key) });
@@ -77,10 +90,15 @@ export function createDrafts(area: Area): Drafts {
         drafts.write(`last.${program.name}.${program.language}`, key);
         drafts.chooseLanguage(program.assignment, program.language);
       }),
-    remove(key) {
-      for (const each of [key, `passed.${key}`, ...drafts.otherTextsOf(key).map((other) => other.key)])
-        area.remove(prefix + each);
+    hold: (key, text) => area.hold(prefix + key, text),
+    describe(key, fileName, skeleton) {
+      if (!isFromFolder(key)) return;
+      if (drafts.fileNameOf(key) !== fileName) drafts.write(`file.${key}`, fileName);
+      if (skeleton !== undefined && drafts.skeletonOf(key) !== skeleton) drafts.write(`skeleton.${key}`, skeleton);
     },
+    fileNameOf: (key) => drafts.read(`file.${key}`),
+    skeletonOf: (key) => drafts.read(`skeleton.${key}`),
+    remove: (key) => area.remove(prefix + key),
     listUnsaved: () => [...new Set(withoutPrefix(area.unsavedKeys()).map(originalKeyOf))].filter(parseProgramKey),
     otherTextsOf: (key) =>
       withoutPrefix(area.keys())
@@ -93,9 +111,10 @@ export function createDrafts(area: Area): Drafts {
       return true;
     },
     readNamesake(name, language, ownKey) {
-      const key = drafts.read(`last.${name}.${language}`);
+      const key = drafts.lastKeyOf(name, language);
       return key === undefined || key === ownKey ? undefined : drafts.read(key);
     },
+    lastKeyOf: (name, language) => drafts.read(`last.${name}.${language}`),
     languageOf: (assignment) => languages.find((each) => each === drafts.read(`language.${assignment}`)),
     chooseLanguage: (assignment, language) => drafts.write(`language.${assignment}`, language),
     recordCheck(key, text, hasPassed) {

@@ -1,6 +1,6 @@
 /** The stored list of the assignments that were opened from a file or a URL, the newest first. */
 import { parseJson } from '../../../../../shared/core/json.ts';
-import type { Drafts } from './drafts.ts';
+import { type Drafts, isFromFolder, parseProgramKey } from './drafts.ts';
 
 /** An assignment that is not part of Lockstep. `value` is what the URL has after `assignment=`. */
 export interface Entry {
@@ -21,5 +21,11 @@ export const readEntries = (drafts: Drafts): readonly Entry[] => toEntries(parse
 export const writeEntries = (drafts: Drafts, entries: readonly Entry[]): void =>
   drafts.write('opened', JSON.stringify(entries));
 
-export const keepNewest = (all: readonly Entry[]): readonly Entry[] =>
-  [...Map.groupBy(all, ({ value }) => value).values()].flatMap((same) => same.slice(0, 1)).slice(0, maxEntries);
+/** An older entry stays if it has a program, which the editor could not show without it. */
+export function keepNewest(drafts: Drafts, all: readonly Entry[]): readonly Entry[] {
+  const programs = drafts.listPrograms().filter(isFromFolder);
+  const names = new Set(programs.map((key) => parseProgramKey(key)?.name));
+  return [...Map.groupBy(all, ({ value }) => value).values()]
+    .flatMap((same) => same.slice(0, 1))
+    .filter(({ name }, i) => i < maxEntries || names.has(name));
+}

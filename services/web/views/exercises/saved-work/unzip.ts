@@ -7,12 +7,14 @@ import { gzipSync, Inflate, strFromU8 } from 'fflate';
 /** Its message is a clause that names the cause. */
 export class Refusal extends Error {}
 
-const zipLimits = { files: 200, mebibytes: 16 } as const;
+const zipLimits = { files: 1_000, mebibytes: 16 } as const;
 const maxBytes = zipLimits.mebibytes * 2 ** 20;
 
 const [localSignature, directorySignature, endSignature] = [0x04034b50, 0x02014b50, 0x06054b50];
 /** DEFLATE expands a piece of this size to 4 MiB at most. */
 const pieceBytes = 4_096;
+/** A block without compression has at most 64 KiB, and gives its output at its end. */
+const maxSilentBytes = 2 ** 17;
 
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 
@@ -35,11 +37,14 @@ function refuseDamage<Result>(read: () => Result): Result {
 function inflate(packed: Uint8Array, size: number): Uint8Array {
   const bytes = new Uint8Array(size);
   let length = 0;
+  let silentBytes = 0;
   const stream = new Inflate((piece) => {
     bytes.set(piece, length);
     length += piece.length;
+    silentBytes = piece.length === 0 ? silentBytes + pieceBytes : 0;
   });
-  for (let at = 0; at < packed.length; at += pieceBytes)
+  // After the end of the stream, fflate would copy all further input again with each piece.
+  for (let at = 0; at < packed.length && silentBytes <= maxSilentBytes; at += pieceBytes)
     stream.push(packed.subarray(at, at + pieceBytes), at + pieceBytes >= packed.length);
   return bytes;
 }

@@ -1,47 +1,60 @@
 /** Reads a student's work from the sheet's zip file, or from a download of the Code view. */
 import { isObject, parseJson } from '../../../../../shared/core/json.ts';
 import { formatAll } from '../../../../../shared/core/text/plural.ts';
-import { savedWorkFormat, versionError } from '../../../../../shared/simulation/formats/version.ts';
+import { savedWorkFormat, savedWorkNames, versionError } from '../../../../../shared/simulation/formats/version.ts';
 import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
 import { mainFileName } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
 import { openFolder } from '../../editor/assignment/opened.ts';
-import { encodeAssignment } from '../../editor/assignment/url.ts';
+import { decodeAssignment, encodeAssignment } from '../../editor/assignment/url.ts';
 import { assignmentFolder } from '../../editor/work/archive.ts';
-import { type ProgramKey, parseProgramKey } from '../../editor/work/drafts.ts';
-import { toEntries } from '../../editor/work/entries.ts';
+import { isFromFolder, type ProgramKey, parseProgramKey } from '../../editor/work/drafts.ts';
+import { type Entry, toEntries } from '../../editor/work/entries.ts';
 import { packagedNames, starterProgram } from '../../editor/work/starter-files.ts';
-import { languages } from '../../editor/worker/messages.ts';
+import { languages, type SourceFile } from '../../editor/worker/messages.ts';
 import { areNumbers } from './remembered.ts';
 import { openZip, Refusal, type ZipFiles } from './unzip.ts';
-import { fileNameOf, restFileName, type SavedWork, type WorkProgram } from './zip-writer.ts';
+import type { SavedWork, WorkProgram } from './zip-writer.ts';
 
 /** Returns the text of a file in the folder of the work. */
 type ReadFile = (name: string) => string | undefined;
 
+/** The list of version 2. It has the texts of all programs but those of the lab record. */
+const hiddenList = '.lockstep-work.json';
+/** Drive and Moodle put a download into a zip file of their own. */
+const maxZipDepth = 3;
+
+const fileNameOf = ({ name, language }: ProgramKey): string => programNameOf(name, language);
 const assignmentFile = `${assignmentFolder}/${mainFileName}`;
 const packaged: readonly ProgramKey[] = packagedNames.flatMap((name) =>
   languages.map((language) => ({ assignment: name, name, language })),
 );
 
+/** macOS adds a file `._NAME` for each file. */
+const isFromMacos = (path: string): boolean => /(?:^|\/)(?:__MACOSX\/|\._)/.test(path);
+
 /** A zip file that was unpacked and packed again often has the work in a folder. */
-function findFolder(files: ZipFiles): string {
-  const names = [restFileName, assignmentFile, ...packaged.map(fileNameOf)];
-  const all = [...files.keys()].flatMap((path) =>
+function findFolder(files: ZipFiles): string | undefined {
+  const names = [savedWorkNames.list, hiddenList, assignmentFile, ...packaged.map(fileNameOf)];
+  const paths = [...files.keys()].filter((path) => !isFromMacos(path));
+  const all = paths.flatMap((path) =>
     names.filter((name) => `/${path}`.endsWith(`/${name}`)).map((name) => path.slice(0, -name.length)),
   );
   const outermost = [...new Set(all)].filter((one) => !all.some((other) => other !== one && one.startsWith(other)));
   if (outermost.length > 1)
     throw new Refusal(`it has work in several folders, such as ${formatAll(outermost.slice(0, 2))}`);
-  return outermost[0] ?? '';
+  return outermost[0];
 }
 
 /** The editor has only one line ending. */
 const forEditor = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
-function readProgram(program: ProgramKey, text: string | undefined): readonly WorkProgram[] {
+function readProgram(program: ProgramKey, fileName: string, read: ReadFile): readonly WorkProgram[] {
+  const text = read(fileName);
   const key = `${program.assignment}.${program.language}`;
-  return text === undefined ? [] : [{ ...program, key, text: forEditor(text), otherTexts: [], isInRecord: true }];
+  return text === undefined
+    ? []
+    : [{ ...program, key, fileName, text: forEditor(text), otherTexts: [], isChosen: true }];
 }
 
 async function readOwnAssignment(read: ReadFile): Promise<SavedWork> {
@@ -53,7 +66,7 @@ async function readOwnAssignment(read: ReadFile): Promise<SavedWork> {
   return {
     numbers: {},
     programs: languages.flatMap((language) =>
-      readProgram({ assignment: key, name, language }, read(starterProgram(assignment, language).main.name)),
+      readProgram({ assignment: key, name, language }, starterProgram(assignment, language).main.name, read),
     ),
     assignments: value === undefined ? [] : [{ name, value }],
   };
@@ -61,46 +74,117 @@ async function readOwnAssignment(read: ReadFile): Promise<SavedWork> {
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
-/** `inFiles` are the programs with a file of their own, which the student may have edited. */
-function readRest(json: string, inFiles: readonly WorkProgram[]): SavedWork {
-  const damaged = new Refusal(`its file ${restFileName} is damaged`);
-  const rest = parseJson(json);
-  if (!isObject(rest) || rest.format !== savedWorkFormat.id) throw damaged;
-  if (versionError(savedWorkFormat, rest.version) !== undefined)
-    throw Number(rest.version) > savedWorkFormat.version
-      ? new Refusal('it was saved by a newer version of Lockstep, which you need to open it')
-      : damaged;
-  if (!areNumbers(rest.tasks) || !Array.isArray(rest.programs)) throw damaged;
-  const listed = rest.programs.map((each: unknown): WorkProgram => {
-    const { key, text, otherTexts } = isObject(each) ? each : {};
-    const program = isText(key) ? parseProgramKey(key) : undefined;
-    if (program === undefined || !Array.isArray(otherTexts) || !otherTexts.every(isText)) throw damaged;
-    const own = inFiles.find((other) => other.key === key) ?? readProgram(program, isText(text) ? text : undefined)[0];
-    if (own === undefined) throw new Refusal(`its file ${fileNameOf(program)} is missing`);
-    return { ...own, otherTexts: otherTexts.map(forEditor), isInRecord: !isText(text) };
-  });
-  const added = inFiles.filter(({ key }) => !listed.some((other) => other.key === key));
-  return { numbers: rest.tasks, programs: [...added, ...listed], assignments: toEntries(rest.assignments) };
+type Fields = Readonly<Record<string, unknown>>;
+/** The fields of a program that depend on the version. They are `undefined` if the list is damaged. */
+type Contents = Pick<WorkProgram, 'fileName' | 'text' | 'otherTexts' | 'isChosen'> | undefined;
+/** Throws a `Refusal` if the file is missing. */
+type RequireFile = (path: string) => string;
+
+const areTexts = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isText);
+
+function readVersion2(program: ProgramKey, { text, otherTexts }: Fields, requireFile: RequireFile): Contents {
+  if (!areTexts(otherTexts)) return undefined;
+  return {
+    fileName: isFromFolder(program.assignment) ? undefined : fileNameOf(program),
+    text: forEditor(isText(text) ? text : requireFile(fileNameOf(program))),
+    otherTexts: otherTexts.map(forEditor),
+    isChosen: !isText(text),
+  };
 }
 
-async function readWork(file: Blob): Promise<SavedWork> {
+function readVersion3({ fileName, file, otherTexts, isChosen }: Fields, requireFile: RequireFile): Contents {
+  const isFileName = isText(fileName) && /^[^/\\]+\.(?:py|mjs)$/.test(fileName);
+  if (!isFileName || !areTexts(otherTexts) || (file !== undefined && !isText(file))) return undefined;
+  return {
+    fileName,
+    text: file === undefined ? undefined : forEditor(requireFile(file)),
+    otherTexts: otherTexts.map((path) => forEditor(requireFile(path))),
+    isChosen: isChosen === true,
+  };
+}
+
+/** `inFiles` are the files that are named after an assignment. The student may have added one to those of the list. */
+function readList(name: string, read: ReadFile, inFiles: readonly WorkProgram[]): SavedWork {
+  const damaged = new Refusal(`its file ${name} is damaged`);
+  const list = parseJson(read(name) as string);
+  if (!isObject(list) || list.format !== savedWorkFormat.id) throw damaged;
+  if (versionError(savedWorkFormat, list.version) !== undefined)
+    throw Number(list.version) > savedWorkFormat.version
+      ? new Refusal('it was saved by a newer version of Lockstep, which you need to open it')
+      : damaged;
+  if (!areNumbers(list.tasks) || !Array.isArray(list.programs)) throw damaged;
+  const used = new Set<string | undefined>();
+  const requireFile: RequireFile = (path) => {
+    const text = read(path);
+    if (text === undefined) throw new Refusal(`its file ${path} is missing`);
+    used.add(path);
+    return text;
+  };
+  const listed = list.programs.map((each: unknown): WorkProgram => {
+    const fields = isObject(each) ? each : {};
+    const program = isText(fields.key) ? parseProgramKey(fields.key) : undefined;
+    if (program === undefined) throw damaged;
+    const contents =
+      name === hiddenList ? readVersion2(program, fields, requireFile) : readVersion3(fields, requireFile);
+    if (contents === undefined) throw damaged;
+    return { ...program, key: fields.key as string, ...contents };
+  });
+  const added = inFiles.filter(({ fileName }) => !used.has(fileName));
+  const programs = [
+    ...listed.map((program) => ({
+      ...program,
+      text: added.find(({ key }) => key === program.key)?.text ?? program.text,
+    })),
+    ...added.filter(({ key }) => !listed.some((program) => program.key === key)),
+  ];
+  return { numbers: list.tasks, programs, assignments: toEntries(list.assignments) };
+}
+
+const noWork = (): Refusal => new Refusal('it has no numbers and no program for Lockstep');
+
+function readInnerZip(files: ZipFiles, depth: number): Promise<SavedWork> {
+  const zips = [...files].filter(([path]) => /\.zip$/i.test(path) && !isFromMacos(path));
+  const [first, second] = zips;
+  if (first === undefined || depth >= maxZipDepth) throw noWork();
+  if (second !== undefined)
+    throw new Refusal(
+      `it has several zip files, such as ${first[0]} and ${second[0]}. Unpack it, and open one of them`,
+    );
+  const [, unpack] = first;
+  return readWork(new Blob([unpack().slice()]), depth + 1);
+}
+
+async function readWork(file: Blob, depth = 1): Promise<SavedWork> {
   const files = await openZip(file);
   const folder = findFolder(files);
+  if (folder === undefined) return readInnerZip(files, depth);
   const read: ReadFile = (name) => {
     const bytes = files.get(folder + name)?.();
     return bytes && decodeSource(bytes);
   };
-  const rest = read(restFileName);
-  const programs = packaged.flatMap((program) => readProgram(program, read(fileNameOf(program))));
-  if (rest !== undefined) return readRest(rest, programs);
+  const programs = packaged.flatMap((program) => readProgram(program, fileNameOf(program), read));
+  const list = [savedWorkNames.list, hiddenList].find((name) => files.has(folder + name));
+  if (list !== undefined) return readList(list, read, programs);
   const work = files.has(folder + assignmentFile)
     ? await readOwnAssignment(read)
     : { numbers: {}, programs, assignments: [] };
   // The lab sheet's own programs, which use sockets, have the same names.
-  const usesLibrary = ({ language, text }: WorkProgram): boolean =>
+  const usesLibrary = ({ language, text = '' }: WorkProgram): boolean =>
     files.has(folder + programNameOf('lockstep', language)) || text.includes('lockstep');
-  if (!work.programs.some(usesLibrary)) throw new Refusal('it has no numbers and no program for Lockstep');
+  if (!work.programs.some(usesLibrary)) throw noWork();
   return work;
+}
+
+/** The skeletons of the assignments, by the keys of their programs. An assignment that is damaged has none. */
+export async function readSkeletons(entries: readonly Entry[]): Promise<ReadonlyMap<string, SourceFile>> {
+  const skeletons = new Map<string, SourceFile>();
+  for (const { value } of entries) {
+    const result = await decodeAssignment(value);
+    if (!result.ok) continue;
+    const { key, assignment } = result.opened;
+    for (const language of languages) skeletons.set(`${key}.${language}`, starterProgram(assignment, language).main);
+  }
+  return skeletons;
 }
 
 /** `refusal` is a clause that names the cause. */

@@ -1,5 +1,5 @@
 /** Writes the zip file with all of a student's work. docs/reference/formats.md describes it. */
-import { savedWorkFormat } from '../../../../../shared/simulation/formats/version.ts';
+import { savedWorkFormat, savedWorkNames } from '../../../../../shared/simulation/formats/version.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
 import { zipFiles } from '../../editor/work/archive.ts';
 import type { ProgramKey } from '../../editor/work/drafts.ts';
@@ -9,19 +9,21 @@ import type { Numbers } from './remembered.ts';
 
 export interface WorkProgram extends ProgramKey {
   readonly key: string;
-  readonly text: string;
+  /** The name that `grade` expects. Version 2 did not store it for a lecturer's assignment. */
+  readonly fileName: string | undefined;
+  /** `undefined` if the editor has only the skeleton, and the work is in the other texts. */
+  readonly text: string | undefined;
   readonly otherTexts: readonly string[];
-  readonly isInRecord: boolean;
+  /** Whether the lab record takes this language for the assignment. */
+  readonly isChosen: boolean;
 }
 
 export interface SavedWork {
   readonly numbers: Numbers;
+  /** If several need one file name, the first is at the top of the zip file. */
   readonly programs: readonly WorkProgram[];
   readonly assignments: readonly Entry[];
 }
-
-/** It has all but the programs of the record. The dot hides it from `grade`, also from that of earlier releases. */
-export const restFileName = '.lockstep-work.json';
 
 /** The page has them from the start, so that a student can still save after the cluster has stopped. */
 const libraries = import.meta.glob<string>('../../../../starter/{python,javascript}/lockstep.{py,mjs}', {
@@ -35,24 +37,40 @@ function libraryOf(language: Language): SourceFile {
   return { name, text: libraries[`../../../../starter/${language}/${name}`] as string };
 }
 
-export const fileNameOf = ({ name, language }: ProgramKey): string => programNameOf(name, language);
-
 export function writeWorkZip({ numbers, programs, assignments }: SavedWork): Uint8Array<ArrayBuffer> {
-  const rest = {
-    format: savedWorkFormat.id,
-    version: savedWorkFormat.version,
-    tasks: numbers,
-    programs: programs.map(({ key, text, otherTexts, isInRecord }) => ({
+  const files: SourceFile[] = [];
+  let otherTextCount = 0;
+
+  // Windows and macOS ignore the case of a name.
+  const isFree = (path: string): boolean => files.every(({ name }) => name.toLowerCase() !== path.toLowerCase());
+  function addProgram({ name, language }: WorkProgram, fileName: string, text: string): string {
+    let folder = '';
+    for (let count = 1; !isFree(folder + fileName); count += 1)
+      folder = `${savedWorkNames.morePrograms}/${name}${count === 1 ? '' : `-${count}`}/`;
+    const library = libraryOf(language);
+    files.push({ name: folder + fileName, text }, { ...library, name: folder + library.name });
+    return folder + fileName;
+  }
+  /** `grade` would take `ring.txt` or `ring.py.txt` for `ring.py`. */
+  function addOtherText(fileName: string, text: string): string {
+    otherTextCount += 1;
+    const name = `${savedWorkNames.otherTexts}/${otherTextCount}-${fileName.replaceAll('.', '-')}.txt`;
+    files.push({ name, text });
+    return name;
+  }
+
+  const listed = programs.map((program) => {
+    const { key, name, language, fileName = programNameOf(name, language), text, otherTexts, isChosen } = program;
+    return {
       key,
-      ...(!isInRecord && { text }),
-      otherTexts,
-    })),
-    assignments,
-  };
-  return zipFiles([
-    ...programs
-      .filter(({ isInRecord }) => isInRecord)
-      .flatMap((program) => [{ name: fileNameOf(program), text: program.text }, libraryOf(program.language)]),
-    { name: restFileName, text: JSON.stringify(rest, null, 2) },
-  ]);
+      assignment: name,
+      fileName,
+      file: text === undefined ? undefined : addProgram(program, fileName, text),
+      otherTexts: otherTexts.map((other) => addOtherText(fileName, other)),
+      isChosen,
+    };
+  });
+  const { id: format, version } = savedWorkFormat;
+  const list = JSON.stringify({ format, version, tasks: numbers, programs: listed, assignments }, null, 2);
+  return zipFiles([...files, { name: savedWorkNames.list, text: list }]);
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { strToU8, unzipSync, zipSync } from 'fflate';
+import { crc32 } from 'node:zlib';
+import { deflateSync, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { decodeAssignment } from '../../../../../../services/web/views/editor/assignment/url.ts';
 import { writeArchive } from '../../../../../../services/web/views/editor/work/archive.ts';
@@ -10,22 +11,27 @@ import {
   starterProgram,
 } from '../../../../../../services/web/views/editor/work/starter-files.ts';
 import { readWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-reader.ts';
-import { restFileName, writeWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-writer.ts';
+import { writeWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-writer.ts';
+import { collectWork, storeWork, zipWork } from '../../../../../../services/web/views/exercises/stored-work.ts';
 import { releasedFiles, releasedPath } from '../../../../../helpers/interface/records.ts';
+import { browserOn } from '../../../../../helpers/unit/saved-work.ts';
+import { storageOf } from '../../../../../helpers/unit/storage.ts';
 
-const program = (key, isInRecord, otherTexts = []) => ({
+const restFileName = 'lockstep-work.json';
+const program = (key, fileName, isChosen, otherTexts = []) => ({
   ...parseProgramKey(key),
   key,
   text: `# ${key} é\n`,
   otherTexts,
-  isInRecord,
+  fileName,
+  isChosen,
 });
 const work = {
   numbers: { 'task-1': { clocks: ' 1:00,\noops' } },
   programs: [
-    program('bully.python', true, ['# from another tab']),
-    program('bully.javascript', false),
-    program('folder.My_lab.0123456789abcdef.python', false),
+    program('bully.python', 'bully.py', true, ['# from another tab']),
+    program('bully.javascript', 'bully.mjs', false),
+    program('folder.My_lab.0123456789abcdef.python', 'bully.py', true),
   ],
   assignments: [{ name: 'My_lab', value: '1.abc' }],
 };
@@ -42,8 +48,29 @@ const withRest = (change) =>
   });
 const textsOf = ({ programs }) => Object.fromEntries(programs.map(({ key, text }) => [`lockstep.code.${key}`, text]));
 
-it('has a file only for the programs of the record', () =>
-  expect(Object.keys(files)).toEqual(['bully.py', 'lockstep.py', restFileName]));
+it('has a file for each text', () =>
+  expect(Object.keys(files)).toEqual([
+    'bully.py',
+    'lockstep.py',
+    'other-texts/1-bully-py.txt',
+    'bully.mjs',
+    'lockstep.mjs',
+    'more-programs/My_lab/bully.py',
+    'more-programs/My_lab/lockstep.py',
+    restFileName,
+  ]));
+
+/** The first file has 15 MiB of zeros after the end of its Deflate stream. */
+function withPadding() {
+  const text = files['bully.py'];
+  const packed = Buffer.concat([deflateSync(text), Buffer.alloc(15 * 2 ** 20)]);
+  const zip = Buffer.from(zipSync({ ...files, 'bully.py': [packed, { level: 0 }] }));
+  const record = zip.indexOf('PK\x01\x02', packed.length);
+  zip.writeUInt16LE(8, record + 10);
+  zip.writeUInt32LE(crc32(text), record + 16);
+  zip.writeUInt32LE(text.length, record + 24);
+  return zip;
+}
 
 it.each([
   ['as it was saved', saved],
@@ -54,6 +81,12 @@ it.each([
     zipSync({ ...inFolder('Lab/'), ...inFolder('__MACOSX/Lab/._'), 'Lab/.DS_Store': strToU8('x') }),
   ],
   ['beside an old version', zipSync({ ...files, 'old/bully.py': strToU8('old') })],
+  [
+    'inside another zip file',
+    zipSync({ 'Lab/a.zip': saved, '__MACOSX/Lab/._a.zip': strToU8('x'), 'record.html': strToU8('x') }),
+  ],
+  ['over an unpacked version 2', zipSync({ ...files, '.lockstep-work.json': strToU8('{}') })],
+  ['with bytes after a stream', withPadding()],
   ['after Notepad', zipSync({ ...files, 'bully.py': strToU8('\uFEFF# bully.python é\r\n') })],
 ])('opens whole %s', async (_, bytes) => expect(await read(bytes)).toEqual(work));
 
@@ -73,10 +106,14 @@ it.each([
   ['no program', () => zipSync({ 'bully.py': strToU8('import socket') })],
   ['several folders', () => zipSync({ ...inFolder('amal/'), ...inFolder('bea/') })],
   ['bully.py is missing', () => zipSync(without('bully.py'))],
-  ['newer version', () => withRest({ version: 3 })],
+  ['1-bully-py.txt is missing', () => zipSync(without('other-texts/1-bully-py.txt'))],
+  ['several zip files', () => zipSync({ 'a.zip': saved, 'b.zip': saved })],
+  ['no program', () => [1, 2, 3].reduce((zip) => zipSync({ 'a.zip': zip }), saved)],
+  ['damaged', () => withRest({ programs: [{ key: 'bully.python', fileName: '../bully.py', otherTexts: [] }] })],
+  ['newer version', () => withRest({ version: 4 })],
   ['damaged', () => withRest({ tasks: { 'task-1': { clocks: 1 } } })],
   ['damaged', () => withRest({ programs: [{ key: 'passed.bully.python', text: 'x', otherTexts: [] }] })],
-  ['201 files', () => zipSync(Object.fromEntries(Array.from({ length: 201 }, (_, i) => [`f${i}`, strToU8('')])))],
+  ['1001 files', () => zipSync(Object.fromEntries(Array.from({ length: 1001 }, (_, i) => [`f${i}`, strToU8('')])))],
   ['16 MiB', () => new Uint8Array(2 ** 24 + 1)],
   ['16 MiB', () => withStatedSize(2 ** 24 + 1)],
 ])('refuses a file: %s', async (cause, make) =>
@@ -84,7 +121,7 @@ it.each([
 );
 
 it('never gives other work if one byte is wrong', async () => {
-  const zip = zipSync(without('lockstep.py'));
+  const zip = zipSync(Object.fromEntries(Object.entries(files).filter(([name]) => !name.includes('lockstep.'))));
   for (const [i, byte] of zip.entries()) {
     const result = await read(zip.with(i, byte ^ (1 << (i % 8))));
     if (!('refusal' in result)) expect(result, `byte ${i}`).toEqual(work);
@@ -108,6 +145,27 @@ describe('a file of a release has the programs that its browser had', () => {
     const opened = await read(bytesOf('729c4230/lab-record/Lab programs - 007 - Amal Gil.zip'));
     expect(opened.programs).toHaveLength(4);
     expect(JSON.parse(bytesOf('729c4230/sheet-local-storage.json'))).toMatchObject(textsOf(opened));
+  });
+
+  const browserOf = (name) => browserOn(storageOf(new Map(Object.entries(JSON.parse(bytesOf(name))))));
+
+  it('version 2 has all the work, also when it is packed again', async () => {
+    const zip = bytesOf('afb936a7/lab-record/Lab programs - 007 - Amal Gil.zip');
+    const expected = await read(await zipWork(browserOf('afb936a7/sheet-local-storage.json')));
+    expect([expected.programs.length, Object.keys(expected.numbers).length]).toEqual([6, 8]);
+    expect(expected.programs.flatMap(({ otherTexts }) => otherTexts)).toEqual(['// Zoë’s text from another tab\n']);
+    for (const bytes of [zip, zipSync(inFolder('Lab/', unzipSync(zip)))]) {
+      const home = browserOn(storageOf());
+      storeWork(home, await read(bytes), 'keep');
+      expect(collectWork(home)).toEqual(expected);
+    }
+  });
+
+  it.each(releasedFiles('*/*-local-storage.json'))('a zip file that is saved from %s', async (name) => {
+    const stored = Object.entries(JSON.parse(bytesOf(name)));
+    const programs = stored.filter(([key]) => parseProgramKey(key.replace('lockstep.code.', '')));
+    expect(programs).not.toEqual([]);
+    expect(textsOf(await read(await zipWork(browserOf(name))))).toEqual(Object.fromEntries(programs));
   });
 
   it.each(releasedFiles('*/editor-download.zip'))('%s', async (name) => {

@@ -1,0 +1,67 @@
+/** Opens a file that is dropped on the page, or says what to do with it. A view can take a file first. */
+import { render } from 'preact';
+import { listenToDrops } from '../components/input/drops.ts';
+import { exerciseText, hidesCluster, openExercise, openView, view } from '../data/state/model.ts';
+import { droppedWork } from '../data/storage/dropped-work.ts';
+
+function showAdvice(file: File, advice: string): void {
+  const dialog = document.body.appendChild(document.createElement('dialog'));
+  dialog.className = 'ask';
+  dialog.ariaLabel = `${file.name} was not opened`;
+  dialog.addEventListener('close', () => dialog.remove());
+  render(
+    <form method="dialog">
+      <h2>{dialog.ariaLabel}</h2>
+      <p>{advice}</p>
+      <div class="answers">
+        <button type="submit">Close</button>
+      </div>
+    </form>,
+    dialog,
+  );
+  dialog.showModal();
+}
+
+function openWork(files: readonly File[]): void {
+  const [zip, second] = files.filter(({ name }) => /\.zip$/i.test(name));
+  if (second !== undefined) {
+    showAdvice(zip as File, 'You dropped several zip files. Drop one at a time.');
+    return;
+  }
+  droppedWork.value = zip;
+  if (view.peek() === 'exercises') openExercise('');
+  else exerciseText.value = '';
+  openView('exercises');
+}
+
+const packAgain = 'compress its folder into a zip file, and drop that here';
+const advice = {
+  folder: `It is a folder. To open saved work, ${packAgain}. To open a lecturer’s assignment, press “Open an assignment” in Code.`,
+  program: `To use this program, choose its assignment and its language in Code, and paste its text into the editor. To open saved work, ${packAgain}.`,
+  part: `It is only a part of your saved work. To open the work, ${packAgain}.`,
+  run: 'This page shows a live cluster. To open a scenario or a history, open a simulation from Scenarios, and drop the file there.',
+  other: 'This page opens the zip file from “Save my work”, a scenario, a saved run or a history.',
+} as const;
+
+/** `openRun` opens a scenario, a saved run or a history. The page of a live cluster has none. */
+export function handleDrops(openRun?: (file: File) => Promise<void>): void {
+  listenToDrops(/\.zip$/i, openWork);
+  document.addEventListener('drop', (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    const [file] = files;
+    if (file === undefined) return;
+    event.preventDefault();
+    const isRun = /\.(?:jsonl?|ya?ml)$/i.test(file.name);
+    const part = files.find(({ name }) => /^\.?lockstep-work\.json$/.test(name));
+    if (event.dataTransfer?.items[0]?.webkitGetAsEntry()?.isDirectory) showAdvice(file, advice.folder);
+    else if (part !== undefined) showAdvice(part, advice.part);
+    else if (/\.(?:py|m?js)$/i.test(file.name)) showAdvice(file, advice.program);
+    else if (openRun === undefined) showAdvice(file, isRun ? advice.run : advice.other);
+    else if (!hidesCluster.peek()) void openRun(file);
+    else if (isRun) {
+      // The present view would show neither the run nor its errors.
+      openView('room');
+      void openRun(file);
+    } else showAdvice(file, advice.other);
+  });
+}

@@ -1,0 +1,39 @@
+/** A student's browser, in memory. */
+import { openFolder } from '../../../services/web/views/editor/assignment/opened.ts';
+import { encodeAssignment } from '../../../services/web/views/editor/assignment/url.ts';
+import { createDrafts } from '../../../services/web/views/editor/work/drafts.ts';
+import { keepNewest, readEntries, writeEntries } from '../../../services/web/views/editor/work/entries.ts';
+import { starterProgram } from '../../../services/web/views/editor/work/starter-files.ts';
+import { createRemembered } from '../../../services/web/views/exercises/saved-work/remembered.ts';
+import { pageOn } from './storage.ts';
+
+export function browserOn(local, session = undefined) {
+  const storage = pageOn(local, session);
+  return { storage, drafts: createDrafts(storage.browser), remembered: createRemembered(storage) };
+}
+
+/** Its only stage is one of `ring`. */
+export async function lecturersAssignment(name, skeleton = undefined, task = 'Elect a leader.') {
+  const yaml = `lockstep-assignment: 2
+name: ${name}
+description: ${task}
+workload: election
+${skeleton === undefined ? '' : `skeletons: [${skeleton}]`}
+stages:
+  - built-in: ring/start
+`;
+  const files = new Map([['assignment.yaml', yaml]]);
+  if (skeleton !== undefined) files.set(skeleton, `# The skeleton of ${name}\npass\n`);
+  const { opened, error } = openFolder(files);
+  if (opened === undefined) throw new Error(error);
+  return { ...opened, files, value: await encodeAssignment(opened) };
+}
+
+/** Stores what the Code view stores. */
+export function writeInEditor({ drafts }, { assignment, key, value }, language, text) {
+  const { main } = starterProgram(assignment, language);
+  if (value !== undefined)
+    writeEntries(drafts, keepNewest(drafts, [{ name: assignment.name, value }, ...readEntries(drafts)]));
+  drafts.save(`${key}.${language}`, text, drafts.read(`${key}.${language}`));
+  drafts.describe(`${key}.${language}`, main.name, main.text);
+}

@@ -1,0 +1,70 @@
+/** A student's work on its way from the editor into the zip file, and back. */
+import { strFromU8, unzipSync } from 'fflate';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { codeViewOf } from '../../helpers/browser/code-view.ts';
+import { fieldOf, press } from '../../helpers/browser/exercises.ts';
+import { dropFile, rowOf, saveFile } from '../../helpers/browser/lab-record.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
+import { serveSite } from '../../helpers/browser/site.ts';
+
+let [site, browser] = [];
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+it('saves, removes and opens the work', async () => {
+  const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(() => page.close());
+  const code = codeViewOf(page);
+  const stored = () => page.evaluate(() => JSON.stringify(localStorage));
+  async function write(assignment, text) {
+    await showView(page, 'Code');
+    await code.choose(assignment, 'Python');
+    await page.getByLabel(`${assignment.replace('-', '_')}.py`).waitFor();
+    await code.write(text);
+  }
+  await page.goto(`${site.url}#view=exercises`);
+  await rowOf(page, 'Task 1').getByRole('link', { name: 'Task 1' }).click();
+  await fieldOf(page, 'Clocks').fill('1:00, 1:10');
+  await page.getByRole('link', { name: 'All exercises' }).click();
+  await write('vector-clock', 'VECTOR');
+  await write('ring', 'OLDER');
+  await code.choose('ring', 'JavaScript');
+  await page.getByLabel('ring.mjs').press('Enter');
+  await showView(page, 'Exercises');
+  const zip = await saveFile(page, 'Save my work');
+  const files = unzipSync(zip.bytes);
+  expect(Object.keys(files).toSorted()).toEqual(['lockstep-work.json', 'lockstep.py', 'ring.py', 'vector_clock.py']);
+  expect(strFromU8(files['ring.py'])).toBe('OLDER');
+
+  await press(page, 'Remove my work');
+  await press(page, 'Remove');
+  expect(await stored()).not.toMatch(/VECTOR|OLDER|1:10/);
+  await page.locator('.sheet input[type=file]').setInputFiles({ name: zip.name, mimeType: '', buffer: zip.bytes });
+  await page.getByText('Opened ring.py, vector_clock.py and the numbers of Task 1.').waitFor();
+  expect(await rowOf(page, 'Task 1').textContent()).toContain('1:00, 1:10');
+
+  await write('ring', 'NEWER');
+  await dropFile(page, zip);
+  await page.getByRole('dialog').waitFor();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press(page, 'Open');
+  await showView(page, 'Code');
+  await code.editor.getByText('OLDER').waitFor();
+  await press(page, 'Show the other text');
+  await code.editor.getByText('NEWER').waitFor();
+
+  await showView(page, 'Overview');
+  await dropFile(page, zip);
+  await page.getByLabel('Remove the work in this browser first').check();
+  await press(page, 'Remove and open');
+  await page.getByText(/^Opened ring.py/).waitFor();
+  expect((await stored()).match(/VECTOR|OLDER|NEWER|1:10/g).toSorted()).toEqual(['1:10', 'OLDER', 'VECTOR']);
+  expect(errors).toEqual([]);
+});
