@@ -15,6 +15,17 @@ import { FailureDiagram, PassedDiagram } from './diagram.tsx';
 import { formatPrinted } from './printed.ts';
 import type { PassedRun } from './worker/messages.ts';
 
+/** The rest of a long line is indented by `indent` characters. */
+const Trace = ({ lines, indent }: { readonly lines: readonly string[]; readonly indent: number }) => (
+  <pre tabIndex={0} class="trace" style={{ '--indent': `${indent}ch` }}>
+    {lines.map((line, i) => (
+      <span key={i}>{i < lines.length - 1 ? `${line}\n` : line}</span>
+    ))}
+  </pre>
+);
+
+const startOfLastColumn = ([header = '']: readonly string[]): number => header.lastIndexOf(' ') + 1;
+
 export function FailureDetails({ failure }: { readonly failure: Failure }) {
   const { output, trace, steps, trial } = failure;
   return (
@@ -31,9 +42,7 @@ export function FailureDetails({ failure }: { readonly failure: Failure }) {
             <h2>Trace</h2>
             <OpenRun shown={failure} trial={trial} name="failure" />
           </div>
-          <pre tabIndex={0} class="trace">
-            {trace.join('\n')}
-          </pre>
+          <Trace lines={trace} indent={startOfLastColumn(trace) + 2} />
         </>
       )}
     </>
@@ -90,9 +99,7 @@ function PassedDetails({ passed }: { readonly passed: PassedRun }) {
       {printed.length === 0 ? (
         <p class="soft">Your program printed nothing in this run.</p>
       ) : (
-        <pre tabIndex={0} class="trace">
-          {printed.join('\n')}
-        </pre>
+        <Trace lines={printed} indent={16} />
       )}
     </>
   );
