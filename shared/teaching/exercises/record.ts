@@ -36,7 +36,7 @@ const style = `
 body { max-width: 720px; margin: 32px auto; padding: 0 16px; color: #1b2330; background: white; font: 14px/1.4 system-ui, sans-serif; }
 h1 { margin: 0 0 14px; font-size: 1.6em; }
 h2 { margin: 18px 0 6px; border-bottom: 1px solid #c9ced6; font-size: 1.1em; }
-h3 { margin: 11px 0 4px; font-size: 1em; }
+h3 { margin: 11px 0 4px; color: #4a5362; font-size: 1em; font-style: italic; font-weight: 400; }
 h1, dd, p, td { overflow-wrap: anywhere; }
 h1, h2, h3 { break-after: avoid; break-inside: avoid; }
 article + article, table + article { margin-top: 64px; }

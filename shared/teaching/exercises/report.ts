@@ -50,26 +50,37 @@ export const writeGiven = (given: Task['given']): string =>
 export const writeInput = ({ exercise, given, remarks }: Omit<WorkedAnswer, 'sections'>): readonly string[] => [
   '<h2>Input</h2>',
   writeGiven(given),
-  ...remarks.map((remark) =>
-    tag(
-      'p',
-      `${fieldOf(exercise, remark.flag).label}: ${describeRemark(remark, labelVoice(exercise), 'report')}`,
-      'note',
+  // The input already lists the processes.
+  ...remarks
+    .filter(({ kind }) => kind !== 'numbered')
+    .map((remark) =>
+      tag(
+        'p',
+        `${fieldOf(exercise, remark.flag).label}: ${describeRemark(remark, labelVoice(exercise), 'report')}`,
+        'note',
+      ),
     ),
-  ),
 ];
+
+/** A page may begin with any of these headings, so each says that what follows is not the student's. */
+const writeHeading = (subject: string): string => tag('h3', `Lockstep’s ${subject}`);
 
 export function writeWorkedAnswer({ name, difference }: ExerciseDescription, solution: Solution): WorkedAnswer {
   const { given, remarks, blocks, diagram } = solution;
   const lines = solution.workedLines ?? solution.lines;
   const sections = [
-    '<h3>Output</h3>',
+    writeHeading('output'),
     tag('pre', lines.join('\n'), outputClass(lines)),
     tag('p', difference, 'note'),
     ...(diagram === undefined
       ? []
-      : [keepTogether(tag('h3', diagram.kind === 'skew' ? 'Skew' : 'Space-time diagram'), writeFigure(diagram))]),
-    keepTogether('<h3>Arithmetic</h3>', writeWorking(blocks)),
+      : [
+          keepTogether(
+            writeHeading(diagram.kind === 'skew' ? 'chart of the skew' : 'space-time diagram'),
+            writeFigure(diagram),
+          ),
+        ]),
+    keepTogether(writeHeading('arithmetic'), writeWorking(blocks)),
   ];
   return { exercise: name, given, remarks, sections };
 }
