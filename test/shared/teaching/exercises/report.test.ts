@@ -151,7 +151,7 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9, 10])("Berkeley's diagram labels every reading a
 });
 
 it('has the remarks between the input and the output', () =>
-  expect(textOf(reportOf('ring', { order: '14,9,27' }).html)).toMatch(/Input.*27, is taken as crashed.*Output/s));
+  expect(textOf(reportOf('ring', { order: '14,9,27' }).html)).toMatch(/Input.*27, is taken as crashed.*’s output/s));
 
 it('makes space for a name and a timestamp at each of many events', () => {
   const lanes = [1, 2].map((id) => ({ id, label: `P${id}` }));
