@@ -52,12 +52,14 @@ export function handleDrops(openRun?: (file: File) => Promise<void>): void {
     if (file === undefined) return;
     event.preventDefault();
     const isRun = /\.(?:jsonl?|ya?ml)$/i.test(file.name);
+    // A history may have any other name, so the cluster's views try to read all other files.
+    const isDocument = /\.(?:html|pdf|docx?|odt|png|jpe?g|7z|rar)$/i.test(file.name);
     const part = files.find(({ name }) => /^\.?lockstep-work\.json$/.test(name));
     if (event.dataTransfer?.items[0]?.webkitGetAsEntry()?.isDirectory) showAdvice(file, advice.folder);
     else if (part !== undefined) showAdvice(part, advice.part);
     else if (/\.(?:py|m?js)$/i.test(file.name)) showAdvice(file, advice.program);
     else if (openRun === undefined) showAdvice(file, isRun ? advice.run : advice.other);
-    else if (!hidesCluster.peek()) void openRun(file);
+    else if (!hidesCluster.peek() && !isDocument) void openRun(file);
     else if (isRun) {
       // The present view would show neither the run nor its errors.
       openView('room');
