@@ -7,7 +7,7 @@ import type { Config } from './types.ts';
 export const berkeley = {
   name: 'berkeley',
   title: 'Berkeley',
-  rule: 'the leader moves all clocks to the members’ average.',
+  rule: 'the leader moves all clocks to the members’ mean or median.',
   source: ['Gusella and Zatti 1989', 'IEEE TSE 15(7):847-853'],
   purposes: { 'berkeley.poll': 'request', 'berkeley.report': 'reply', 'berkeley.adjust': 'announcement' },
   timers: ['berkeley.round', 'berkeley.probe', 'berkeley.gather', 'berkeley.silence'],
