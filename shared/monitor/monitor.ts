@@ -37,6 +37,8 @@ import {
   recordWatermark,
 } from './node-record.ts';
 import { NodeStates } from './node-states.ts';
+import { Backlog } from './past/backlog.ts';
+import { StateLog } from './past/state-log.ts';
 import { RecentCurves } from './recent-curves.ts';
 import { sectionStateAt } from './sections.ts';
 import { nextSnapshotTime, type Snapshot, takeSnapshot } from './snapshot.ts';
@@ -68,6 +70,7 @@ const maxSetups = 100;
 
 export class Monitor {
   readonly history: HistoryStore;
+  readonly backlog = new Backlog();
   readonly recentCurves = new RecentCurves();
   readonly setups = new Setups(maxSetups);
   readonly messages = new MessageRows();
@@ -89,6 +92,7 @@ export class Monitor {
   readonly #convergence = new ConvergenceRecorder();
   #election: Highlights['election'] = null;
   readonly #changes = new ChangeRecorder();
+  readonly #stateLog = new StateLog();
   readonly #timeoutUs: number | null;
   #overdue: Highlights['overdue'] = [];
   #snapshot: Snapshot;
@@ -132,7 +136,8 @@ export class Monitor {
   /** Each part stays the same object until it changes. */
   get highlights(): Highlights {
     const [convergence, election, change] = [this.#convergence.view, this.#election, this.#changes.view];
-    return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue };
+    const { transitions, faults } = this.#stateLog;
+    return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue, transitions, faults };
   }
 
   /** The instant that the verdicts and the last election describe. It is behind the snapshot while a node is awaited. */
@@ -186,12 +191,15 @@ export class Monitor {
       case 'events':
         node.unreadable += frame.unreadable?.length ?? 0;
         for (const event of frame.events) {
+          const isAfterGap = event.seq > node.seq + 1;
           if (!recordEvent(node, event)) continue;
           this.#checker.addEvent(event);
           this.#trackEvent(node, event);
           this.history.append(event);
+          this.backlog.addEvent(event, this.history.newest, isAfterGap);
           this.#convergence.addEvent(event);
           this.#changes.addEvent(event);
+          this.#stateLog.addEvent(event);
           this.messages.addEvent(event, this.history.newest);
         }
         break;
@@ -249,6 +257,7 @@ export class Monitor {
       kind,
     };
     this.history.append(note as ConsoleEvent);
+    this.backlog.add(note as ConsoleEvent, this.history.newest);
     if (kind === 'command.result' && fields.ok === true) this.#states.recordCommand(node, fields.verb);
   }
 
@@ -306,6 +315,8 @@ export class Monitor {
     this.messages.tick(this.#snapshot.atUs);
     this.#convergence.addSnapshot(this.#snapshot, this.#changes);
     this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
+    this.#stateLog.addSnapshot(before, this.#snapshot);
+    this.backlog.addSnapshot(this.nodes, this.#snapshot);
     this.#updateOverdue();
     return this.#snapshot;
   }

@@ -22,12 +22,11 @@ export function changedHighlights(now: Highlights, sent: Partial<Highlights>): P
  * Most events describe a clock's rate (`clock.line`), an individual message or a normal ledger write. They are not
  * sent, because the ticks and totals already summarise them.
  */
-const isShown = (event: ConsoleEvent): boolean =>
+export const isShown = (event: ConsoleEvent): boolean =>
   event.kind === 'ledger.accepted' ? event.stale : event.kind !== 'clock.line' && !isMessageEvent(event.kind);
 
-/**
- * Returns the events to show, without their vector and hybrid clocks. These clocks are large, and the web UI retains
- * thousands of events.
- */
+/** Leaves out the vector and hybrid clocks. They are large, and the web UI retains thousands of events. */
+export const forViewers = ({ vector, hybrid, ...event }: ConsoleEvent): ConsoleEvent => event;
+
 export const eventsForViewers = (events: readonly ConsoleEvent[]): readonly ConsoleEvent[] =>
-  events.filter(isShown).map(({ vector, hybrid, ...event }) => event);
+  events.filter(isShown).map(forViewers);

@@ -7,6 +7,7 @@ const viewerFrame = z.discriminatedUnion('type', [
     type: z.literal('auth'),
     token: z.string().max(128).optional(),
     highlights: z.boolean().optional(),
+    backlog: z.boolean().optional(),
   }),
   z.strictObject({ type: z.literal('resume'), seq: z.int().min(0), epoch: z.int().min(0).optional() }),
   z.strictObject({ type: z.literal('want'), messagesSinceUs: z.int().min(0) }),

@@ -3,8 +3,8 @@
  * there are ten a second. A tick is also the name of the frame that carries the cluster's current state.
  *
  * A slow viewer must not slow down the others. Only the newest tick matters, so a tick that cannot be sent is dropped.
- * Events must not be dropped, so a viewer that falls too far behind is disconnected, and resumes from the history when
- * it reconnects.
+ * Events must not be dropped, so a viewer that falls too far behind is disconnected, and gets the backlog when it
+ * reconnects.
  *
  * A class of 200 students may share one network. So each frame is serialised once for all viewers, and data that
  * changes slowly is not sent with every tick. A viewer that accepts compression gets all frames of a turn in one
@@ -72,6 +72,8 @@ interface Viewer {
   unsent: EncodedFrame[];
   /** The number of the newest event sent. */
   cursor: number;
+  /** The revision of the backlog that was last sent; `undefined` if the viewer has not requested it. */
+  backlog: number | undefined;
   /** The time up to which individual messages were sent; `undefined` if the viewer has not requested them. */
   messagesUs: number | undefined;
   /** The frame number of the newest totals sent. */
@@ -96,6 +98,15 @@ interface EncodedFrame {
   readonly line: Buffer;
 }
 
+interface EncodedBacklog {
+  readonly lastSeq: number;
+  readonly revision: number;
+  readonly frame: EncodedFrame;
+  /** The highlights are a part of the past too. */
+  readonly highlights: Highlights;
+  readonly highlightsFrame: EncodedFrame;
+}
+
 const authTimeoutMs = 3_000;
 const turnsPerSecond = 10;
 /**
@@ -108,6 +119,8 @@ const maxMalformedFrames = 3;
 const slowBytes = 64 * 1024;
 const maxBufferedBytes = 1024 * 1024;
 const eventsPerFrame = 500;
+/** A viewer that lacks more events than this gets the backlog in their place. */
+const maxEventsBehind = 6_000;
 /**
  * If the wall clock is changed by more than this, a new `hello` is sent. Readings of that clock are accurate to a few
  * microseconds.
@@ -137,6 +150,8 @@ export function serveLive({
   let dropped = 0;
   let up = '';
   let totals: { readonly of: string; readonly frame: EncodedFrame } = { of: '', frame: { seq, line: Buffer.alloc(0) } };
+  /** The backlog of this turn. Viewers that connect together share it. */
+  let backlog: EncodedBacklog | undefined;
   let lastHello = { wallUs: wallUs(), can: JSON.stringify(can()) };
 
   function handleOpen(socket: WebSocket, request: IncomingMessage): void {
@@ -150,6 +165,7 @@ export function serveLive({
       admitted: false,
       unsent: [],
       cursor: monitor.history.newest,
+      backlog: undefined,
       messagesUs: undefined,
       totals: 0,
       highlights: undefined,
@@ -217,10 +233,42 @@ export function serveLive({
     viewer.unsent.push(
       helloFrame(viewer.isOperator),
       encode({ type: 'past', ...monitor.recentCurves.frame(), setups: monitor.setups.all }),
-      encode({ type: 'state', atUs: monitor.snapshot.atUs, state: monitor.snapshot.state }),
     );
+    if (frame.backlog === true) {
+      // The backlog has a message of its own, so that it is compressed once for all.
+      send(viewer);
+      addBacklog(viewer);
+      send(viewer);
+    }
+    viewer.unsent.push(encode({ type: 'state', atUs: monitor.snapshot.atUs, state: monitor.snapshot.state }));
     send(viewer);
   }
+
+  function encodeBacklog(): EncodedBacklog {
+    const { highlights } = monitor;
+    const view = monitor.backlog.view();
+    return {
+      lastSeq: view.lastSeq,
+      revision: monitor.backlog.revision,
+      frame: encode({ type: 'backlog', ...view }),
+      highlights,
+      highlightsFrame: encode({ type: 'highlights', ...highlights }),
+    };
+  }
+
+  function addBacklog(viewer: Viewer): void {
+    backlog ??= encodeBacklog();
+    viewer.unsent.push(backlog.frame);
+    viewer.cursor = backlog.lastSeq;
+    viewer.backlog = backlog.revision;
+    if (viewer.highlights === undefined) return;
+    viewer.unsent.push(backlog.highlightsFrame);
+    viewer.highlights = backlog.highlights;
+  }
+
+  const needsBacklog = ({ backlog: revision, cursor }: Viewer): boolean =>
+    revision !== undefined &&
+    (revision !== monitor.backlog.revision || monitor.history.newest - cursor > maxEventsBehind);
 
   function encode(frame: UnnumberedFrame): EncodedFrame {
     seq += 1;
@@ -320,7 +368,12 @@ export function serveLive({
   function sendEvents(): void {
     const encoded = new Map<number, ReturnType<typeof encodeEventPage>>();
     for (const viewer of viewers) {
-      if (!isDue(viewer) || viewer.cursor >= monitor.history.newest) continue;
+      if (!isDue(viewer)) continue;
+      if (needsBacklog(viewer)) {
+        if (viewer.socket.bufferedAmount <= slowBytes) addBacklog(viewer);
+        continue;
+      }
+      if (viewer.cursor >= monitor.history.newest) continue;
       const page = encoded.get(viewer.cursor) ?? encodeEventPage(viewer.cursor);
       encoded.set(viewer.cursor, page);
       viewer.unsent.push(...page.frames);
@@ -356,6 +409,7 @@ export function serveLive({
     tick() {
       turn += 1;
       compressed.clear();
+      backlog = undefined;
       if (turn % turnsPerSecond === 0) {
         for (const viewer of viewers) viewer.allowance = framesPerSecond;
         resendHelloIfChanged();

@@ -18,7 +18,9 @@ import type { Catalogue } from '../../runtime/node/catalogue.ts';
 import type { Choice } from '../../runtime/node/node.ts';
 import type { Slew } from '../../runtime/oracle.ts';
 import type { LockStructure } from '../../runtime/view.ts';
+import type { SavedBars } from '../../simulation/diagram/bars.ts';
 import type { RunInfo } from '../../simulation/formats/run-record.ts';
+import type { FaultView } from './fault-view.ts';
 import type { Highlights } from './highlights.ts';
 import type { Orchestrator } from './shell-commands.ts';
 
@@ -176,19 +178,7 @@ export interface TimedSetup {
   readonly setup: SetupView;
 }
 
-/** An active fault that an operator injected. */
-export interface FaultView {
-  readonly id: number;
-  readonly verb: string;
-  /** The command's arguments, without the duration. */
-  readonly args: readonly (string | number)[];
-  /** The true time of the console's last state before the fault. The fault began at most a tenth of a second later. */
-  readonly sinceUs: number;
-  /** The true time at which the fault expires; `null` if it lasts until it is undone. */
-  readonly untilUs: number | null;
-  /** The command that undoes the fault. */
-  readonly undo: { readonly verb: string; readonly args: readonly (string | number)[] };
-}
+export type { FaultView };
 
 /**
  * Who executes a command. `launcher` is the `lockstep up` process. `hands` is the agent (`lockstep agent`), which
@@ -353,6 +343,25 @@ export interface PastCurves {
   readonly boundUs: readonly (number | null)[];
 }
 
+/** The past up to one event of the console's history. */
+export interface BacklogView {
+  /** The number of that event. The next `events` frame continues after it. */
+  readonly lastSeq: number;
+  /** The rare events of ten minutes, the others of one minute, and the evidence of the verdicts, in order of `seq`. */
+  readonly events: readonly ConsoleEvent[];
+  readonly bars: SavedBars;
+}
+
+/**
+ * Sent before any newer event to viewers that have requested it. It is sent again if the viewer has fallen behind, or
+ * if the console has corrected its bars.
+ */
+export interface BacklogFrame extends BacklogView {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'backlog';
+}
+
 /** Sent on connecting, and whenever a node's state changes. */
 export interface StateFrame {
   readonly v: 1;
@@ -412,11 +421,19 @@ export interface HighlightsFrame extends Partial<Highlights> {
 }
 
 export type ServerFrame =
-  HelloFrame | PastFrame | StateFrame | TickFrame | TotalsFrame | EventsFrame | MessagesFrame | HighlightsFrame;
+  | HelloFrame
+  | PastFrame
+  | BacklogFrame
+  | StateFrame
+  | TickFrame
+  | TotalsFrame
+  | EventsFrame
+  | MessagesFrame
+  | HighlightsFrame;
 
 export type ViewerFrame =
-  /** `highlights` requests the frames of that type. */
-  | { readonly type: 'auth'; readonly token?: string; readonly highlights?: boolean }
+  /** `highlights` and `backlog` request the frames of those types. */
+  | { readonly type: 'auth'; readonly token?: string; readonly highlights?: boolean; readonly backlog?: boolean }
   /**
    * Requests the events after `seq`, the newest one that the viewer has received. The request is ignored if `epoch` is
    * not this console's, because the numbers of another console do not apply.

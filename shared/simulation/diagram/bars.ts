@@ -1,6 +1,8 @@
-/** Each node's activities over time, from the events of a history. A bar is the time span of one activity. */
+/**
+ * Each node's activities over time, from the events of a history. A bar is the time span of one activity. The events of
+ * each node must be added in their order.
+ */
 
-import { lastUpTo } from '../../core/binary-search.ts';
 import { isSilent, type NodeState, notedState } from '../../core/node-state.ts';
 import { describeToken, type FencingToken, formatTerm, type Term } from '../../core/protocol.ts';
 import { type HistoryEvent, isNote, type Note } from '../../runtime/history.ts';
@@ -11,18 +13,31 @@ export type BarKind = (typeof barKinds)[number];
 export interface Bar {
   readonly kind: BarKind;
   readonly node: number;
-  fromUs: number;
+  readonly fromUs: number;
   /** Infinite while the activity lasts. */
   toUs: number;
-  label: string;
+  readonly label: string;
   /** For a `leads` bar: the full term, with its node and incarnation. */
   readonly term?: string | null | undefined;
   /** For an `up` bar: the process that ran. */
   readonly incarnation?: number | null;
   /** For an `up` bar that begins with the start of its process, and not with the first sign of it. */
-  hasStart?: boolean;
+  readonly hasStart?: boolean;
   /** For an `up` bar that has ended: the node's state after it. */
-  stateAfter?: NodeState;
+  stateAfter?: NodeState | undefined;
+  /** For an `up` bar that ends only because the node's next events are missing. */
+  isEndUnknown?: boolean;
+}
+
+/** The state of `Bars` as JSON, in which `null` is the end of a bar that lasts. */
+export interface SavedBars {
+  /** Each list has the bars of one node and one kind, oldest first. */
+  readonly lanes: readonly {
+    readonly node: number;
+    readonly kind: BarKind;
+    readonly bars: readonly (Omit<Bar, 'node' | 'kind' | 'toUs'> & { readonly toUs: number | null })[];
+  }[];
+  readonly silences: readonly { readonly node: number; readonly spans: readonly Span[] }[];
 }
 
 /** An event of a node, or a note of the console. */
@@ -51,6 +66,7 @@ export class Bars {
   readonly #silences = new Map<number, Span[]>();
   /** A bar may be dropped this long after its end. */
   protected readonly retentionUs: number = Number.POSITIVE_INFINITY;
+  protected readonly maxBarsPerLane: number = Number.POSITIVE_INFINITY;
 
   bars(node: number, kind: BarKind): readonly Bar[] {
     return this.#bars.get(node)?.get(kind) ?? [];
@@ -59,6 +75,41 @@ export class Bars {
   clear(): void {
     this.#bars.clear();
     this.#silences.clear();
+  }
+
+  /** Continues from the bars of another instance. Bars that ended before those begin stay. */
+  restore({ lanes, silences }: SavedBars): void {
+    for (const { node, kind, bars } of lanes) {
+      const earlier = this.bars(node, kind).filter(
+        ({ fromUs, toUs }) => fromUs < (bars[0]?.fromUs ?? 0) && toUs <= (bars[0]?.fromUs ?? 0),
+      );
+      const restored = bars.map((bar) => ({ ...bar, node, kind, toUs: bar.toUs ?? Number.POSITIVE_INFINITY }));
+      this.#setLane(node, kind, [...earlier, ...restored]);
+    }
+    for (const { node, spans } of silences) this.#silences.set(node, [...spans]);
+  }
+
+  /** The last bar of each lane is always saved, because the next event may end or continue it. */
+  protected saveWhere(isKept: (bar: Bar) => boolean): SavedBars {
+    const toJson = ({ node, kind, toUs, ...bar }: Bar) => ({ ...bar, toUs: Number.isFinite(toUs) ? toUs : null });
+    return {
+      lanes: [...this.#bars].flatMap(([node, lanes]) =>
+        [...lanes].map(([kind, bars]) => ({
+          node,
+          kind,
+          bars: bars.filter((bar) => isKept(bar) || bar === bars.at(-1)).map(toJson),
+        })),
+      ),
+      silences: [...this.#silences].map(([node, spans]) => ({ node, spans: [...spans] })),
+    };
+  }
+
+  protected get lanes(): readonly (readonly Bar[])[] {
+    return [...this.#bars.values()].flatMap((lanes) => [...lanes.values()]);
+  }
+
+  protected isUp(node: number): boolean {
+    return this.bars(node, 'up').at(-1)?.toUs === Number.POSITIVE_INFINITY;
   }
 
   addEvent(event: BarEvent): void {
@@ -89,10 +140,10 @@ export class Bars {
         this.#close(node, 'election', trueUs);
         if (event.leader === node)
           this.open(node, 'leads', trueUs, `term ${(event.term as Term).number}`, formatTerm(event.term as Term));
-        else this.endLeadership(node, trueUs);
+        else this.#endLeadership(node, trueUs);
         break;
       case 'election.stepped-down':
-        this.endLeadership(node, trueUs);
+        this.#endLeadership(node, trueUs);
         break;
       case 'berkeley.round-started':
         this.open(node, 'round', trueUs, `round ${event.round}`);
@@ -118,9 +169,13 @@ export class Bars {
     }
   }
 
+  #lastEventUs(node: number): number {
+    return this.#silences.get(node)?.at(-1)?.toUs ?? 0;
+  }
+
   #noteEvent(node: number, atUs: number): void {
     const silences = this.#silences.get(node) ?? [];
-    const fromUs = silences.at(-1)?.toUs ?? Number.NEGATIVE_INFINITY;
+    const fromUs = this.#lastEventUs(node);
     if (atUs <= fromUs) return;
     const silence = { fromUs, toUs: atUs };
     silences.length = silences.findLastIndex((earlier) => lengthOf(earlier) > lengthOf(silence)) + 1;
@@ -147,87 +202,72 @@ export class Bars {
     return isSilent(run.stateAfter) && trueUs - run.toUs < maxReportLagUs;
   }
 
-  /** A node that emits an event is up. If the node's start time is unknown, its `up` bar is extended back to `atUs`. */
-  protected markUp(node: number, incarnation: number | null, atUs: number): void {
+  /** A node that emits an event is up. */
+  protected markUp(node: number, incarnation: number, atUs: number): void {
     const last = this.bars(node, 'up').at(-1);
-    if (last === undefined || atUs > last.toUs) {
-      // A process that was paused continues its earlier activities.
-      if (last?.incarnation === incarnation)
-        for (const kind of barKinds) {
-          const bar = this.bars(node, kind).at(-1);
-          if (kind !== 'up' && kind !== 'stalled' && bar?.toUs === last.toUs)
-            this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
-        }
-      else if (incarnation !== null) for (const kind of lockKinds) this.#close(node, kind, atUs);
-      this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', incarnation });
-    } else if (!last.hasStart) last.fromUs = Math.min(last.fromUs, atUs);
+    if (last !== undefined && atUs <= last.toUs) return;
+    if (last?.incarnation !== incarnation) for (const kind of lockKinds) this.#close(node, kind, atUs);
+    // A process that was paused continues its earlier activities.
+    else if (!last.isEndUnknown)
+      for (const kind of barKinds) {
+        const bar = this.bars(node, kind).at(-1);
+        if (kind !== 'up' && kind !== 'stalled' && bar?.toUs === last.toUs)
+          this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
+      }
+    this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', incarnation });
   }
 
-  /** The start event may arrive after a snapshot has already shown the node as up. */
   #markStarted(node: number, incarnation: number, atUs: number): void {
-    const last = this.bars(node, 'up').at(-1);
-    const isSame = last?.incarnation === incarnation || (last?.fromUs ?? 0) >= atUs;
-    const started = { fromUs: atUs, label: '', hasStart: true, incarnation };
-    if (last?.toUs === Number.POSITIVE_INFINITY && isSame) Object.assign(last, started);
-    else {
-      this.endAll(node, atUs);
-      this.#push({ kind: 'up', node, toUs: Number.POSITIVE_INFINITY, ...started });
-    }
+    this.endAll(node, atUs);
+    const toUs = Number.POSITIVE_INFINITY;
+    this.#push({ kind: 'up', node, fromUs: atUs, toUs, label: '', hasStart: true, incarnation });
   }
 
-  /**
-   * Starts a bar. The backlog arrives after the first snapshots, so a snapshot may already have opened a bar that
-   * starts after `atUs`. If that bar has the same label, its start moves back to `atUs`. Otherwise the new bar is
-   * inserted before it.
-   */
+  /** Starts a bar, unless the node has one with this label already. */
   protected open(node: number, kind: BarKind, atUs: number, label: string, term?: string | null): void {
     const last = this.bars(node, kind).at(-1);
-    const openBar = last?.toUs === Number.POSITIVE_INFINITY ? last : undefined;
-    if (openBar?.label === label && openBar.fromUs <= atUs) return;
+    if (last?.toUs === Number.POSITIVE_INFINITY && last.label === label) return;
     this.#close(node, kind, atUs);
-    if (openBar === undefined || openBar.fromUs <= atUs)
-      this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label, term });
-    else if (openBar.label === label) openBar.fromUs = atUs;
-    else this.#push({ kind, node, fromUs: atUs, toUs: openBar.fromUs, label, term });
+    this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label, term });
   }
 
-  /**
-   * Ends a bar. This also shortens a bar that a snapshot has already closed, because the event gives the earlier, exact
-   * time.
-   */
   #close(node: number, kind: BarKind, atUs: number): void {
-    const bars = this.bars(node, kind);
-    const bar = bars[lastUpTo(bars, atUs, startOf)];
-    if (bar !== undefined && bar.toUs > atUs) bar.toUs = atUs;
+    const last = this.bars(node, kind).at(-1);
+    if (last?.toUs === Number.POSITIVE_INFINITY) last.toUs = Math.max(last.fromUs, atUs);
   }
 
   /** Also ends the node's Berkeley round, because a former leader abandons its round without emitting an event. */
-  protected endLeadership(node: number, atUs: number): void {
+  #endLeadership(node: number, atUs: number): void {
     this.#close(node, 'leads', atUs);
     this.#close(node, 'round', atUs);
   }
 
-  /** Ends the bars of a node that does not run. */
+  /** Ends the bars of a node that does not run, but not before its last event: a note has the time of a snapshot. */
   protected endAll(node: number, atUs: number, state?: NodeState): void {
     const up = this.bars(node, 'up').at(-1);
-    if (up !== undefined && up.fromUs <= atUs && state !== undefined && state !== 'starting') up.stateAfter = state;
-    for (const kind of barKinds) {
-      if (isSilent(state) && lockKinds.has(kind)) continue;
-      const last = this.bars(node, kind).at(-1);
-      // A snapshot shows only after a delay that a node is down. The event gives the earlier time at which the node
-      // stopped reporting.
-      if (last !== undefined && last.toUs > atUs && atUs >= last.fromUs) last.toUs = atUs;
-    }
+    if (up !== undefined && state !== undefined && state !== 'starting') up.stateAfter = state;
+    const endUs = Math.max(atUs, this.#lastEventUs(node));
+    for (const kind of barKinds) if (!(isSilent(state) && lockKinds.has(kind))) this.#close(node, kind, endUs);
+  }
+
+  /** Ends the bars of a node at its last known event, because the next events of `incarnation` are missing. */
+  protected forget(node: number, incarnation: number): void {
+    const up = this.bars(node, 'up').at(-1);
+    if (up?.incarnation === incarnation) Object.assign(up, { stateAfter: undefined, isEndUnknown: true });
+    this.endAll(node, 0);
   }
 
   #push(bar: Bar): void {
-    const lane = this.#bars.get(bar.node) ?? new Map<BarKind, Bar[]>();
-    const bars = lane.get(bar.kind) ?? [];
-    this.#bars.set(bar.node, lane.set(bar.kind, bars));
-    const index = lastUpTo(bars, bar.fromUs, startOf) + 1;
-    bars.splice(index, 0, { ...bar, toUs: Math.min(bar.toUs, bars[index]?.fromUs ?? bar.toUs) });
+    const bars = this.#bars.get(bar.node)?.get(bar.kind) ?? this.#setLane(bar.node, bar.kind, []);
+    bars.push(bar);
     const old = bars.findIndex(({ toUs }) => toUs > bar.fromUs - this.retentionUs);
-    if (old > 50) bars.splice(0, old);
+    const surplus = Math.max(old, bars.length - this.maxBarsPerLane);
+    if (surplus > 50) bars.splice(0, surplus);
+  }
+
+  #setLane(node: number, kind: BarKind, bars: Bar[]): Bar[] {
+    this.#bars.set(node, (this.#bars.get(node) ?? new Map<BarKind, Bar[]>()).set(kind, bars));
+    return bars;
   }
 }
 

@@ -73,7 +73,7 @@ export class VirtualSocket extends EventEmitter {
 
   send(text, onSent) {
     if (this.readyState === 1) this.#transmit((peer) => peer.emit('message', text, false));
-    onSent?.();
+    if (typeof onSent === 'function') onSent();
   }
 
   ping() {

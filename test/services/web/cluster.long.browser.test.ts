@@ -6,7 +6,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatSigned } from '../../../services/web/text/format.ts';
 import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
@@ -204,26 +204,6 @@ it('moves the crown when the leader is killed, and replays the election slowly',
   await page.locator('.line.live').waitFor();
   await lab.command('restart', 'master');
   await node('master').locator('.crown').waitFor();
-});
-
-it('keeps the details of the Lock view open while the backlog arrives', async () => {
-  const other = await browser.newPage();
-  onTestFinished(() => other.close());
-  // The page's request for the backlog is held until the details are open.
-  const clicked = Promise.withResolvers<void>();
-  await other.routeWebSocket('**/live*', (socket) => {
-    const server = socket.connectToServer();
-    socket.onMessage(async (frame) => {
-      if (JSON.parse(String(frame)).type === 'resume') await clicked.promise;
-      server.send(frame);
-    });
-  });
-  await other.goto(`${lab.url}&view=lock`);
-  await other.getByText('Loading the last entries').waitFor();
-  await other.locator('.shows-details').click();
-  clicked.resolve();
-  await other.locator('.picture-entry svg').first().waitFor();
-  expect(await other.locator('.shows-details').getAttribute('aria-expanded')).toBe('true');
 });
 
 describe('axe finds no serious problem, and no view overflows', () => {

@@ -1,6 +1,6 @@
 /** The cluster's status in one sentence, its latest changes, which can be replayed slowly, and its algorithms. */
 
-import { notableEntries, type StatusLine as StatusSummary, statusLineOf } from '../../data/analysis/status-line.ts';
+import { type StatusLine as StatusSummary, statusLineOf } from '../../data/analysis/status-line.ts';
 import { showsClocks } from '../../data/state/display.ts';
 import { store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
@@ -8,8 +8,6 @@ import { describeSetup } from '../../text/algorithms.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { replaySlowly } from '../input/actions.ts';
 import { statusIcons } from '../widgets/icons.tsx';
-
-const maxChanges = 3;
 
 const disconnected: StatusSummary = {
   text: 'Lockstep does not answer. This is the last known state.',
@@ -56,7 +54,7 @@ export function StatusPanel() {
     [],
   );
   const sentence = isBeforeFirstSnapshot ? noSnapshot : currentStatusSentence();
-  const changes = notableEntries(store.log.value).slice(0, maxChanges);
+  const changes = store.notable.value;
   const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;
   const { text, tone } = sentence;

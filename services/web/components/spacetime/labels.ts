@@ -119,7 +119,7 @@ function changesOf({ bar, row, from, to }: Span, { spans }: Scene): readonly (re
     return [
       ...(bar.hasStart ? [['starts', from] as const] : []),
       // A pause has a bar with its own label.
-      ...(bar.stateAfter === 'paused' ? [] : [[bar.stateAfter ?? 'down', to] as const]),
+      ...(bar.stateAfter === 'paused' || bar.isEndUnknown ? [] : [[bar.stateAfter ?? 'down', to] as const]),
     ];
   const continues = (kind: BarKind): boolean =>
     spans.some((other) => other.row === row && other.bar.kind === kind && other.from <= to && to < other.to);

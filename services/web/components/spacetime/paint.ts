@@ -125,7 +125,7 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
     case 'up':
       box(y - 1, 2, hue);
       if (bar.hasStart) paintStart(ctx, from, y, row.hue);
-      if ((bar.stateAfter ?? 'down') === 'down') drawCross(ctx, to, y, 5);
+      if (!bar.isEndUnknown && (bar.stateAfter ?? 'down') === 'down') drawCross(ctx, to, y, 5);
       return;
     case 'stalled':
       box(y - 1.5, 3, 'ground');

@@ -96,7 +96,9 @@ export class Sheet {
     const { messages, lanes, wallUs, families } = frame.source;
     const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset} ${families} ${frame.hasLabels}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
-    const version = isFinal(tile, uptoUs) ? `all of ${messages.runs}` : `${messages.version} ${lanes.version}`;
+    const version = isFinal(tile, uptoUs)
+      ? `all of ${messages.runs} ${lanes.restores}`
+      : `${messages.version} ${lanes.version}`;
     const before = this.#tiles.get(key);
     if (before?.version === version) return before.canvas;
     // While a run continues, only the end of the tile has changed.

@@ -18,7 +18,6 @@ import { rewordFinding } from '../../text/algorithms.ts';
 import { describeFault } from '../../text/faults.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { describeOngoing, describeUnexplained } from '../../text/problems.ts';
-import type { LogEntry } from '../history/log.ts';
 import {
   describeAbsent,
   findDeadlock,
@@ -90,22 +89,3 @@ function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number
   const wait = findDeadlock(state, sinceUs, atUs) ?? findLongWait(state, sinceUs, atUs);
   return wait && `${wait}.`;
 }
-
-/**
- * The entries that the list of recent changes omits, because they occur at every start, with every new leader and on any
- * busy machine. A new leader is logged twice: from the leader's own event, and from a snapshot of the cluster. Only the
- * event is listed, because its time is exact.
- */
-const commonKinds: ReadonlySet<LogEntry['kind']> = new Set([
-  'new-leader',
-  'clock.status',
-  'cristian.read',
-  'berkeley.adjusted',
-  'marzullo.selected',
-  'node.started',
-  'command.result',
-  'mutex.blocked',
-  'heartbeat.stalled',
-]);
-export const notableEntries = (log: readonly LogEntry[]): readonly LogEntry[] =>
-  log.filter(({ routine, kind }) => !routine && !commonKinds.has(kind));

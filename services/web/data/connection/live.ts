@@ -1,6 +1,6 @@
 /**
- * The WebSocket client for the console's `/live` stream. It authenticates, resumes after the last event, and reconnects
- * if the connection is lost.
+ * The WebSocket client for the console's `/live` stream. It authenticates, asks for the past, and reconnects if the
+ * connection is lost.
  *
  * The socket, the timer and the random numbers are injected, so that a test can drop the connection at will. An open
  * but silent connection also counts as lost, because ticks (updates of the cluster's state) should arrive ten times a
@@ -8,7 +8,7 @@
  */
 import { effect } from '@preact/signals';
 import { backoffMs, browserBackoff } from '../../../../shared/core/backoff.ts';
-import type { EventsFrame, ServerFrame, ViewerFrame } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { ServerFrame, ViewerFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Store } from '../state/store.ts';
 
 /** The part of a WebSocket that this file uses. */
@@ -27,15 +27,11 @@ export interface LiveEnvironment {
   after(ms: number, run: () => void): void;
 }
 
+const beforeFirstState: ReadonlySet<ServerFrame['type']> = new Set(['hello', 'past', 'backlog', 'highlights']);
 const notAdmitted = 4401;
 const silenceMs = 4_000;
 /** A busy machine may take this long to open the socket. */
 const openingMs = 15_000;
-/**
- * The size of the backlog: the earlier events that a new viewer requests. It covers about the minute that the charts
- * show. It is limited because the history may be hours long, and 200 viewers may connect at once.
- */
-const backlogEvents = 6_000;
 /**
  * The requested ticks per second. A hidden tab still gets one a second, so that the viewer can rewind to that time
  * later.
@@ -55,50 +51,28 @@ export function connectLive(
   function connect(): void {
     const socket = dial();
     const send = (frame: ViewerFrame): void => socket.send(JSON.stringify(frame));
-    const resume = (seq: number): void => {
-      const epoch = store.hello.peek()?.epoch;
-      send({ type: 'resume', seq, ...(epoch === undefined ? {} : { epoch }) });
-    };
     let open = true;
     let timeoutMs = openingMs;
-    let firstReceivedSeq: number | undefined;
     let unsubscribe: (() => void) | undefined;
     lastReceivedMs = nowMs();
 
     socket.onopen = () => {
       timeoutMs = silenceMs;
       lastReceivedMs = nowMs();
-      send({ type: 'auth', ...(token !== undefined && { token }), highlights: true });
-      if (store.lastSeq() > 0) resume(store.lastSeq());
+      send({ type: 'auth', ...(token !== undefined && { token }), highlights: true, backlog: true });
     };
     socket.onmessage = ({ data }) => {
       const frame = parse(data);
       if (frame === undefined) return;
       lastReceivedMs = nowMs();
-      if (frame.type === 'events' && isBeforeBacklog(frame)) return;
       store.apply(frame, lastReceivedMs);
-      if (frame.type === 'hello' || frame.type === 'past') return;
+      if (beforeFirstState.has(frame.type)) return;
       attempt = 0;
       unsubscribe ??= effect(subscribe);
       if (store.connection.peek().is !== 'live') store.connection.value = { is: 'live' };
     };
     socket.onclose = ({ code }) => handleClose(code);
     checkSilence();
-
-    /**
-     * When the first batch of events arrives, requests the backlog before that batch. Returns true for every batch
-     * until the backlog arrives. The caller skips those batches, because the console will send them again.
-     */
-    function isBeforeBacklog({ events }: EventsFrame): boolean {
-      const first = events[0]?.seq ?? 0;
-      if (store.lastSeq() > 0 || (firstReceivedSeq !== undefined && first <= firstReceivedSeq)) return false;
-      if (firstReceivedSeq === undefined) {
-        firstReceivedSeq = first;
-        store.lanes.catchUp(first);
-        resume(Math.max(0, first - 1 - backlogEvents));
-      }
-      return true;
-    }
 
     /**
      * Sets the tick rate, and subscribes to the nodes' messages. Those that were sent while the tab was hidden arrive

@@ -5,8 +5,8 @@
  * the existing entry, and counts it. After a non-routine entry, the routine event gets a new entry.
  */
 
+import type { Transition } from '../../../../shared/monitor/frames/highlights.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
-import type { Change } from '../../text/changes.ts';
 import type { Sentence } from '../../text/event-sentences.ts';
 import { retentionUs, Series } from './series.ts';
 
@@ -14,7 +14,7 @@ export interface LogEntry extends Sentence {
   readonly id: number;
   /** The time of the event, in microseconds of true time. */
   readonly atUs: number;
-  readonly kind: ConsoleEvent['kind'] | Change['kind'];
+  readonly kind: ConsoleEvent['kind'] | Transition['kind'];
   /** Entries of the same node and kind have the same topic. */
   readonly topic: string;
   readonly times: number;
@@ -49,7 +49,7 @@ export const entriesAbout = (log: readonly LogEntry[], part: Part): readonly Log
     Object.entries(partTopics).every(([other, topics]) => other === part || !topics.test(topic)),
   );
 
-type StoredEntry = Omit<LogEntry, 'times'>;
+export type StoredEntry = Omit<LogEntry, 'times'>;
 
 /** Enough for ten minutes of a busy cluster. */
 const maxEntries = 12_000;
@@ -63,12 +63,14 @@ export class LogHistory {
   /** The number of stored entries that `#log` already includes. */
   #applied = 0;
 
-  add(entry: Omit<StoredEntry, 'id'>): void {
+  add(entry: Omit<StoredEntry, 'id'>): StoredEntry {
     this.#ids += 1;
-    if (this.#entries.insert({ ...entry, id: this.#ids }) < this.#applied) this.#reset();
+    const stored = { ...entry, id: this.#ids };
+    if (this.#entries.insert(stored) < this.#applied) this.#reset();
     const surplus = blockSize * this.#entries.prune(entry.atUs - retentionUs, maxEntries).length;
     if (surplus > this.#applied) this.#reset();
     else this.#applied -= surplus;
+    return stored;
   }
 
   at(atUs: number): readonly LogEntry[] {

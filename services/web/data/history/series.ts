@@ -5,8 +5,7 @@
 import { lastUpTo } from '../../../../shared/core/binary-search.ts';
 import { packed } from './packed.ts';
 
-/** How long the web UI retains what it has received. */
-export const retentionUs = 600_000_000;
+export { retentionUs } from '../../../../shared/monitor/frames/rare-events.ts';
 
 interface Block<T> {
   readonly fromUs: number;

@@ -27,7 +27,6 @@ export interface StateSource extends BarSource {
 
 /** Returns the snapshot's own state object if it needs no correction. */
 export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedState, atUs: number): StateView {
-  if (source.lanes.isCatchingUp) return state;
   const elected = source.events.between(snapshotUs + 1, atUs).filter((event) => event.kind === 'election.elected');
   const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
   const highest = newestLeaderOf({ nodes });
@@ -63,6 +62,7 @@ function withNewLeader(
 }
 
 function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
+  if (!source.lanes.knows(node.id, atUs)) return node;
   if (drawnBarAt(source, node.id, 'up', atUs) === undefined)
     return node.up || node.leader !== null
       ? {
@@ -91,10 +91,11 @@ function stateAfterStop({ events }: StateSource, { id }: NodeView, atUs: number)
   return (note && notedState(note)) ?? 'down';
 }
 
-/** The list of faults arrives only once a second, so a snapshot can lack a fault that has begun. */
+/** The list of faults arrives only once a second, so a snapshot can lack a fault, or list one that has ended. */
 function faultsAt({ lanes }: BarSource, listed: readonly FaultView[], atUs: number): readonly FaultView[] {
   const missing = [...lanes.faults.values()].flatMap(({ fault, fromUs, toUs }) =>
     fromUs <= atUs && atUs < toUs && !listed.some(({ id }) => id === fault.id) ? [fault] : [],
   );
-  return missing.length === 0 ? listed : [...listed, ...missing];
+  const lasting = listed.filter(({ id }) => atUs < (lanes.faults.get(id)?.toUs ?? Number.POSITIVE_INFINITY));
+  return missing.length === 0 && lasting.length === listed.length ? listed : [...lasting, ...missing];
 }

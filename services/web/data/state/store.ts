@@ -7,22 +7,26 @@
  */
 
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { NumberedTransition, Transition } from '../../../../shared/monitor/frames/highlights.ts';
 import type {
+  BacklogView,
   ConsoleEvent,
   HelloFrame,
   ServerFrame,
   StateView,
 } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Setups } from '../../../../shared/monitor/frames/setups.ts';
+import { transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
 import { setCatalogue } from '../../text/algorithms.ts';
-import { type Change, changesBetween } from '../../text/changes.ts';
+import { describeTransition } from '../../text/changes.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { Curves } from '../history/curves.ts';
 import { Events } from '../history/events.ts';
 import { HighlightHistory } from '../history/highlights.ts';
 import { Lanes } from '../history/lanes.ts';
-import { type LogEntry, LogHistory } from '../history/log.ts';
+import { type LogEntry, LogHistory, type StoredEntry } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
+import { RareEvents } from '../history/rare-events.ts';
 import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
 import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
@@ -39,6 +43,7 @@ const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
  * than this.
  */
 const sameClockUs = 1_000_000;
+const maxNotable = 3;
 
 export interface Store {
   readonly hello: ReadonlySignal<HelloFrame | undefined>;
@@ -50,6 +55,8 @@ export interface Store {
   /** The instant of the displayed numbers. */
   readonly shownUs: () => number;
   readonly log: ReadonlySignal<readonly LogEntry[]>;
+  /** The last notable lines of the log, newest first. */
+  readonly notable: ReadonlySignal<readonly StoredEntry[]>;
   /** The newest rare event, for screen readers. */
   readonly announcement: ReadonlySignal<string>;
   readonly connection: Signal<Connection>;
@@ -62,6 +69,7 @@ export interface Store {
   /** Each node's activities over time. */
   readonly lanes: Lanes;
   readonly events: Events;
+  readonly rare: RareEvents;
   readonly highlights: HighlightHistory;
   readonly setups: Setups;
   /**
@@ -73,8 +81,6 @@ export interface Store {
   readonly time: TrueTimeEstimator;
   readonly snapshots: SnapshotHistory;
   readonly curves: Curves;
-  /** The number of the newest event received, from which the stream resumes. */
-  readonly lastSeq: () => number;
   apply(frame: ServerFrame, nowMs: number): void;
   /**
    * Updates the display to the playhead's instant. Call this as time passes. In live mode, changing numbers stay for at
@@ -88,6 +94,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const hello = signal<HelloFrame | undefined>(undefined);
   const shown = signal<StateView | undefined>(undefined);
   const log = signal<readonly LogEntry[]>([]);
+  const notable = signal<readonly StoredEntry[]>([]);
   const announcement = signal('');
   const connection = signal<Connection>({ is: 'connecting' });
   const chosen = signal<string | undefined>(undefined);
@@ -100,6 +107,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const messages = new Messages();
   const lanes = new Lanes();
   const events = new Events();
+  const rare = new RareEvents();
   const highlights = new HighlightHistory();
   const setups = new Setups();
   const wantsMessages = signal(false);
@@ -110,11 +118,9 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   let updatedMs = Number.NEGATIVE_INFINITY;
   let displayed: TimedState | undefined;
   let moved = 0;
-  /** The number of the newest event from this console. `lastEventUs` holds the time of each node's newest event. */
+  /** The numbers of the newest event and the newest transition from this console. */
   let lastSeq = 0;
-  const lastEventUs = new Map<number, number>();
-  /** The time of each node's newest event from the previous console. */
-  let previousConsoleUs: ReadonlyMap<number, number> = new Map();
+  let lastTransition = 0;
   let names: readonly string[] = [];
 
   const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
@@ -136,26 +142,18 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   }
 
   /**
-   * Handles a restarted console. The new console numbers its events from one again. It also collects the events that
-   * the nodes still retain, and the web UI already has most of those. On another machine, or after a reboot, true time
-   * restarts too.
+   * Handles a restarted console. Its past replaces that of the previous one, so that this page shows the same as a page
+   * that is opened now. On another machine, or after a reboot, true time restarts too.
    */
   function handleNewConsole(sameClock: boolean): void {
     lastSeq = 0;
+    lastTransition = 0;
     latest = undefined;
-    // The messages' ids are event numbers of the previous console.
-    messages.clear();
-    if (!sameClock) {
-      lastEventUs.clear();
-      snapshots.clear();
-      lanes.clear();
-      highlights.clear();
-      setups.clear();
-      events.all.clear();
-      logHistory = new LogHistory();
-      curves.clearBacklog();
-    }
-    previousConsoleUs = new Map(lastEventUs);
+    logHistory = new LogHistory();
+    for (const part of [messages, lanes, events.all, rare, highlights, setups]) part.clear();
+    if (sameClock) return;
+    snapshots.clear();
+    curves.clearBacklog();
   }
 
   function addState(received: StateView, atUs: number, nowMs: number): void {
@@ -163,37 +161,52 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     // cost time.
     const state = isSimulatedRun() ? received : shareStructure(latest, received);
     time.addTick(atUs, nowMs);
-    for (const change of latest === undefined ? [] : changesBetween(latest, state)) reportChange(change, atUs);
+    // A simulated run is computed ahead, so its changes are announced only when they are shown.
+    if (latest !== undefined && !isSimulatedRun()) announce(transitionsBetween(latest, state));
     latest = state;
     follower.value ??= (
       state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
     )?.name;
     snapshots.push({ atUs, state });
     setups.add(state.setup, atUs);
-    lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
     // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
     // either, because it delivers hundreds of snapshots at a time.
     if (isVisible.peek() && !isSimulatedRun() && (displayed === undefined || playback.motion.peek() !== 'live'))
       updateDisplay(nowMs);
   }
 
-  function reportChange({ text, tone, kind, atUs }: Change, seenUs: number): void {
-    logHistory.add({ atUs: atUs ?? seenUs, topic: `change.${kind}`, kind, text, tone });
-    // A simulated run is computed ahead, so its changes are announced only when they are shown.
-    if (!isSimulatedRun()) announcement.value = text;
+  function announce(transitions: readonly Transition[]): void {
+    const last = transitions.at(-1);
+    if (last !== undefined) announcement.value = describeTransition(last).text;
+  }
+
+  function addTransition(transition: NumberedTransition): void {
+    const { number, kind, atUs } = transition;
+    if (number <= lastTransition) return;
+    lastTransition = number;
+    const entry = logHistory.add({ ...describeTransition(transition), atUs, topic: `change.${kind}`, kind });
+    rare.addTransition(transition, entry);
+  }
+
+  /** The backlog's bars already include its events. A page that returns has some of those events. */
+  function addBacklog(backlog: BacklogView): void {
+    for (const event of backlog.events) if (event.seq > lastSeq) recordEvent(event);
+    lanes.restore(backlog.bars);
+    lastSeq = backlog.lastSeq;
   }
 
   function addEvent(event: ConsoleEvent): void {
-    const { seq, node, trueUs, kind } = event;
-    if (seq <= lastSeq) return;
-    lastSeq = seq;
-    if (trueUs <= (previousConsoleUs.get(node) ?? Number.NEGATIVE_INFINITY)) return;
-    lastEventUs.set(node, Math.max(trueUs, lastEventUs.get(node) ?? trueUs));
+    if (event.seq <= lastSeq) return;
+    lastSeq = event.seq;
     lanes.addEvent(event);
-    events.add(event);
+    recordEvent(event);
+  }
+
+  function recordEvent(event: ConsoleEvent): void {
+    const { node, trueUs, kind } = event;
     const sentence = toLogSentence(event, nameOf);
-    if (sentence === undefined) return;
-    logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}`, kind });
+    events.add(event);
+    rare.addEvent(event, sentence && logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}`, kind }));
   }
 
   /** Rare changes and playhead jumps are shown at once. Other numbers change only after there was time to read them. */
@@ -211,7 +224,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       motion === 'live' ? Math.max(atUs, snapshot.atUs) : atUs,
     );
     const before = displayed?.state ?? state;
-    const stateChanges = changesBetween(before, state);
+    const stateChanges = transitionsBetween(before, state);
     const isRare = moved !== playback.moved.peek() || stateChanges.length > 0 || outlineOf(before) !== outlineOf(state);
     if (
       displayed !== undefined &&
@@ -225,7 +238,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     batch(() => {
       shown.value = state;
       log.value = logHistory.at(atUs);
-      if (isSimulatedRun()) announcement.value = stateChanges.at(-1)?.text ?? announcement.peek();
+      notable.value = rare.notableAt(atUs, maxNotable);
+      if (isSimulatedRun()) announce(stateChanges);
     });
   }
 
@@ -233,6 +247,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     hello,
     shown,
     log,
+    notable,
     announcement,
     connection,
     playback,
@@ -241,6 +256,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     isVisible,
     lanes,
     events,
+    rare,
     highlights,
     setups,
     shownUs: () => displayed?.atUs ?? 0,
@@ -249,7 +265,6 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     time,
     snapshots,
     curves,
-    lastSeq: () => lastSeq,
     apply(frame, nowMs) {
       batch(() => {
         switch (frame.type) {
@@ -259,6 +274,9 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
           case 'past':
             curves.addBacklog(frame);
             setups.addBacklog(frame.setups ?? []);
+            break;
+          case 'backlog':
+            addBacklog(frame);
             break;
           case 'state':
             addState(frame.state, frame.atUs, nowMs);
@@ -278,6 +296,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
             break;
           case 'highlights':
             highlights.addFrame(frame);
+            frame.transitions?.forEach(addTransition);
+            if (frame.faults !== undefined) lanes.setFaults(frame.faults);
             break;
         }
       });

@@ -94,7 +94,6 @@ function LastCorrection({ state }: { readonly state: StateView }) {
       correction: findCorrection(store, state, algorithm, atUs, { preferred, isLast }),
     }),
     (next, shown) =>
-      store.lanes.isCatchingUp ||
       next.choice !== shown.choice ||
       shown.correction === undefined ||
       shown.correction.event.trueUs < apartUs ||

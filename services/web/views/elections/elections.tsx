@@ -111,10 +111,7 @@ function Counts({ state }: { readonly state: StateView }) {
 /** Lists the last elections. Each event in which a node becomes leader counts as one finished election. */
 function RecentElections() {
   const wallUs = store.hello.value?.wallUs ?? 0;
-  const wins = store.events
-    .between(0, useInstant())
-    .filter((event) => event.kind === 'election.elected')
-    .filter(({ leader, node }) => leader === node);
+  const wins = store.rare.incidentsAt(useInstant()).filter((event) => event.kind === 'election.elected');
   return (
     <section class="panel" aria-labelledby="held-title">
       <h2 id="held-title">Recent elections</h2>

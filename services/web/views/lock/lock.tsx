@@ -45,10 +45,9 @@ interface LockProps {
   readonly algorithm: string;
 }
 
-/** Only the pictures wait for the backlog, so that open details stay open. */
 function RunningLock({ state, algorithm }: LockProps) {
   const nowUs = useInstant();
-  const entries = store.lanes.isCatchingUp ? undefined : entriesUpTo(store, state, nowUs);
+  const entries = entriesUpTo(store, state, nowUs);
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -66,15 +65,11 @@ function RunningLock({ state, algorithm }: LockProps) {
   return (
     <PartView
       part="lock"
-      problem={entries && lockProblemOf(state, entries, nowUs, nameOf)}
+      problem={lockProblemOf(state, entries, nowUs, nameOf)}
       summary="all entries to scale, the ledger, messages and events"
       details={details}
     >
-      {entries === undefined ? (
-        <p class="waiting">Loading the last entries…</p>
-      ) : (
-        <LockPictures state={state} algorithm={algorithm} entries={entries} nowUs={nowUs} />
-      )}
+      <LockPictures state={state} algorithm={algorithm} entries={entries} nowUs={nowUs} />
     </PartView>
   );
 }

@@ -43,7 +43,7 @@ const [maxEntries, maxCandidates] = [40, 20];
 /** Whether the node went down at `atUs`, while it was running or silent. */
 function wentDown(lanes: Lanes, node: number, atUs: number): boolean {
   const run = lanes.bars(node, 'up').findLast(({ fromUs }) => fromUs < atUs);
-  return run !== undefined && run.toUs <= atUs && !isSilent(run.stateAfter);
+  return run !== undefined && run.toUs <= atUs && !run.isEndUnknown && !isSilent(run.stateAfter);
 }
 
 /** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
@@ -53,7 +53,7 @@ export function entriesUpTo(
   nowUs: number,
 ): readonly Entry[] {
   const known = (us: number): number => (us > nowUs ? never : us);
-  const entries = state.nodes.flatMap(({ id, mutex }) => {
+  const entries = state.nodes.flatMap(({ id }) => {
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
       lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
     );
@@ -71,7 +71,7 @@ export function entriesUpTo(
         timestamp: request?.timestamp,
       };
     };
-    const own = [
+    return [
       ...(holds ?? []).map(({ fromUs, toUs }) =>
         entry(waits?.find((wait) => wait.toUs === fromUs)?.fromUs ?? fromUs, fromUs, toUs),
       ),
@@ -79,9 +79,6 @@ export function entriesUpTo(
         .filter(({ toUs }) => !holds?.some(({ fromUs }) => fromUs === toUs))
         .map(({ fromUs, toUs }) => entry(fromUs, never, toUs)),
     ];
-    // A request can be older than all events that the console still has.
-    const isUnrecorded = mutex?.state === 'wanted' && !lanes.isCatchingUp && lanes.bars(id, 'wanted').length === 0;
-    return isUnrecorded ? [entry(events.all.firstUs ?? nowUs, never, never)] : own;
   });
   return entries.sort((a, b) => a.requestUs - b.requestUs);
 }

@@ -2,7 +2,6 @@
  * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections.
  */
 
-import { isSilent } from '../../../../shared/core/node-state.ts';
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { overlapsOf } from '../../data/analysis/overlaps.ts';
 import type { Bar, BarKind } from '../../data/history/lanes.ts';
@@ -21,17 +20,6 @@ interface BarTimelineProps {
   readonly exclusive: BarKind;
 }
 
-/** A silent node keeps its leadership, as it does for the checkers. */
-function barsOf(node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
-  const runs = kind === 'leads' ? store.lanes.bars(node, 'up') : [];
-  const whileSilent = runs.flatMap((run, i): readonly Bar[] => {
-    const bar = isSilent(run.stateAfter) ? store.lanes.at(node, kind, run.toUs - 1) : undefined;
-    const endUs = runs[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
-    return bar === undefined || endUs < fromUs || run.toUs > toUs ? [] : [{ ...bar, fromUs: run.toUs, toUs: endUs }];
-  });
-  return [...store.lanes.between(node, kind, fromUs, toUs), ...whileSilent];
-}
-
 export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   const toUs = useInstant();
   const fromUs = toUs - windowUs;
@@ -44,7 +32,7 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   });
   const wallUs = store.hello.value?.wallUs ?? 0;
   const members = allNodes.value.filter(({ role }) => role === 'member');
-  const lanes = members.map(({ id }) => kinds.flatMap((kind) => barsOf(id, kind, fromUs, toUs)));
+  const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.claimsBetween(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   // Two nodes lead for a moment whenever one takes over from the other. That moment is not enlarged.
   const drawnOverlapsOf = (bar: Bar) =>

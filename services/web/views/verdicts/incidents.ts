@@ -5,8 +5,10 @@
 import { notedState } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { isIncident, retentionUs } from '../../../../shared/monitor/frames/rare-events.ts';
 import { type Choice, isLockRestart, isSameChoice } from '../../../../shared/runtime/node/setup.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
+import type { Store } from '../../data/state/store.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
 
 export interface Incident {
@@ -25,19 +27,7 @@ type Group = readonly [ConsoleEvent, ...ConsoleEvent[]];
 
 /** The events of one command reach their nodes within this time. */
 const groupSpanUs = 500_000;
-const incidentKinds: ReadonlySet<ConsoleEvent['kind']> = new Set([
-  'node.started',
-  'node.stopped',
-  'node.silent',
-  'node.heard',
-  'node.lies',
-  'node.switched',
-  'clock.fault',
-  'link.shaped',
-]);
 const isSwitchEvent = (event: ConsoleEvent): event is SwitchEvent => event.kind === 'node.switched';
-const isIncident = (event: ConsoleEvent): boolean =>
-  incidentKinds.has(event.kind) || (event.kind === 'election.elected' && event.leader === event.node);
 
 /** Whether a note of the console only repeats the stop or the start that the node has recorded itself. */
 function isImplied(note: ConsoleEvent, events: readonly ConsoleEvent[]): boolean {
@@ -93,6 +83,13 @@ const belongsTo = (group: Group, event: ConsoleEvent): boolean =>
 /** The end of a pause comes before what the node does in that instant. */
 const inOrder = (a: ConsoleEvent, b: ConsoleEvent): number =>
   a.trueUs - b.trueUs || Number(b.kind === 'node.heard') - Number(a.kind === 'node.heard');
+
+/** The incidents of the ten minutes before `atUs`, oldest first. */
+export const incidentsAt = (
+  { rare, setups }: Pick<Store, 'rare' | 'setups'>,
+  atUs: number,
+  nameOf: NameOf,
+): readonly Incident[] => incidentsOf(rare.incidentsAt(atUs), atUs, nameOf, setups.setupAt(atUs - retentionUs));
 
 /** The incidents up to `atUs`, oldest first. `events` are in order of true time, and `setup` ran before them. */
 export function incidentsOf(

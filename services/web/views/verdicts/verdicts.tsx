@@ -11,15 +11,14 @@ import type { Tone } from '../../text/event-sentences.ts';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { verdictLineOf } from '../overview/summary-lines.ts';
 import { type Effects, groupByCause } from './effects.ts';
-import { type Incident, incidentsOf } from './incidents.ts';
+import { type Incident, incidentsAt } from './incidents.ts';
 import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
 export function Verdicts() {
   // This hook also keeps the displayed state up to date, which no playback control does in this view.
   const atUs = useCoarseInstant();
-  const events = store.events.between(0, atUs);
-  const incidents = incidentsOf(events, atUs, nameOf, store.setups.setupAt(events[0]?.trueUs ?? 0));
+  const incidents = incidentsAt(store, atUs, nameOf);
   const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
   const { undecided, atRisk, held } = splitByStanding(verdicts);
   const problems = problemsOf(verdicts);
@@ -131,7 +130,9 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
   return (
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>
-      {incidents.length === 0 && <p class="soft">This page has seen no fault and no change of leader lately.</p>}
+      {incidents.length === 0 && (
+        <p class="soft">The console has seen no fault and no change of leader in the last ten minutes.</p>
+      )}
       <ol>
         {incidents.map(({ atUs, text, tone }) => (
           <li key={`${atUs} ${text}`} class={tone === 'bad' ? 'fault' : ''}>

@@ -40,6 +40,7 @@ async function liveStore(): Promise<Store> {
   const store = createStore();
   store.apply({ type: 'hello', ...hello, wallUs: 0, can: null }, 0);
   let listed = [];
+  let cursor = 0;
   for (let tick = 0; tick < spanS * 4; tick += 1) {
     for (const [atS, line] of faults) {
       const [verb, ...args] = line.split(' ');
@@ -49,7 +50,10 @@ async function liveStore(): Promise<Store> {
     const { atUs, state } = monitor.snapshot;
     if (tick % 4 === 3) listed = state.faults;
     store.apply({ type: 'state', atUs, state: structuredClone({ ...state, faults: listed }) }, 0);
-    store.apply({ type: 'events', events: eventsForViewers(monitor.history.after(store.lastSeq(), 10_000).events) }, 0);
+    const { events, next } = monitor.history.after(cursor, 10_000);
+    cursor = next;
+    store.apply({ type: 'events', events: eventsForViewers(events) }, 0);
+    store.apply({ type: 'highlights', ...monitor.highlights }, 0);
     const messages = monitor.messages.after(store.messages.uptoUs);
     if (messages !== undefined) store.apply({ type: 'messages', ...messages }, 0);
   }
@@ -163,7 +167,7 @@ describe('the span of the last election', () => {
   });
 });
 
-it('shows a late viewer the present nodes and leader, while the earlier events are still arriving', () => {
+it('shows a late viewer the present nodes and leader, and the earlier leader', () => {
   const timeline = [
     { at: 1e6, verb: 'kill', node: 'master' },
     { at: 3e6, verb: 'kill', node: 'kmc' },
@@ -171,17 +175,13 @@ it('shows a late viewer the present nodes and leader, while the earlier events a
   ];
   const { monitor, hello, advance } = createSimulatedConsole({ timeline });
   advance(6);
-  const events = eventsForViewers(monitor.history.after(0, 100_000).events);
   const { atUs, state } = monitor.snapshot;
   const store = createStore();
   store.apply({ type: 'hello', ...hello, wallUs: 0, can: null }, 0);
+  store.apply({ type: 'backlog', ...monitor.backlog.view() }, 0);
   store.apply({ type: 'state', atUs, state }, 0);
-  store.lanes.catchUp(events.at(-1).seq);
   const outlineOf = ({ nodes }) => nodes.map(({ name, up, leader }) => `${name} ${up} ${leader === name}`);
   expect(state.leader).toBe('sols');
-  for (const event of events) {
-    store.apply({ type: 'events', events: [event] }, 0);
-    store.updateDisplay(0);
-    expect(outlineOf(store.shown.value), `after ${event.kind}`).toEqual(outlineOf(state));
-  }
+  expect(outlineOf(store.shown.value)).toEqual(outlineOf(state));
+  expect(store.lanes.bars(5, 'leads')).toMatchObject([{ toUs: expect.closeTo(1e6, -5.5) }]);
 });

@@ -68,6 +68,7 @@ export class MonitorFeed {
   /** How far the web UI has been updated: the position in the monitor's history, and the time of the last message. */
   #sentSeq = 0;
   #messagesUs = 0;
+  #sentRevision = 0;
   #sentHighlights: Partial<Highlights> = {};
   #frameCount = 0;
   #lastSummary = '';
@@ -168,7 +169,9 @@ export class MonitorFeed {
     const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || isLast;
     this.#lastSummary = summary;
     const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);
-    this.#sentSeq = next;
+    const backlog = monitor.backlog.revision === this.#sentRevision ? undefined : monitor.backlog.view();
+    this.#sentRevision = monitor.backlog.revision;
+    this.#sentSeq = backlog?.lastSeq ?? next;
     const messages = monitor.messages.after(this.#messagesUs);
     this.#messagesUs = messages?.uptoUs ?? this.#messagesUs;
     const highlights = changedHighlights(monitor.highlights, this.#sentHighlights);
@@ -178,6 +181,7 @@ export class MonitorFeed {
         isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: splitState(state).moment },
       ),
       this.#frame({ type: 'events', events: eventsForViewers(events) }),
+      ...(backlog === undefined ? [] : [this.#frame({ type: 'backlog', ...backlog })]),
       ...(messages === undefined ? [] : [this.#frame({ type: 'messages', ...messages })]),
       ...(highlights === undefined ? [] : [this.#frame({ type: 'highlights', ...highlights })]),
     ];

@@ -10,6 +10,7 @@ import { SnapshotHistory } from '../../../../../services/web/data/history/snapsh
 import { families } from '../../../../../services/web/styles/message-style.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
+import { StateLog } from '../../../../../shared/monitor/past/state-log.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
@@ -93,11 +94,16 @@ it('leaves out the messages and bars of a hidden family, and does not count them
   ]);
 });
 
-it('ends a partition at its heal, not at the later snapshot without it', () => {
+it.each(['before', 'after'])('ends a partition at its heal, which arrives %s the snapshot without it', (order) => {
   const source = empty();
-  const state = (faults) => ({ leader: null, nodes: [], elections: { last: null }, faults });
-  source.lanes.addSnapshot(state([{ id: 1, verb: 'partition', args: ['p1/p2,p3'], sinceUs: 100 }]), 100, 0);
-  source.lanes.addEvent({ node: 1, incarnation: 1, seq: 1, kind: 'link.shaped', verb: 'heal', trueUs: 200 });
-  source.lanes.addSnapshot(state([]), 400, 0);
+  const log = new StateLog();
+  const snapshot = (atUs, faults) => ({ atUs, state: { leader: null, term: null, nodes: [], faults } });
+  const cut = snapshot(100, [{ id: 1, verb: 'partition', args: ['p1/p2,p3'], sinceUs: 100 }]);
+  const heal = () => log.addEvent({ kind: 'link.shaped', verb: 'heal', trueUs: 200 });
+  log.addSnapshot(snapshot(0, []), cut);
+  if (order === 'before') heal();
+  log.addSnapshot(cut, snapshot(order === 'before' ? 400 : 150, []));
+  if (order === 'after') heal();
+  source.lanes.setFaults(log.faults);
   expect(from(0, source).faults).toMatchObject([{ from: 100, to: 200 }]);
 });

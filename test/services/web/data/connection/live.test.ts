@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { connectLive, type Socket } from '../../../../../services/web/data/connection/live.ts';
 import { createStore, type Store } from '../../../../../services/web/data/state/store.ts';
 import { backoffMs, browserBackoff } from '../../../../../shared/core/backoff.ts';
-import { event, hello, stateView, tick } from '../../../../helpers/unit/frames.ts';
+import { hello, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
 /** A socket that the test controls. */
 class FakeSocket implements Socket {
@@ -62,21 +62,14 @@ beforeEach(() => {
   timers = [];
 });
 
-const events = (...seqs: number[]) => ({
-  v: 1,
-  seq: 3,
-  type: 'events',
-  events: seqs.map((s) => event(s, 'node.started')),
-});
-
 describe('the connection to the console', () => {
   it('authenticates first, with the token if there is one', () => {
     const socket = start('abc');
     socket.onopen?.();
-    expect(socket.sent[0]).toEqual({ type: 'auth', token: 'abc', highlights: true });
+    expect(socket.sent[0]).toEqual({ type: 'auth', token: 'abc', highlights: true, backlog: true });
     const other = start();
     other.onopen?.();
-    expect(other.sent).toEqual([{ type: 'auth', highlights: true }]);
+    expect(other.sent).toEqual([{ type: 'auth', highlights: true, backlog: true }]);
   });
 
   it('is live from the first state on', () => {
@@ -84,65 +77,22 @@ describe('the connection to the console', () => {
     socket.onopen?.();
     socket.receive(hello);
     socket.receive({ v: 1, seq: 2, type: 'past', atUs: [], nodes: [] });
+    socket.receive({ v: 1, seq: 3, type: 'backlog', lastSeq: 0, events: [], bars: { lanes: [], silences: [] } });
     expect(store.connection.value.is).toBe('connecting');
     socket.receive(tick(1));
     expect(store.connection.value.is).toBe('live');
   });
 
-  it('reconnects after a loss, and resumes after the newest event', () => {
+  it('reconnects after a loss, and asks for the backlog again', () => {
     const socket = start();
     socket.onopen?.();
-    socket.receive(events(1, 2));
-    socket.receive(events(1, 2));
+    socket.receive(tick(1));
     socket.onclose?.({ code: 1006 });
     expect(store.connection.value).toMatchObject({ is: 'reconnecting', attempt: 1 });
     advance(backoffMs(1, () => 0.5, browserBackoff));
     expect(sockets).toHaveLength(2);
     current().onopen?.();
-    expect(current().sent.at(-1)).toEqual({ type: 'resume', seq: 2 });
-  });
-
-  it("sends the console's epoch when it resumes", () => {
-    const socket = start();
-    socket.onopen?.();
-    socket.receive(hello);
-    socket.receive(events(1, 2));
-    socket.receive(events(1, 2));
-    socket.onclose?.({ code: 1006 });
-    advance(backoffMs(1, () => 0.5, browserBackoff));
-    current().onopen?.();
-    expect(current().sent.at(-1)).toEqual({ type: 'resume', seq: 2, epoch: 1 });
-    // The console has restarted, so the web UI requests the end of its history, as on a first visit.
-    current().receive({ ...hello, epoch: 7 });
-    current().receive(events(1, 2));
-    expect(current().sent.at(-1)).toEqual({ type: 'resume', seq: 0, epoch: 7 });
-  });
-
-  it('requests only the end of a long history, and waits for it', () => {
-    const socket = start();
-    socket.onopen?.();
-    socket.receive(events(9_000, 9_001));
-    expect(socket.sent.at(-1)).toEqual({ type: 'resume', seq: 2_999 });
-    socket.receive(events(9_002));
-    expect(store.lastSeq()).toBe(0);
-    socket.receive(events(3_000, 3_001));
-    expect(store.lastSeq()).toBe(3_001);
-    socket.receive(events(9_000));
-    expect(socket.sent.filter((f) => (f as { type: string }).type === 'resume')).toHaveLength(1);
-    expect(store.lastSeq()).toBe(9_000);
-  });
-
-  it('does not extend old activity to the present until it has caught up', () => {
-    const socket = start();
-    socket.onopen?.();
-    socket.receive(events(9_000));
-    socket.receive({ ...events(), events: [{ ...event(3_000, 'mutex.entered', { token: null }), trueUs: 100 }] });
-    expect(store.lanes.at(1, 'held', 5_000)).toBeUndefined();
-    socket.receive({
-      ...events(),
-      events: [{ ...event(9_000, 'clock.status'), trueUs: 4_900, status: 'unknown', why: 'no sample' }],
-    });
-    expect(store.lanes.at(1, 'held', 5_000)).toBeDefined();
+    expect(current().sent).toEqual([{ type: 'auth', highlights: true, backlog: true }]);
   });
 
   it('requests one snapshot a second and no messages while the tab is hidden, and the missed messages afterwards', () => {

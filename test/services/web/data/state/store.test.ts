@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createStore, type Store } from '../../../../../services/web/data/state/store.ts';
+import { StateLog } from '../../../../../shared/monitor/past/state-log.ts';
 import { event, hello, nodeView, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
 let store: Store;
@@ -95,24 +96,33 @@ describe('state changes', () => {
     nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false, state: 'down' })],
   });
 
+  /** Sends two states, and what a console that has seen both nodes run finds between them. */
+  function change(before, after) {
+    const log = new StateLog();
+    const starting = stateView({ nodes: before.nodes.map((node) => ({ ...node, state: 'starting' })) });
+    const running = stateView({ nodes: before.nodes.map((node) => ({ ...node, state: 'running' })) });
+    log.addSnapshot({ atUs: 0, state: starting }, { atUs: 1, state: running });
+    log.addSnapshot({ atUs: 1_000_000, state: before }, { atUs: 1_100_000, state: after });
+    store.apply(tick(1_000_000, before), 0);
+    store.apply(tick(1_100_000, after), 100);
+    for (const seq of [3, 4]) store.apply({ v: 1, seq, type: 'highlights', transitions: log.transitions }, 100);
+  }
+
   it('are announced and logged when the leader crashes', () => {
-    store.apply(tick(1_000_000), 0);
-    store.apply(tick(1_100_000, leaderDown), 100);
+    change(stateView(), leaderDown);
     expect(texts()).toEqual(['There is no leader', 'mit is down']);
     expect(store.announcement.value).toBe('There is no leader');
     expect(store.shown.value?.leader).toBeNull();
   });
 
   it('are logged when the cluster recovers', () => {
-    store.apply(tick(1_000_000, leaderDown), 0);
     const nodes = [nodeView('kmc'), nodeView('mit', {}, { state: 'running' })];
-    store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7', nodes })), 100);
+    change(leaderDown, stateView({ leader: 'kmc', term: '2.1.7', nodes }));
     expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is running']);
   });
 
   it('do not include a term whose incarnation only became known', () => {
-    store.apply(tick(1_000_000, stateView({ term: '1.2.0' })), 0);
-    store.apply(tick(1_100_000, stateView({ term: '1.2.7' })), 100);
+    change(stateView({ term: '1.2.0' }), stateView({ term: '1.2.7' }));
     expect(texts()).toEqual([]);
   });
 });
@@ -133,18 +143,28 @@ describe('events', () => {
     store.apply(frame, 0);
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc knows its offset, within an error bound', 'kmc started']);
-    expect(store.lastSeq()).toBe(2);
   });
+});
+
+it('logs an event of the backlog only if the page lacks it', () => {
+  const [started, stopped] = [event(1, 'node.started'), event(5, 'node.stopped')];
+  store.apply(events(started), 0);
+  store.apply(
+    { v: 1, seq: 4, type: 'backlog', lastSeq: 9, events: [started, stopped], bars: { lanes: [], silences: [] } },
+    0,
+  );
+  store.apply(events(stopped), 0);
+  store.apply(tick(1_000_000), 0);
+  expect(texts()).toEqual(['kmc crashed', 'kmc started']);
 });
 
 describe('a restarted console', () => {
   const restarted = { ...hello, epoch: 2 };
   const eventAt = (seq: number, trueUs: number, kind: string) => ({ ...event(seq, kind), trueUs });
 
-  it('renumbers its events, and only the new ones are logged', () => {
+  it('renumbers its events, and each is logged once', () => {
     store.apply(events(eventAt(80, 1_000, 'node.started'), eventAt(90, 2_000, 'node.stopped')), 0);
     store.apply(restarted, 0);
-    expect(store.lastSeq()).toBe(0);
     store.apply(
       events(eventAt(1, 1_000, 'node.started'), eventAt(2, 2_000, 'node.stopped'), eventAt(3, 3_000, 'node.started')),
       0,
@@ -152,7 +172,6 @@ describe('a restarted console', () => {
     store.apply(events({ ...eventAt(4, 1_500, 'node.started'), node: 2 }), 0);
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc started', 'kmc crashed', 'mit started', 'kmc started']);
-    expect(store.lastSeq()).toBe(4);
   });
 
   it('causes no announcement while it does not know yet which nodes are up', () => {

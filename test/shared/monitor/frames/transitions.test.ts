@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { changesBetween } from '../../../../services/web/text/changes.ts';
+import { transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
 import { nodeView, stateView } from '../../../helpers/unit/frames.ts';
 
 it('dates a pause and the loss of the leader by their beginning, so that they come before the election', () => {
   const before = stateView({ leader: 'kmc', nodes: [nodeView('kmc')] });
   const paused = nodeView('kmc', {}, { up: false, state: 'paused', stateSinceUs: 700 });
-  expect(changesBetween(before, stateView({ leader: null, nodes: [paused] }))).toMatchObject([
-    { text: 'kmc is paused', atUs: 700 },
+  expect(transitionsBetween(before, stateView({ leader: null, nodes: [paused] }))).toMatchObject([
+    { name: 'kmc', state: 'paused', atUs: 700 },
     { kind: 'no-leader', atUs: 700 },
   ]);
 });
@@ -15,5 +15,5 @@ it('reports no time without a leader if the old one follows a node that the cons
   const mit = nodeView('mit', {}, { up: false, state: 'down' });
   const before = stateView({ leader: 'kmc', nodes: [nodeView('kmc', {}, { leader: 'kmc' }), mit] });
   const after = stateView({ leader: null, nodes: [nodeView('kmc', {}, { leader: 'mit' }), mit] });
-  expect(changesBetween(before, after)).toEqual([]);
+  expect(transitionsBetween(before, after)).toEqual([]);
 });

@@ -1,0 +1,49 @@
+/** The rare events of the last ten minutes. Every page has the same ones, whenever it was opened. */
+import type { NumberedTransition } from '../../../../shared/monitor/frames/highlights.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
+import { isIncident, isReaction, retentionUs } from '../../../../shared/monitor/frames/rare-events.ts';
+import type { StoredEntry } from './log.ts';
+import { Series } from './series.ts';
+
+const blockSize = 200;
+const maxItems = 5_000;
+
+export class RareEvents {
+  readonly #incidents = new Series<ConsoleEvent>(({ trueUs }) => trueUs, blockSize);
+  readonly #notable = new Series<StoredEntry>(({ atUs }) => atUs, blockSize);
+
+  /** `entry` is the event's line in the log. Every process has a start, so the line about its state is enough. */
+  addEvent(event: ConsoleEvent, entry: StoredEntry | undefined): void {
+    if (isIncident(event)) {
+      this.#incidents.insert(event);
+      this.#incidents.prune(event.trueUs - retentionUs, maxItems);
+    } else if (!isReaction(event)) return;
+    if (entry !== undefined && !entry.routine && event.kind !== 'node.started') this.#addNotable(entry);
+  }
+
+  /** A new leader has its own event, whose time is exact. */
+  addTransition({ kind }: NumberedTransition, entry: StoredEntry): void {
+    if (kind !== 'new-leader') this.#addNotable(entry);
+  }
+
+  /** Returns the starts, stops, pauses, faults, switches and new leaders up to `atUs`, oldest first. */
+  incidentsAt(atUs: number): readonly ConsoleEvent[] {
+    return this.#incidents.between(atUs - retentionUs, atUs);
+  }
+
+  /** Returns the last notable lines of the log at `atUs`, newest first. */
+  notableAt(atUs: number, count: number): readonly StoredEntry[] {
+    const end = this.#notable.countUpTo(atUs);
+    return this.#notable.slice(Math.max(end - count, this.#notable.countUpTo(atUs - retentionUs)), end).toReversed();
+  }
+
+  clear(): void {
+    this.#incidents.clear();
+    this.#notable.clear();
+  }
+
+  #addNotable(entry: StoredEntry): void {
+    this.#notable.insert(entry);
+    this.#notable.prune(entry.atUs - retentionUs, maxItems);
+  }
+}

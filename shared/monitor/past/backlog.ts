@@ -1,0 +1,84 @@
+/**
+ * The past that a new or returning viewer gets before any newer event: the rare events, the other events of the last
+ * minute, and the bars. The viewer continues those bars with the same code and the same events as the monitor, so all
+ * viewers have the same bars.
+ */
+import type { Evidence } from '../../checkers/verdict.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import type { BacklogView, ConsoleEvent } from '../frames/live-frames.ts';
+import { isIncident, isReaction, retentionUs } from '../frames/rare-events.ts';
+import type { NodeRecord } from '../node-record.ts';
+import type { Snapshot } from '../snapshot.ts';
+import { forViewers, isShown } from '../viewer-data.ts';
+import { NewestEvents } from './newest-events.ts';
+import { ObservedBars } from './observed-bars.ts';
+
+/** A viewer's playhead is a little behind the newest snapshot. */
+const marginUs = 2_000_000;
+const minuteUs = 60_000_000;
+const maxIncidents = 1_500;
+const maxReactions = 100;
+const maxFrequentEvents = 1_200;
+
+const keyOf = ({ node, kind, trueUs }: Evidence): string => `${node} ${kind} ${trueUs}`;
+
+export class Backlog {
+  readonly #incidents = new NewestEvents(retentionUs + marginUs, maxIncidents);
+  readonly #reactions = new NewestEvents(retentionUs + marginUs, maxReactions);
+  readonly #frequent = new NewestEvents(minuteUs + marginUs, maxFrequentEvents);
+  readonly #bars = new ObservedBars();
+  /** The events that the verdicts cite as evidence; `undefined` for one that viewers do not get. */
+  #cited = new Map<string, ConsoleEvent | undefined>();
+  #lastSeq = 0;
+  #nowUs = 0;
+
+  /** Increases when the bars change in a way that no event tells the viewers, so that they need the backlog again. */
+  get revision(): number {
+    return this.#bars.revision;
+  }
+
+  /** `seq` is the event's number in the console's history. `isAfterGap` says that its node's previous event is missing. */
+  addEvent(event: HistoryEvent, seq: number, isAfterGap: boolean): void {
+    if (isAfterGap) this.#bars.recordGap(event);
+    this.add(event, seq);
+    this.#bars.learnLeader(event);
+  }
+
+  /** Takes a note of the console, or an event. */
+  add(entry: ConsoleEvent, seq: number): void {
+    this.#lastSeq = seq;
+    if (!isShown(entry)) return;
+    const event = { ...forViewers(entry), seq };
+    this.#bars.addEvent(event);
+    if (isIncident(event)) this.#incidents.add(event);
+    else if (isReaction(event)) this.#reactions.add(event);
+    else this.#frequent.add(event);
+  }
+
+  addSnapshot(nodes: readonly NodeRecord[], { atUs, state }: Snapshot): void {
+    this.#nowUs = atUs;
+    for (const node of nodes) this.#bars.compareWith(node);
+    const before = this.#cited;
+    this.#cited = new Map();
+    for (const item of state.verdicts.flatMap(({ evidence = [] }) => evidence)) {
+      const key = keyOf(item);
+      this.#cited.set(key, before.has(key) ? before.get(key) : this.#find(item));
+    }
+  }
+
+  view(): BacklogView {
+    const kept = [this.#incidents, this.#reactions, this.#frequent].flatMap((events) => events.at(this.#nowUs));
+    const cited = [...this.#cited.values()].filter((event) => event !== undefined);
+    return {
+      lastSeq: this.#lastSeq,
+      events: [...new Set([...kept, ...cited])].sort((a, b) => a.seq - b.seq),
+      bars: this.#bars.save(this.#nowUs - retentionUs - marginUs, this.#nowUs - minuteUs - marginUs),
+    };
+  }
+
+  #find({ node, kind, trueUs }: Evidence): ConsoleEvent | undefined {
+    const matches = (event: ConsoleEvent): boolean =>
+      event.trueUs === trueUs && event.node === node && event.kind === kind;
+    return this.#incidents.findLast(matches) ?? this.#reactions.findLast(matches) ?? this.#frequent.findLast(matches);
+  }
+}
