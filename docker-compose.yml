@@ -256,9 +256,8 @@ services:
       # Grafana logs each cancelled query as an error, and no level or filter leaves errors out. They would bury the nodes' lines,
       # so the log goes to /var/log/grafana/grafana.log.
       GF_LOG_MODE: file
-      # The log stops while its tmpfs is full. So Grafana begins a new file after 2^20 bytes, and then deletes those older than a day.
-      GF_LOG_FILE_MAX_SIZE_SHIFT: "20"
-      GF_LOG_FILE_MAX_DAYS: "1"
+      # The log stops when its tmpfs is full. Grafana deletes a rotated file only by its age, so rotation would leave this file empty.
+      GF_LOG_FILE_LOG_ROTATE: "false"
       # At `info`, Grafana logs every database migration on every start.
       GF_LOG_LEVEL: warn
       GF_PATHS_PROVISIONING: /etc/lockstep/provisioning

@@ -89,8 +89,7 @@ describe('monitoring', () => {
         environment: {
           ...environment,
           GF_LOG_MODE: undefined,
-          GF_LOG_FILE_MAX_SIZE_SHIFT: undefined,
-          GF_LOG_FILE_MAX_DAYS: undefined,
+          GF_LOG_FILE_LOG_ROTATE: undefined,
         },
       });
       expect(services.key.command.at(-1)).toContain(initContainers[0].command.join(' ').replace(/^bash -c /, ''));

@@ -244,10 +244,9 @@ describe('provisioning', () => {
     });
   });
 
-  test("has room for several of Grafana's log files", () => {
-    const { tmpfs, environment } = services.grafana;
-    const [, mebibytes] = /\/var\/log\/grafana:size=(\d+)m/.exec(tmpfs.join(' '));
-    expect((Number(mebibytes) * 2 ** 20) / 2 ** environment.GF_LOG_FILE_MAX_SIZE_SHIFT).toBeGreaterThanOrEqual(4);
+  test('keeps its log in the one file that Troubleshooting names', () => {
+    expect(services.grafana.environment).toMatchObject({ GF_LOG_MODE: 'file', GF_LOG_FILE_LOG_ROTATE: 'false' });
+    expect(readFileSync('docs/troubleshooting.md', 'utf8')).toContain('cat /var/log/grafana/grafana.log');
   });
 
   test.each(['alerting', 'dashboards', 'datasources', 'plugins'])(
