@@ -8,6 +8,8 @@ FROM ${NODE_IMAGE} AS sources
 WORKDIR /app
 COPY package.json package-lock.json ./
 COPY services/lab/*.cjs ./services/lab/
+COPY services/lab/install ./services/lab/install
+# This step fails if a download is missing, so that Docker does not keep an incomplete layer.
 RUN node services/lab/install.cjs --build-only && npm cache clean --force --loglevel error
 COPY tsconfig.json LICENSE ./
 COPY shared ./shared

@@ -52,14 +52,15 @@ var nodePackage = packageName + '@' + nodeVersion;
 /**
  * Runs the npm that started this script, or else the one on the PATH. npm passes its settings to scripts as variables.
  * `global` and `dry-run` are meant only for the user's command, and some versions refuse `allow-scripts` as a variable.
+ * npm leaves out an optional package that does not suit the Node that it runs on, so `otherNode` can choose that Node.
  */
-function runNpm(args, options) {
+function runNpm(args, options, otherNode) {
   var env = {};
   Object.keys(process.env).forEach(function (name) {
     if (!/^npm_config_(allow[-_]scripts|dry[-_]run|global)$/i.test(name)) env[name] = process.env[name];
   });
   var npm = process.env.npm_execpath || '';
-  var node = process.env.npm_node_execpath || process.execPath;
+  var node = otherNode || process.env.npm_node_execpath || process.execPath;
   var words = args.concat('--ignore-scripts', '--loglevel=error');
   var settings = Object.assign({ env: env }, options);
   if (/npm-cli\.js$/.test(npm) && fs.existsSync(node))

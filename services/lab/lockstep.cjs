@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
  * The entry point of `lockstep`. It checks Node and the installation before it loads anything that depends on them.
- * A Node that is not suitable hands over to the Node that `npm ci` installed or, in the packed package, to one that npm
+ * A Node that is not suitable hands over to the Node that install.cjs installed or, in the packed package, to one that npm
  * downloads. If there is none, it prints what is missing. This file must therefore run on very old versions of Node: no
  * import, no const, no arrow functions.
  */
@@ -39,7 +39,7 @@ function reportMissingNode(advice) {
 function findInstalledNode() {
   var file = path.join(root, 'node_modules', '.bin', require('./download-node.cjs').programName);
   if (fs.existsSync(file)) return file;
-  return reportMissingNode('Install Node from nodejs.org, or run npm run prepare in ' + root);
+  return reportMissingNode('Install Node from nodejs.org, or run npm start once in ' + root);
 }
 
 function canCreate(file) {
@@ -122,5 +122,5 @@ var withDocker = '. With Docker alone: docker compose run --rm lockstep ' + (pro
 if (!fs.existsSync(main))
   exitWithError('Lockstep was installed from git without being built: install it again without --ignore-scripts');
 else if (!isPacked && !fs.existsSync(path.join(root, 'node_modules', 'commander')))
-  exitWithError('The dependencies of Lockstep are not installed: run npm ci in ' + root + withDocker);
+  exitWithError('The dependencies of Lockstep are not installed: run npm start once in ' + root + withDocker);
 else runProgram();

@@ -6,7 +6,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { pins } from '../../services/lab/download-node.cjs';
-import { resolvePackage } from '../../services/lab/select-packages.cjs';
+import { isNative, listNativeTools } from '../../services/lab/install/native-packages.cjs';
+import { resolvePackage } from '../../services/lab/install/select-packages.cjs';
 
 interface Entry {
   readonly version?: string;
@@ -49,6 +50,22 @@ describe('the lockfile', () => {
 
   it('has no package with an install script, because install.cjs and npm 12 run none', () => {
     expect(Object.keys(packages).filter((path) => packages[path]?.hasInstallScript)).toEqual([]);
+  });
+
+  it('has only native packages that the installer finds, and can add alone', () => {
+    const natives = Object.keys(packages).filter((path) => isNative(packages[path]));
+    const found = listNativeTools({ packages }, {}).flatMap((tool) => tool.natives);
+    expect(found.toSorted()).toEqual(natives.toSorted());
+    expect(natives.filter((path) => packages[path].dependencies)).toEqual([]);
+  });
+
+  it.each([
+    ...['win32', 'darwin'].flatMap((os) => ['x64', 'arm64'].map((cpu) => ({ os, cpu }))),
+    ...['glibc', 'musl'].flatMap((libc) => ['x64', 'arm64'].map((cpu) => ({ os: 'linux', cpu, libc }))),
+  ])('has exactly one native package of each tool for %j', (system) => {
+    const tools = listNativeTools({ packages }, system).filter(({ needsOne }) => needsOne);
+    expect(tools.map(({ tool }) => tool)).toContain('node_modules/rolldown');
+    expect(tools.filter(({ natives }) => natives.length !== 1)).toEqual([]);
   });
 
   it('has no download URLs', () => {

@@ -10,6 +10,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { packageFolder as root } from '../../common/package.ts';
+import { findBuildToolProblem } from '../install/inspect.cjs';
 import { findFolderProblem } from '../requirements.cjs';
 
 const builtIndex = 'dist/page/index.html';
@@ -34,8 +35,14 @@ export async function buildWebUi(): Promise<string | undefined> {
   if (webBuildState() === 'current') return undefined;
   const folderProblem = findFolderProblem(root, false);
   if (folderProblem !== undefined) return folderProblem;
+  const error = await runVite();
+  // Vite's own message does not name a missing package.
+  return error === undefined ? undefined : (findBuildToolProblem(root) ?? error);
+}
+
+async function runVite(): Promise<string | undefined> {
   const vite = findVite();
-  if (vite === undefined) return 'the build tools are not installed: run npm ci';
+  if (vite === undefined) return 'the build tools are not installed';
   return new Promise((resolve) => {
     const builder = spawn(
       process.execPath,
@@ -71,7 +78,7 @@ export function summariseBuildError(output: string): string | undefined {
 function explainMissingBinding(output: string): string {
   const [, refusal] = /cause: Error: (?!Cannot find module)(.+)/.exec(output) ?? [];
   return refusal === undefined
-    ? 'parts of the build tools are missing: run npm ci without --omit=optional'
+    ? 'the build tools are damaged: delete the folder node_modules, and run npm start'
     : `your system does not load the build tools ("${refusal}"): use Docker, or the package of a release`;
 }
 

@@ -1,6 +1,6 @@
 /** A small substitute for the npm package of Node, and a copy of the installer that accepts it. */
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
@@ -25,8 +25,8 @@ export const checksumOf = (archive: Buffer): string =>
 
 /** The copy differs only in its checksums, which are those of `archive`. */
 export function copyInstaller(root: string, archive: Buffer): void {
-  mkdirSync(join(root, 'services/lab'), { recursive: true });
-  for (const name of ['install.cjs', 'download-node.cjs', 'lockstep.cjs', 'requirements.cjs', 'select-packages.cjs']) {
+  cpSync('services/lab/install', join(root, 'services/lab/install'), { recursive: true });
+  for (const name of ['install.cjs', 'download-node.cjs', 'lockstep.cjs', 'requirements.cjs']) {
     const source = readFileSync(join('services/lab', name), 'utf8');
     writeFileSync(join(root, 'services/lab', name), source.replace(/sha512-\S+==/g, checksumOf(archive)));
   }

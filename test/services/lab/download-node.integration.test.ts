@@ -39,6 +39,8 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep download-'));
   copyInstaller(root, genuine);
   write('dist/program/services/lab/main.js', '');
+  write('package.json', '{ "devDependencies": {} }');
+  write('package-lock.json', '{ "packages": { "": {} } }');
   write('users-node', nodeOf('20.20.2'));
   write('old.cjs', "Object.defineProperty(process.versions, 'node', { value: '20.20.2' });");
 });
@@ -64,7 +66,7 @@ function run(args: readonly string[], variables = {}): Promise<{ code: unknown; 
 }
 
 describe.skipIf(isWindows)('on Node 20', () => {
-  const prepare = ['services/lab/install.cjs', '--node-only'];
+  const prepare = ['services/lab/install.cjs', '--prepare'];
   const lockstep = ['services/lab/lockstep.cjs'];
   const refusal = expect.stringContaining('checksum is wrong');
 

@@ -141,14 +141,14 @@ describe('a failed build of the web UI is summarised in one sentence', () => {
   it.each([
     [
       `file:///x/binding.mjs:599\n\t\tconst error = new Error("Cannot find native binding.");\n${stack}`,
-      /run npm ci without --omit=optional$/,
+      /delete the folder node_modules, and run npm start$/,
     ],
     [`error during build:\nError: EACCES: permission denied, mkdir '/x/dist'${stack}`, /^\/x\/dist cannot be written$/],
     [
       `Error: Cannot find native binding.${stack}  cause: Error: Cannot find module 'wasi'${stack}    cause: Error: An Application Control policy has blocked this file.\r\nC:\\x.node`,
       /^your system .*Application Control policy.*: use Docker, or the package of a release$/,
     ],
-    [`Error: Cannot find native binding.${stack}  cause: Error: Cannot find module 'wasi'`, /run npm ci/],
+    [`Error: Cannot find native binding.${stack}  cause: Error: Cannot find module 'wasi'`, /run npm start/],
     [
       '✗ Build failed in 1.14s\nerror during build:\nBuild failed with 4 errors:\n\n\u001b[31m[UNLOADABLE] \u001b[0mCould not load a.css',
       /^\[UNLOADABLE] Could not load a.css$/,

@@ -3,113 +3,32 @@
  * only if the user's is not suitable. npm and Node are mocks here; test/deploy/installed.endurance.test.ts uses the real ones.
  */
 import { spawnSync } from 'node:child_process';
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { isWindows } from '../../../services/common/platform.ts';
-import { nodeVersion, pins } from '../../../services/lab/download-node.cjs';
-import { copyInstaller, packNode } from '../../helpers/unit/mock-node.ts';
+import { pins } from '../../../services/lab/download-node.cjs';
+import {
+  clone,
+  createClone,
+  didNothing,
+  failDownload,
+  foreign,
+  has,
+  install,
+  ownNode,
+  pinned,
+  publishNode,
+  readOwnNode,
+  remove,
+  removeClone,
+  renameClone,
+  write,
+} from '../../helpers/unit/mock-clone.ts';
+import { packNode } from '../../helpers/unit/mock-node.ts';
 
-const pinned = `v${nodeVersion}`;
-let clone: string;
-
-function write(path: string, content: string | object): void {
-  mkdirSync(dirname(join(clone, path)), { recursive: true });
-  writeFileSync(join(clone, path), typeof content === 'string' ? content : JSON.stringify(content));
-}
-const remove = (path: string): void => rmSync(join(clone, path), { recursive: true });
-
-const needed = { 'node_modules/a': { version: '1.0.0' } };
-const tools = { 'node_modules/@tools/lint': { version: '1.0.0' } };
-const manifest = { devDependencies: { a: '1.0.0', '@tools/lint': '1.0.0' }, buildDependencies: ['a'] };
-const has = (path: string): boolean => existsSync(join(clone, 'node_modules', path));
-const foreign = { 'node_modules/b': { version: '1.0.0', optional: true, os: ['sunos'] } };
-
-const ownNode = `node_modules/.bin/${process.platform === 'win32' ? 'node.exe' : 'node'}`;
-const readOwnNode = () => existsSync(join(clone, ownNode)) && readFileSync(join(clone, ownNode), 'utf8');
-
-/** Like npm 11.19, it refuses `allow-scripts` as a variable. `download` is what it does for `npm pack`. */
-const writeNpm = (download: string) =>
-  write(
-    'npm-cli.js',
-    `if (Object.keys(process.env).some((name) => /allow.scripts/i.test(name))) throw 'EALLOWSCRIPTS';
-    if (process.argv[2] === 'pack') { ${download} } else {
-      const fs = require('fs');
-      const { packages } = JSON.parse(fs.readFileSync('package-lock.json'));
-      const wanted = Object.entries(packages).filter(([folder, { os }]) => folder && !os);
-      for (const [folder, entry] of wanted) {
-        fs.mkdirSync(folder, { recursive: true });
-        fs.writeFileSync(folder + '/package.json', JSON.stringify(entry));
-      }
-      fs.writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages: Object.fromEntries(wanted) }));
-      console.log('npm', process.argv[2]);
-    }`,
-  );
-const failDownload = (message: string) => writeNpm(`console.error('${message}'); process.exit(1);`);
-
-function publishNode(program: string): void {
-  copyInstaller(clone, packNode(program));
-  writeFileSync(join(clone, 'node.tgz'), packNode(program));
-}
-
-beforeEach(() => {
-  clone = mkdtempSync(join(tmpdir(), 'lockstep install-'));
-  publishNode(pinned);
-  write('package.json', manifest);
-  write('package-lock.json', { packages: { '': {}, ...tools, ...needed, ...foreign } });
-  write('node_modules/.package-lock.json', { packages: needed });
-  write('node_modules/a/package.json', { version: 'v1.0.0' });
-  // A mock of Node is a file that contains its version, or else the error with which it fails.
-  write(ownNode, pinned);
-  write(
-    'mocks.cjs',
-    `const [childProcess, fs] = [require('child_process'), require('fs')];
-    const { spawnSync } = childProcess;
-    childProcess.spawnSync = (file, args, options) => {
-      if (!['--version', '-p'].includes(args[0])) return spawnSync(file, args, options);
-      const text = file === process.execPath ? process.env.USERS_NODE : fs.readFileSync(file, 'utf8');
-      return text.startsWith('v') ? { status: 0, stdout: text } : { status: 1, stderr: text };
-    };
-    const { platform, arch, release } = JSON.parse(process.env.SYSTEM);
-    if (platform) Object.defineProperties(process, { platform: { value: platform }, arch: { value: arch } });
-    if (release) require('os').release = () => release;`,
-  );
-  writeNpm(`const [wanted, , folder] = process.argv.slice(3);
-    require('fs').copyFileSync('node.tgz', folder + '/' + wanted.replace('@', '-') + '.tgz');`);
-});
-afterEach(() => rmSync(clone, { recursive: true }));
-
-const install = ({
-  node = '20.20.2',
-  script = 'start',
-  args = script === 'start' ? ['--build-only'] : [],
-  nodeOfNpm = process.execPath,
-  ...system
-} = {}) =>
-  spawnSync(process.execPath, ['--require', './mocks.cjs', 'services/lab/install.cjs', ...args], {
-    cwd: clone,
-    encoding: 'utf8',
-    env: {
-      npm_execpath: join(clone, 'npm-cli.js'),
-      npm_node_execpath: nodeOfNpm,
-      npm_lifecycle_event: script,
-      TEMP: clone,
-      USERS_NODE: `v${node}`,
-      npm_config_allow_scripts: 'esbuild',
-      SYSTEM: JSON.stringify(system),
-    },
-  });
+beforeEach(createClone);
+afterEach(removeClone);
 
 it('does nothing if all is installed', () => expect(install()).toMatchObject({ status: 0, stdout: '', stderr: '' }));
 
@@ -142,8 +61,6 @@ it.each<[string, () => void]>([
   expect(readOwnNode()).toBe(pinned);
 });
 
-const didNothing = { status: 0, stderr: '' };
-
 it('installs the tools for npm test but not for npm start, and leaves the files of a running cluster in place', () => {
   remove('node_modules');
   install();
@@ -151,7 +68,8 @@ it('installs the tools for npm test but not for npm start, and leaves the files 
   write('node_modules/a/in-use', '');
   expect(install({ script: 'test' })).toMatchObject({ status: 0, stderr: expect.stringContaining('npm ci') });
   expect([install({ script: 'lint' }), install()]).toMatchObject([didNothing, didNothing]);
-  expect([has('a/in-use'), has('@tools/lint'), has('.staging-lockstep')]).toEqual([true, true, false]);
+  expect([has('a/in-use'), has('@tools/lint')]).toEqual([true, true]);
+  expect(readdirSync(join(clone, 'node_modules/.staging-lockstep'))).toEqual([]);
 });
 
 it('keeps the tools, but no old file, when npm start updates the packages', () => {
@@ -162,7 +80,7 @@ it('keeps the tools, but no old file, when npm start updates the packages', () =
 });
 
 it('names the package that was lost, not a tool that was never installed', () => {
-  remove('node_modules/a');
+  remove('node_modules/a/package.json');
   expect(install({ script: 'test' }).stderr).toContain('node_modules/a is missing');
   expect([has('a'), has('@tools/lint')]).toEqual([true, true]);
 });
@@ -176,7 +94,7 @@ const beforeMovingPackage = (code: string): void =>
   appendFileSync(
     join(clone, 'mocks.cjs'),
     `const { renameSync } = fs;
-    fs.renameSync = (from, to) => { if (from.includes('.staging')) { ${code} } renameSync(from, to); };`,
+    fs.renameSync = (from, to) => { if (/staging.*node_modules.(?!\\.package-lock)/.test(from)) { ${code} } renameSync(from, to); };`,
   );
 
 it('copies the packages if it cannot rename them', () => {
@@ -219,7 +137,7 @@ it.each([
 
 it('installs only Node for the script prepare, which runs before npm ci has finished', () => {
   remove('node_modules');
-  expect(install({ args: ['--node-only'] })).toMatchObject({
+  expect(install({ args: ['--prepare'] })).toMatchObject({
     status: 0,
     stdout: '',
     stderr: expect.stringMatching(/^.*EBADENGINE.*\n$/),
@@ -257,7 +175,7 @@ it.each([
 
 it.each(['24.16.0', '26.0.0'])('installs no Node for a user who has Node %s', (node) => {
   remove('node_modules');
-  expect(install({ node, args: ['--node-only'] })).toMatchObject({ status: 0, stderr: '' });
+  expect(install({ node, args: ['--prepare'] })).toMatchObject({ status: 0, stderr: '' });
   expect(readOwnNode()).toBe(false);
   expect(install({ node })).toMatchObject({ status: 0, stderr: expect.stringMatching(/^Installing.*\nnpm ci\n$/) });
   expect(readOwnNode()).toBe(false);
@@ -305,16 +223,19 @@ it.each([
   ['R&D (é)', 'test', 0, /npm ci/],
 ])('in the folder %s, npm %s exits with %i', (name, script, status, message) => {
   remove('node_modules');
-  renameSync(clone, `${clone}${name}`);
-  clone += name;
+  renameClone(name);
   expect(install({ script })).toMatchObject({ status, stderr: expect.stringMatching(message) });
 });
 
 it('accepts what npm has installed for this checkout', () => {
   for (const name of ['package.json', 'package-lock.json']) cpSync(name, join(clone, name));
   const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
-  for (const folder of Object.keys(packages).filter((each) => existsSync(`${each}/package.json`)))
-    write(`${folder}/package.json`, readFileSync(`${folder}/package.json`, 'utf8'));
+  for (const folder of Object.keys(packages).filter((each) => existsSync(`${each}/package.json`))) {
+    const text = readFileSync(`${folder}/package.json`, 'utf8');
+    write(`${folder}/package.json`, text);
+    const { main, cpu } = JSON.parse(text);
+    if (cpu && main && existsSync(`${folder}/${main}`)) write(`${folder}/${main}`, '');
+  }
   cpSync('node_modules/.package-lock.json', join(clone, 'node_modules/.package-lock.json'));
   expect([install(), install({ script: 'test' })]).toMatchObject([didNothing, didNothing]);
 });

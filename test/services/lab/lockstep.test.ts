@@ -47,7 +47,7 @@ function start(...on: Parameters<typeof commandOn>): { readonly status: number |
 
 it.each(['8.17.0', '20.20.2'])('on Node %s, says in one line how to get the newer Node if it is missing', (node) => {
   const { status, output } = start(node, 'commander/x');
-  expect([status, output.trim().split('\n')]).toEqual([78, [expect.stringContaining('run npm run prepare')]]);
+  expect([status, output.trim().split('\n')]).toEqual([78, [expect.stringContaining('run npm start')]]);
   expect(output).toContain(`Lockstep runs on Node 24 or newer, not on ${node}.`);
 });
 
@@ -65,7 +65,7 @@ it.runIf(hasSignals)('exits with code 130 if the Node in node_modules is interru
 it.each(['8.17.0', '24.16.0'])('reports missing packages on %s', (node) => {
   expect(start(node)).toEqual({
     status: 78,
-    output: expect.stringMatching(/^The dependencies .* are not installed: run npm ci in .*\n$/),
+    output: expect.stringMatching(/^The dependencies .* are not installed: run npm start once in .*\n$/),
   });
   expect(start(node).output).toContain('With Docker alone: docker compose run --rm lockstep help');
 });
@@ -109,7 +109,7 @@ it('hands over if Node cannot run TypeScript, which the packed package does not 
       encoding: 'utf8',
     });
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs" as string);');
-  expect(run()).toMatchObject({ status: 78, stderr: expect.stringMatching(/cannot run TypeScript.*npm run prepare/) });
+  expect(run()).toMatchObject({ status: 78, stderr: expect.stringMatching(/cannot run TypeScript.*npm start/) });
   installNode();
   expect(run()).toMatchObject({ status: 0, stdout: 'runs' });
   rmSync(join(checkout, 'services/lab/main.ts'));

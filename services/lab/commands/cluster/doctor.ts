@@ -6,6 +6,7 @@ import { findRuns } from '../../client/run-file.ts';
 import { check, type DoctorCheck } from '../../doctor/check.ts';
 import { checkDocker } from '../../doctor/docker.ts';
 import { exitCodes } from '../../failure.ts';
+import { findBuildToolProblem } from '../../install/inspect.cjs';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
 import { webBuildState } from '../../launcher/web-build.ts';
@@ -105,8 +106,12 @@ export function checkMemory(available: number): DoctorCheck {
 
 function checkWebUi(): DoctorCheck {
   const state = webBuildState();
-  if (state === 'current') return check('page', 'ok', 'built');
-  const problem = findFolderProblem(packageFolder, false);
+  const toolProblem = findBuildToolProblem(packageFolder);
+  if (state === 'current')
+    return toolProblem === undefined
+      ? check('page', 'ok', 'built')
+      : check('page', 'warning', `built, but ${toolProblem}`);
+  const problem = findFolderProblem(packageFolder, false) ?? toolProblem;
   return problem === undefined
     ? check('page', 'ok', `${state}: the web UI will be built at the next start`)
     : check('page', 'problem', problem);

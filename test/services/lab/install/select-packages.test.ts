@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { expect, it } from 'vitest';
-import { selectBuildPackages } from '../../../services/lab/select-packages.cjs';
-import { filesUnder, importsOf, load } from '../../helpers/architecture/sources.ts';
+import { selectBuildPackages } from '../../../../services/lab/install/select-packages.cjs';
+import { filesUnder, importsOf, load } from '../../../helpers/architecture/sources.ts';
 
 const [manifest, lockfile] = ['package.json', 'package-lock.json'].map((name) =>
   JSON.parse(readFileSync(name, 'utf8')),

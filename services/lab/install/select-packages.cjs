@@ -2,8 +2,6 @@
  * Selects the packages that build and run the cluster: the `dependencies` of package.json, and those `devDependencies`
  * that its list `buildDependencies` names. npm has no such group. As dependencies, they would be installed with the
  * packed package too, and a workspace needs a link, which some file systems cannot make.
- *
- * Like install.cjs, this file uses no package and no recent syntax.
  */
 'use strict';
 

@@ -1,0 +1,73 @@
+/** The file operations of the installer. On Windows, a running program or a virus scanner may hold any file. */
+'use strict';
+const fs = require('node:fs');
+const path = require('node:path');
+
+/** Returns an empty object if the file is missing or incomplete. */
+function readJson(...names) {
+  try {
+    return JSON.parse(fs.readFileSync(path.join(...names), 'utf8'));
+  } catch (_) {
+    return {};
+  }
+}
+
+const listFolder = (folder) => (fs.existsSync(folder) ? fs.readdirSync(folder) : []);
+
+/** The installer must also run on the versions of Node whose `rmSync` is broken (requirements.cjs). */
+function remove(file) {
+  try {
+    if (!fs.lstatSync(file).isDirectory()) return fs.unlinkSync(file);
+    for (const name of fs.readdirSync(file)) remove(path.join(file, name));
+    fs.rmdirSync(file);
+  } catch (error) {
+    if (error.code !== 'ENOENT') throw error;
+  }
+}
+
+function removeUnlessInUse(folder) {
+  try {
+    remove(folder);
+  } catch (_) {
+    // Windows cannot delete a file that is in use. A later run removes it.
+  }
+}
+
+function moveFile(from, to) {
+  try {
+    fs.renameSync(from, to);
+  } catch (error) {
+    // node_modules may be on another drive or volume.
+    if (error.code !== 'EXDEV') throw error;
+    fs.copyFileSync(from, to);
+    fs.unlinkSync(from);
+  }
+}
+
+function tryRename(from, to) {
+  try {
+    fs.renameSync(from, to);
+    return true;
+  } catch (_) {
+    return false;
+  }
+}
+
+/**
+ * Moves what `to` lacks. Windows cannot rename a folder while a virus scanner reads in it, but can copy its files.
+ * package.json comes last, so that an interrupted copy does not look like a package.
+ */
+function mergeFolder(from, to) {
+  fs.mkdirSync(to, { recursive: true });
+  const rank = (entry) => Number(entry.name === 'package.json');
+  for (const entry of fs.readdirSync(from, { withFileTypes: true }).sort((a, b) => rank(a) - rank(b))) {
+    const source = path.join(from, entry.name);
+    const target = path.join(to, entry.name);
+    const exists = fs.existsSync(target);
+    if (!exists && tryRename(source, target)) continue;
+    if (entry.isDirectory()) mergeFolder(source, target);
+    else if (!exists) fs.copyFileSync(source, target);
+  }
+}
+
+module.exports = { listFolder, mergeFolder, moveFile, readJson, remove, removeUnlessInUse };

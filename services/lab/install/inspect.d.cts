@@ -1,0 +1,1 @@
+export function findBuildToolProblem(root: string): string | undefined;

@@ -1,0 +1,120 @@
+/** Keeps another Node in node_modules/.bin for as long as the user's is not suitable. npm's scripts and npx find it there. */
+'use strict';
+const { spawnSync } = require('node:child_process');
+const fs = require('node:fs');
+const path = require('node:path');
+const { downloadNode, nodeVersion, programName } = require('../download-node.cjs');
+const { findNodeBug, findNodeProblem } = require('../requirements.cjs');
+const { moveFile, remove, removeUnlessInUse } = require('./files.cjs');
+
+const root = path.join(__dirname, '..', '..', '..');
+const modules = path.join(root, 'node_modules');
+const ownNode = path.join(modules, '.bin', programName);
+/** On Windows, npx and Git Bash look for a file without an extension. */
+const shellScript = path.join(modules, '.bin', 'node');
+const oldPrograms = path.join(root, 'dist', 'old-node');
+
+/** Earlier releases installed Node in node_modules/node, and links or scripts that start it in node_modules/.bin. */
+const earlierScripts = ['node.cmd', 'node.ps1'].map((name) => path.join(modules, '.bin', name));
+const earlierPrograms = ['node/bin', `node/node_modules/node-win-${process.arch}/bin`].map((folder) =>
+  path.join(modules, folder, 'node.exe'),
+);
+
+/** The version is empty if the program is missing or does not run. */
+function inspectNode(file) {
+  const { stdout } = spawnSync(file, ['-p', '[process.version, process.features.typescript, process.arch].join(" ")']);
+  const [version, typescript, cpu] = String(stdout || '')
+    .trim()
+    .slice(1)
+    .split(' ');
+  return {
+    file,
+    version,
+    cpu,
+    problem: findNodeProblem(version, typescript === 'false'),
+    bug: findNodeBug(version, process.platform),
+  };
+}
+
+/** The user's Node is the one that runs npm, unless node_modules/.bin was on the PATH, as it is inside an npm script. */
+function inspectUsersNode() {
+  const node = process.env.npm_node_execpath || process.execPath;
+  const isOwn =
+    [node, modules].every(fs.existsSync) && fs.realpathSync(node).startsWith(fs.realpathSync(modules) + path.sep);
+  return isOwn ? { problem: "Lockstep's own Node needs an update." } : inspectNode(node);
+}
+
+/** The version is empty for the link of an earlier release, which would not survive `npm ci`. */
+const inspectOwnNode = () =>
+  fs.existsSync(ownNode) && fs.lstatSync(ownNode).isFile() ? inspectNode(ownNode) : { version: '' };
+
+const isSuitable = ({ problem, bug }) => !problem && !bug;
+
+/**
+ * The installer may itself run on a Node in node_modules. Windows can delete neither a running program nor its folder,
+ * but it can move one.
+ */
+function moveAway(program) {
+  if (!fs.existsSync(program)) return;
+  fs.mkdirSync(oldPrograms, { recursive: true });
+  moveFile(program, path.join(fs.mkdtempSync(oldPrograms + path.sep), programName));
+}
+
+function removeEarlierNode() {
+  earlierScripts.forEach(remove);
+  earlierPrograms.forEach(moveAway);
+}
+
+function removeOwnNode() {
+  removeEarlierNode();
+  remove(shellScript);
+  moveAway(path.join(modules, '.bin', 'node.exe'));
+}
+
+/** Returns the Node that will run Lockstep. That may be a worse one than the download, if the download fails. */
+function installNode(usersNode) {
+  const { version, problem, bug } = usersNode;
+  try {
+    downloadNode(ownNode, problem || bug, removeOwnNode);
+  } catch (error) {
+    const old = inspectOwnNode();
+    if (old.version && !old.problem) {
+      console.error(`${error.message}\nLockstep keeps Node ${old.version}, which it installed earlier.`);
+      return old;
+    }
+    if (problem)
+      throw new Error(
+        `${error.message}\n${problem} Correct the error above, install Node from nodejs.org, or use Docker.`,
+      );
+    console.error(`${error.message}\nLockstep continues with your Node ${version}.`);
+    return usersNode;
+  }
+  if (process.platform === 'win32') fs.writeFileSync(shellScript, '#!/bin/sh\nexec "$0.exe" "$@"\n');
+  return { ...inspectOwnNode(), isNew: true };
+}
+
+/** Returns the Node that will run Lockstep, or `undefined` if `prepareNode` must first change something. */
+function findReadyNode() {
+  const usersNode = inspectUsersNode();
+  if (isSuitable(usersNode)) return [ownNode, shellScript].some(fs.existsSync) ? undefined : usersNode;
+  const own = inspectOwnNode();
+  return own.version === nodeVersion ? own : undefined;
+}
+
+/** Installs, updates or removes Lockstep's own Node, and returns the Node that will run Lockstep. */
+function prepareNode() {
+  const ready = findReadyNode();
+  if (ready !== undefined) return ready;
+  const usersNode = inspectUsersNode();
+  if (!isSuitable(usersNode)) return installNode(usersNode);
+  // A Node that an earlier start installed would hide the user's.
+  removeOwnNode();
+  return usersNode;
+}
+
+const removeOldPrograms = () => removeUnlessInUse(oldPrograms);
+
+/** The files that stay when the packages are replaced. */
+const listOwnFiles = ({ file }) => (file === ownNode ? [ownNode, shellScript] : []);
+
+module.exports = { findReadyNode, listOwnFiles, prepareNode, removeEarlierNode, removeOldPrograms };

@@ -1,0 +1,82 @@
+/**
+ * Lets npm install into a staging folder, and moves the result into node_modules. npm can get a shorter lockfile there.
+ * It also leaves the installed packages alone: a running cluster needs them, and so does the next start if the download fails.
+ *
+ * `target` has the clone's folder `root`, the folder `staging`, the `node` that will use the packages, and its `system`.
+ */
+'use strict';
+const fs = require('node:fs');
+const path = require('node:path');
+const { runNpm } = require('../download-node.cjs');
+const { listFolder, mergeFolder, moveFile, remove } = require('./files.cjs');
+const { findProblem, record } = require('./inspect.cjs');
+const { nameOf, selectNativePackage, withoutOtherSystems } = require('./native-packages.cjs');
+const { listOwnFiles, removeEarlierNode } = require('./own-node.cjs');
+
+/** The user's settings choose the registry and the proxy. These options override the settings that would change the result. */
+const listFixedOptions = (system) => [
+  ...['--include=dev', '--include=optional', '--include=peer'],
+  ...['--install-strategy=hoisted', '--engine-strict=false', '--no-audit', '--no-fund'],
+  ...Object.entries(system).map(([name, value]) => `--${name}=${value}`),
+];
+
+/** npm would wait for 70 s before it gives up, and a cluster can start without the package. */
+const quickRetries = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=2000'];
+
+/** Returns whether npm reports success. */
+function stage({ manifest, lockfile }, { root, staging, node, system }, options = []) {
+  remove(staging);
+  fs.mkdirSync(staging);
+  fs.writeFileSync(path.join(staging, 'package.json'), JSON.stringify(manifest));
+  fs.writeFileSync(path.join(staging, 'package-lock.json'), JSON.stringify(withoutOtherSystems(lockfile, system)));
+  if (fs.existsSync(path.join(root, '.npmrc')))
+    fs.copyFileSync(path.join(root, '.npmrc'), path.join(staging, '.npmrc'));
+  // Standard output belongs to the command that follows, which may print JSON.
+  const settings = { cwd: staging, stdio: ['ignore', 2, 2] };
+  return runNpm(['ci', ...listFixedOptions(system), ...options], settings, node.file).status === 0;
+}
+
+/** Empties the folder, except for these paths and the folders that lead to them. */
+function removeAllBut(folder, kept) {
+  for (const file of listFolder(folder).map((name) => path.join(folder, name))) {
+    if (kept.includes(file)) continue;
+    if (kept.some((other) => other.startsWith(file + path.sep))) removeAllBut(file, kept);
+    else remove(file);
+  }
+}
+
+/** With `isAddition`, the installed packages stay in place. `claims` is the folder in node_modules that contains `staging`. */
+function installPackages({ project, reason, isAddition }, target, claims) {
+  const { root, staging, node, system } = target;
+  console.error(`Installing the packages that Lockstep needs, because ${reason}. This can take a few minutes.`);
+  if (!stage(project, target))
+    throw new Error(
+      "The installation failed. npm's message above gives the cause. If a download broke, type the same command again; see also docs/troubleshooting.md.",
+    );
+  const problem = findProblem(staging, project.lockfile, system);
+  if (problem !== undefined)
+    throw new Error(
+      `The installation failed. npm reported no error, but its packages cannot be used, because ${problem}. If this happens again, check your settings with npm config list.`,
+    );
+  const newRecord = path.join(staging, 'record.json');
+  moveFile(path.join(staging, record), newRecord);
+  remove(path.join(root, record));
+  const modules = path.join(root, 'node_modules');
+  if (!isAddition) {
+    removeEarlierNode();
+    removeAllBut(modules, [claims, ...listOwnFiles(node)]);
+  }
+  mergeFolder(path.join(staging, 'node_modules'), modules);
+  fs.copyFileSync(newRecord, path.join(root, record));
+}
+
+/** Changes nothing if npm fails, which prints the cause. */
+function addNativePackage(lockfile, folder, target) {
+  console.error(`Installing ${nameOf(folder)}, because it is missing.`);
+  const staged = path.join(target.staging, folder);
+  if (!stage(selectNativePackage(lockfile, folder), target, quickRetries) || !fs.existsSync(staged)) return;
+  remove(path.join(target.root, folder));
+  mergeFolder(staged, path.join(target.root, folder));
+}
+
+module.exports = { addNativePackage, installPackages };
