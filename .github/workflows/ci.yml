@@ -34,8 +34,9 @@ jobs:
         include:
           - {os: windows-2025, node: 24}
           # On an older Node, Lockstep installs its own, which is a different package for each system.
+          # On 22.11, npm would also leave out the native packages of the build tools.
           - {os: windows-2025, node: 20}
-          - {os: macos-26, node: 20}
+          - {os: macos-26, node: '22.11'}
           - {os: macos-15-intel, node: 20}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
@@ -53,6 +54,16 @@ jobs:
       - name: Solve the assignment
         run: cp test/programs/should-pass/bully_wikipedia.py bully/bully.py
       - run: npx --no lockstep check bully python3 bully/bully.py
+      # This clone has only the packages of a first start. The cluster ends with the job.
+      - name: npm start serves the web UI
+        shell: bash
+        run: |
+          git clone --quiet . "$RUNNER_TEMP/first-start"
+          cd "$RUNNER_TEMP/first-start"
+          npm start >start.log 2>&1 </dev/null &
+          trap 'cat start.log' EXIT
+          curl --silent --fail --retry 120 --retry-delay 5 --retry-all-errors --output page.html http://127.0.0.1:8080/
+          grep '<script type="module"' page.html
   grafana:
     runs-on: ubuntu-24.04
     timeout-minutes: 25

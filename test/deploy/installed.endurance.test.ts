@@ -6,7 +6,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { basename, delimiter, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -14,25 +14,18 @@ import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { nodePackage, pins } from '../../services/lab/download-node.cjs';
 import { openPage, startChromium } from '../helpers/browser/chromium.ts';
 import { doLabSheet } from '../helpers/browser/exercises.ts';
+import { shell, shellWith } from '../helpers/endurance/users-shell.ts';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = mkdtempSync(join(tmpdir(), 'lockstep-installed-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
-
-/**
- * The environment of a user's shell: without what vitest and `npm run` add, such as the tools of the checkout on the
- * PATH.
- */
-const isAdded = /^(?:NODE_OPTIONS|NODE_ENV|MODE|VITEST.*|INIT_CWD|npm_(?!config_(?:registry|cafile)$).*)$/;
-const shell = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isAdded.test(name)));
-const folders = (shell.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
 
 /** This Node may lie among the tools of the checkout, so the tests get a copy in a folder of its own. */
 const ownNode = join(scratch, 'own-node');
 cpSync(process.execPath, join(ownNode, basename(process.execPath)));
 
 function shellIn(cwd, tools = [ownNode], variables = {}) {
-  const env = { ...shell, ...variables, PATH: [...tools, ...folders].join(delimiter) };
+  const env = shellWith(tools, variables);
   return (program, ...args) => promisify(execFile)(program, args, { cwd, env, maxBuffer: 32 << 20 });
 }
 

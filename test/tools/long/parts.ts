@@ -26,6 +26,7 @@ const matrix = 'test/deploy/matrix.long.e2e.test.ts';
 const histories = 'test/compatibility/released-histories.endurance.test.ts';
 const programs = 'test/compatibility/released-programs.endurance.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
+const firstStart = 'test/deploy/first-start.endurance.test.ts';
 const start = 'test/deploy/start.long.e2e.test.ts';
 const upgrade = 'test/compatibility/upgrade.long.e2e.test.ts';
 
@@ -144,7 +145,10 @@ export const parts: readonly Part[] = [
     load: 'waits',
     needs: ['git-history', 'chrony'],
     commands: [
-      ['test:endurance', ...testsIn('endurance', [histories, programs, installed, ...assignments, ...simulations])],
+      [
+        'test:endurance',
+        ...testsIn('endurance', [histories, programs, installed, firstStart, ...assignments, ...simulations]),
+      ],
     ],
   },
   {
@@ -170,6 +174,14 @@ export const parts: readonly Part[] = [
     load: 'alone',
     needs: ['git-history'],
     commands: [['test:package']],
+  },
+  {
+    name: 'first-start',
+    description:
+      'npm start and docker compose up in a clone, on old and new versions of Node, and with broken downloads',
+    load: 'alone',
+    needs: ['git-history', 'micromamba'],
+    commands: [['test:endurance', firstStart]],
   },
   {
     name: 'windows',
