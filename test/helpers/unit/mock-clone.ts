@@ -24,7 +24,7 @@ export function write(path: string, content: string | object): void {
 }
 export const remove = (path: string): void => rmSync(join(clone, path), { recursive: true });
 
-export const needed = { 'node_modules/a': { version: '1.0.0' } };
+const needed = { 'node_modules/a': { version: '1.0.0' } };
 const tools = { 'node_modules/@tools/lint': { version: '1.0.0' } };
 const manifest = { devDependencies: { a: '1.0.0', '@tools/lint': '1.0.0' }, buildDependencies: ['a'] };
 export const has = (path: string): boolean => existsSync(join(clone, 'node_modules', path));
