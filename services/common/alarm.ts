@@ -28,6 +28,10 @@ export class Alarms {
     return (this.#queue.next ?? Number.POSITIVE_INFINITY) <= trueNow();
   }
 
+  get isStopped(): boolean {
+    return this.#stopped;
+  }
+
   at(due: TrueTime, run: () => void): void {
     this.#queue.at(due, run);
     if (!this.#isFiring && due < this.#armedFor) this.#arm();

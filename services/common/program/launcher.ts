@@ -49,6 +49,10 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     resourceLimits: { maxYoungGenerationSizeMb: 2 },
   });
   thread.unref();
+  let threadError: Error | undefined;
+  thread.on('error', (error: Error) => {
+    threadError = error;
+  });
   const send = (request: Request): void => port.postMessage(request);
   let lastId = 0;
   let isClosed = false;
@@ -73,6 +77,8 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     return {
       ask(line, timeoutMs) {
         if (isClosed) throw new ProgramError('the program has been ended');
+        if (threadError !== undefined)
+          throw new Error(`the thread that runs the programs has failed: ${threadError.message}`);
         send({ type: 'ask', id, line });
         let outcome = receive(timeoutMs);
         if (outcome === undefined) send({ type: 'time-out', id, timeoutMs });
@@ -93,6 +99,7 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
   function close(): void {
     if (isClosed) return;
     isClosed = true;
+    if (threadError !== undefined) return;
     send({ type: 'close' });
     // The reply to a cancelled `ask` may arrive before the reply to `close`.
     while (typeof receive(threadTimeoutMs, () => false) === 'object');

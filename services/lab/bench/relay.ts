@@ -40,7 +40,11 @@ export const createPreciseDelay =
       return;
     }
     const due = later(trueNow(), sampleDelay(delay, random));
-    const wait = (): void => void (trueNow() >= due ? action() : setImmediate(wait));
+    const wait = (): void => {
+      if (alarms.isStopped) return;
+      if (trueNow() >= due) action();
+      else setImmediate(wait);
+    };
     alarms.at(later(due, minus(0 as Duration, wakeEarlyBy)) as TrueTime, wait);
   };
 

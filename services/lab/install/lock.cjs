@@ -22,7 +22,9 @@ const heartbeatOf = (claim) => path.join(claim, 'heartbeat.json');
 function startHeartbeat(claim) {
   const code = `const { workerData } = require('node:worker_threads');
     setInterval(() => require('node:fs').writeFile(workerData, JSON.stringify({ at: Date.now() }), () => {}), ${heartbeatMs});`;
-  new Worker(code, { eval: true, execArgv: [], workerData: heartbeatOf(claim) }).unref();
+  const worker = new Worker(code, { eval: true, execArgv: [], workerData: heartbeatOf(claim) });
+  worker.on('error', (error) => console.error(`Other commands could not see this installation: ${error.message}`));
+  worker.unref();
 }
 
 function isOtherProcess(pid) {

@@ -33,10 +33,13 @@ export async function proxyTo(port: number, { path = '', keepsPath = false, host
       response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers);
       upstreamResponse.pipe(response);
     });
+    outgoing.on('error', () => response.destroy());
     incoming.pipe(outgoing);
   });
   server.on('upgrade', (incoming, socket) => {
     const outgoing = request(forwardedOptions(incoming)).end();
+    outgoing.on('error', () => socket.destroy());
+    socket.on('error', () => outgoing.destroy());
     outgoing.on('upgrade', (upstreamResponse, upstream) => {
       const headers = Object.entries(upstreamResponse.headers).map(([name, value]) => `${name}: ${value}\r\n`);
       socket.write(`HTTP/1.1 101 Switching Protocols\r\n${headers.join('')}\r\n`);

@@ -181,3 +181,16 @@ test('the shim of a version manager is replaced by its interpreter', () => {
     shell: false,
   });
 });
+
+test('reports an error of its thread to the caller, and does not end the process', async () => {
+  const threads = [];
+  const collect = (thread) => threads.push(thread);
+  process.on('worker', collect);
+  const failing = createProgramLauncher(script);
+  await new Promise(setImmediate);
+  process.off('worker', collect);
+  threads.at(-1).emit('error', new Error('out of memory'));
+  await threads.at(-1).terminate();
+  expect(() => failing.launch().ask('answer', patienceMs)).toThrow('has failed: out of memory');
+  failing.close();
+});

@@ -80,6 +80,8 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (data.is === 'shown') return advanceStandby();
   const { run } = data;
   currentRun = run;
+  // The experiment may be invalid, so no standby run may start before this run is over.
+  isIdle = false;
   experiment = data.is === 'run' ? data.experiment : undefined;
   const before = experiment && cache.find(experiment);
   if (before !== undefined) return sendCachedRun(data, before);
@@ -170,7 +172,6 @@ function sendCachedRun(
     answers,
   });
   standby = undefined;
-  isIdle = false;
   const { uptoUs } = source;
   afterDrawn(run, () => {
     send({ is: 'frames', run, uptoUs, frames: frames.slice(first), answers });
@@ -202,7 +203,6 @@ function createCluster(experiment: Experiment): RunSource | InvalidExperiment {
 
 function computeSlice(run: number, runSource: RunSource, before: readonly ServerFrame[], untilUs: number): void {
   if (run !== currentRun) return;
-  isIdle = false;
   const frames = [...before];
   const endMs = performance.now() + sliceMs;
   // End the slice as soon as the first frames that the web UI waits for are ready.
