@@ -315,9 +315,7 @@ export const frozenClockLesson: Lesson = {
     },
     {
       preview: ({ lowest }) => `The clock of ${lowest.name} runs again. This takes several rounds.`,
-      commands: ({ lowest: { name } }) => [
-        { verb: 'thaw', args: [name], summary: `The raw clock of ${name} runs again` },
-      ],
+      commands: ({ lowest: { name } }) => [{ verb: 'thaw', args: [name], summary: `The clock of ${name} runs again` }],
       stepCount: 1,
       explain(context) {
         const { lowest } = context;

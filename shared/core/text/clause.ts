@@ -12,7 +12,13 @@ interface Amount {
   readonly decimals?: number | undefined;
 }
 
-export type Part = string | Amount | { readonly node: string } | { readonly message: string };
+/** The name of a message. With `released`, it is any name that the released text has in other words. */
+interface Name {
+  readonly message: string;
+  readonly released?: string;
+}
+
+export type Part = string | Amount | { readonly node: string } | Name;
 export type Text = string | Clause;
 
 const noTexts: readonly string[] = [];
@@ -46,17 +52,21 @@ export class Clause {
 
   /** The released text. */
   toString(): string {
-    return write(this.parts, formatAmount);
+    return write(this.parts, formatAmount, ({ message, released = message }) => released);
   }
 
   /** The text for people. If rounding would make different amounts look equal, none is rounded. */
-  describe(nameMessage?: (kind: string) => string): string {
+  describe(nameMessage: (kind: string) => string = (kind) => kind): string {
     const { parts } = this;
     const amounts = parts.filter(isAmount);
     const looksLike = (a: Amount, b: Amount): boolean =>
       Math.abs(a.us - b.us) >= 1 && describeAmount(a, false) === describeAmount(b, false);
     const isExact = amounts.some((a) => amounts.some((b) => looksLike(a, b)));
-    return write(parts, (one) => describeAmount(one, isExact), nameMessage);
+    return write(
+      parts,
+      (one) => describeAmount(one, isExact),
+      ({ message }) => nameMessage(message),
+    );
   }
 }
 
@@ -69,6 +79,8 @@ export const joinClauses = (texts: readonly Text[], separator: string): Clause =
 
 export const nodeName = (node: string): Clause => new Clause([{ node }]);
 export const messageName = (message: string): Clause => new Clause([{ message }]);
+/** A student knows only one clock of a node. */
+export const rawClock = new Clause([{ message: 'clock', released: 'raw clock' }]);
 export const amount = (us: number, as?: Amount['as'], decimals?: number): Clause => new Clause([{ us, as, decimals }]);
 
 export const nodesOf = (parts: readonly Part[]): readonly string[] => [
@@ -77,9 +89,9 @@ export const nodesOf = (parts: readonly Part[]): readonly string[] => [
 export const amountsOf = (parts: readonly Part[]): readonly number[] => parts.filter(isAmount).map(({ us }) => us);
 const isAmount = (part: Part): part is Amount => typeof part !== 'string' && 'us' in part;
 
-function write(parts: readonly Part[], format: (one: Amount) => string, nameMessage = (kind: string) => kind): string {
+function write(parts: readonly Part[], format: (one: Amount) => string, formatName: (one: Name) => string): string {
   const writePart = (part: Exclude<Part, string>): string =>
-    'us' in part ? format(part) : 'node' in part ? part.node : nameMessage(part.message);
+    'us' in part ? format(part) : 'node' in part ? part.node : formatName(part);
   return parts.map((part) => (typeof part === 'string' ? part : writePart(part))).join('');
 }
 

@@ -65,9 +65,9 @@ function explainObstacle(obstacle: Obstacle): Clause {
   const node = nodeName(obstacle.node);
   switch (obstacle.reason) {
     case 'refuses':
-      return clause`${node} is ${distanceOf(obstacle)}, and refuses to move so far`;
+      return clause`${node} is ${distanceOf(obstacle)}, and refuses to move that far`;
     case 'refused':
-      return clause`${node}${obstacle.isLeader ? ', the leader,' : ''} is ${distanceOf(obstacle)}, which refuses to follow it so far`;
+      return clause`${node}${obstacle.isLeader ? ', the leader,' : ''} is ${distanceOf(obstacle)}, which refuses to follow it that far`;
     case 'far':
       return clause`${node} is ${distanceOf(obstacle)}`;
     case 'frozen':

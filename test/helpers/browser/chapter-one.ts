@@ -13,7 +13,8 @@ const countInvariants = (page: Page) =>
     const sumOf = (selector: string) => textsOf(selector).reduce((sum, text) => sum + Number(/\d+/.exec(text)), 0);
     return {
       all: sumOf('#verdicts-title'),
-      stated: sumOf('.invariants > summary, [aria-label="Expected, and over"] > details > summary .when'),
+      stated:
+        sumOf('.invariants > summary') + textsOf('[aria-label="Violated after these faults"] summary code').length,
       listed: new Set(textsOf('summary code')).size,
     };
   });
@@ -75,7 +76,10 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   await expect
     .poll(() => countInvariants(page))
     .toSatisfy(({ all, stated, listed }) => all === stated && all === listed);
-  const over = await page.getByRole('region', { name: 'Expected, and over' }).locator('code').allTextContents();
+  const over = await page
+    .getByRole('region', { name: 'Violated after these faults' })
+    .locator('code')
+    .allTextContents();
   expect(over).toEqual(expect.arrayContaining(['election.one-leader', 'mutex.exclusion']));
   expect(await page.locator('.verdicts-view').textContent()).not.toContain('never violated');
   await photograph('undone');

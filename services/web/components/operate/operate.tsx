@@ -38,6 +38,7 @@ import { LinksDialog } from './links.tsx';
 import { NemesisDialog } from './nemesis.tsx';
 import { NoticeLog } from './notices.tsx';
 import { PartitionDialog } from './partition.tsx';
+import { findShownRepair } from './shown-repair.ts';
 import './operate.css';
 
 export function Operate() {
@@ -58,6 +59,8 @@ export function Operate() {
   if (operatorCapabilities.value === null) return null;
   const node = store.selected.value ?? '';
   const dialog = openDialog.value;
+  // The Clocks view has this button in its picture.
+  const repair = view.value === 'clocks' ? undefined : findShownRepair();
   return (
     <>
       {isOperating.value && view.value !== 'home' && (
@@ -97,6 +100,7 @@ export function Operate() {
             <NoticeLog />
           </Menu>
           <NodeCommands node={node} openClockDialog={() => (openDialog.value = { kind: 'clock' })} />
+          {repair && <SendButton commands={[repair.command]}>{repair.label}</SendButton>}
           <ActiveFaultList />
         </section>
       )}

@@ -46,7 +46,7 @@ function Offsets({ reference, rows, mean, scales, minRangeUs = 0 }: OffsetPictur
       <p class="track">{mean && <strong style={labelAt(mean.us)}>{mean.text}</strong>}</p>
       {rows.map(({ label, hue, us, text, toUs, boundUs, isLeftOut }) => (
         <div key={label} class={`row hue-${hue}`}>
-          <strong>{label}</strong>
+          <strong data-node={label}>{label}</strong>
           <p class="track">
             {boundUs !== undefined && <i class="band" style={between(us - boundUs, us + boundUs)} />}
             <i class="zero" style={at(0)} />

@@ -21,6 +21,8 @@ export interface OperatorCommand {
    */
   readonly guarded?: 'always' | 'leader';
   readonly undo?: UndoAction | undefined;
+  /** Is sent when this command has been executed. */
+  readonly next?: OperatorCommand | undefined;
 }
 
 /** The command that undoes another command, and the label of its button. */
@@ -109,14 +111,14 @@ export const stepCommand = (node: string, ms: number, state?: StateView): Operat
   verb: 'step',
   args: [node, `${ms}ms`],
   summary: [
-    `The raw clock of ${node} jumped by ${ms < 0 ? '-' : ''}${describeDuration(1_000 * ms, 1)}`,
+    `The clock of ${node} jumped by ${ms < 0 ? '-' : ''}${describeDuration(1_000 * ms, 1)}`,
     state && describeRepair(state, node, 1_000 * ms),
   ]
     .filter(Boolean)
     .join('. '),
   undo: {
     label: 'Undo',
-    command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The raw clock of ${node} jumped back` },
+    command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The clock of ${node} jumped back` },
   },
 });
 
@@ -129,7 +131,7 @@ export const scrambleCommand: OperatorCommand = {
 export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCommand => ({
   verb: 'drift',
   args: [name, `${ppm}ppm`],
-  summary: `The raw clock of ${name} now drifts by ${ppm} ppm`,
+  summary: `The clock of ${name} now drifts by ${ppm} ppm`,
   undo:
     clock.driftPpm === null
       ? undefined
@@ -143,11 +145,23 @@ export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCo
         },
 });
 
+export const thawCommand = (node: string): OperatorCommand => ({
+  verb: 'thaw',
+  args: [node],
+  summary: `The clock of ${node} runs again`,
+});
+
+export const steadyCommand = (node: string): OperatorCommand => ({
+  verb: 'steady',
+  args: [node],
+  summary: `The clock of ${node} runs steadily again`,
+});
+
 export const freezeCommand = (node: string): OperatorCommand => ({
   verb: 'freeze',
   args: [node],
-  summary: `The raw clock of ${node} is frozen`,
-  undo: { label: 'Unfreeze', command: { verb: 'thaw', args: [node], summary: `The raw clock of ${node} runs again` } },
+  summary: `The clock of ${node} is frozen`,
+  undo: { label: 'Thaw', command: thawCommand(node) },
 });
 
 /** `choice` maps each setting to its new value, such as `{ election: 'ring', mutex: 'off' }`. */

@@ -50,7 +50,7 @@ export function requestCommand(command: OperatorCommand, { reportsSuccess = true
 
 /** Returns whether the command was executed. If not, a notice gives the reason. */
 export async function sendCommand(command: OperatorCommand, { reportsSuccess = true } = {}): Promise<boolean> {
-  const { verb, args, summary, guarded, undo } = command;
+  const { verb, args, summary, guarded, undo, next } = command;
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const response = post({ id: newId(), verb, args, ...when });
@@ -66,6 +66,7 @@ export async function sendCommand(command: OperatorCommand, { reportsSuccess = t
     label: 'Undo',
     command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' },
   };
+  if (ok && next !== undefined) return sendCommand(next, { reportsSuccess });
   if (ok && reportsSuccess) showNotice({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
   return ok;
 }

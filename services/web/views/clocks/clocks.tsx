@@ -1,5 +1,6 @@
 /** The Clocks view: the clocks' errors over time, beside a round or an exchange with its arithmetic. */
 import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
@@ -31,7 +32,17 @@ function problemOf(state: StateView): string | undefined {
     : `${length} leaders each correct their own followers, so the groups can drift apart`;
 }
 
+/** A click on a clock's name in either picture selects its node. The keyboard has the table of the details for that. */
+function selectClickedClock({ target }: MouseEvent): void {
+  const name = (target as Element).closest('[data-node]')?.getAttribute('data-node');
+  if (name) store.chosen.value = name;
+}
+
 export function Clocks() {
+  useEffect(() => {
+    addEventListener('click', selectClickedClock);
+    return () => removeEventListener('click', selectClickedClock);
+  }, []);
   const state = store.shown.value;
   if (state === undefined) return null;
   const details = (

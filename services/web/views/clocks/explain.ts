@@ -5,6 +5,7 @@ import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { ConsoleEventOf, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
 import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { markAt, type OffsetRow, type OffsetScale, type Picture } from '../../lessons/pictures.ts';
 import { averageNameOf, formatterFor } from '../../text/arithmetic.ts';
@@ -34,6 +35,11 @@ const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ 
 
 const leftOutKey = 'An outlier or a newly started clock can be left out.';
 const signKey = 'A clock that is ahead has a positive offset.';
+const frozenKey = 'The offset of a frozen clock counts its earlier adjustments as done.';
+
+const isFrozen = ({ clock }: Clock): boolean => clock.driftPpm === frozenPpm;
+const listMembers = (names: readonly string[]): string =>
+  names.length > 3 ? `${names.length} members` : formatAll(names);
 
 function explainRound(
   correction: Extract<Correction, { kind: 'round' }>,
@@ -70,8 +76,7 @@ function explainRound(
   const exception =
     voteUs !== 0
       ? `${leader.name} counted the group’s time, ${signed(voteUs)}, in place of its own 0.`
-      : unread.length > 0 &&
-        `No reading of ${unread.length > 3 ? `${unread.length} members` : formatAll(unread.map(({ name }) => name))}.`;
+      : unread.length > 0 && `No reading of ${listMembers(unread.map(({ name }) => name))}.`;
   const scaleOf = (origin: string, leaderUs: number): OffsetScale => ({
     label: `from ${origin}`,
     atZero: signed(leaderUs),
@@ -82,12 +87,16 @@ function explainRound(
   const goal = isOwn
     ? `${refusing.length > 0 ? `the time of ${leader.name}` : 'its own time'}`
     : `the ${rule} of ${sources}`;
+  const frozen = read.filter(({ clock }) => isFrozen(clock)).map(({ clock }) => clock.name);
+  const describeOutcome = (): string => {
+    if (refusing.length > 0) return `${listMembers(refusing)} refused to move to ${goal}`;
+    if (frozen.length > 0) return `${listMembers(frozen)} cannot move to ${goal}`;
+    return `${leader.name} adjusted ${moved} to ${goal}`;
+  };
+  const remark = exception || (frozen.length > 0 && frozenKey) || (agreeing < read.length ? leftOutKey : signKey);
   return {
     subject: `Round ${event.round}`,
-    outcome:
-      refusing.length === 0
-        ? `${leader.name} adjusted ${moved} to ${goal}`
-        : `${refusing.length > 3 ? `${refusing.length} members` : formatAll(refusing)} refused to move to ${goal}`,
+    outcome: describeOutcome(),
     picture: {
       kind: 'offsets',
       reference: `the clock of ${leader.name}`,
@@ -99,7 +108,7 @@ function explainRound(
           : [scaleOf(leader.name, 0), scaleOf('true time', round(leaderErrorUs))],
       rows: read.map(({ clock, us, isLeftOut }) => ({
         ...rowOf(clock, us, `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : ''}`),
-        ...(!refuses(clock) && { toUs: averageUs }),
+        ...(!refuses(clock) && !isFrozen(clock) && { toUs: averageUs }),
       })),
     },
     working: [
@@ -109,7 +118,7 @@ function explainRound(
           `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}${refuses(clock) ? ', refused' : ''}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. ${exception || (agreeing < read.length ? leftOutKey : signKey)}`,
+    key: `Adjustment = ${rule} − offset. ${remark}`,
   };
 }
 

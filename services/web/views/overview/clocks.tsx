@@ -7,6 +7,7 @@ import { type ChangeView, type ConvergenceView, isScramble } from '../../../../s
 import { judgeClocks, maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement, outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
+import { findShownRepair } from '../../components/operate/shown-repair.ts';
 import { niceStep } from '../../components/spacetime/scale.ts';
 import { type Size, useSize } from '../../components/widgets/use-size.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';
@@ -55,6 +56,7 @@ export function ClockPicture({ hasStatusBar = false }: { readonly hasStatusBar?:
   const agreement = judgeClocks(state ?? { leader: null, setup: null, nodes: [] });
   const isScrambled = isScramble(convergence) && (agreement.kind === 'apart' || agreement.kind === 'converging');
   const obstacle = agreement.kind === 'stuck' && !hasStatusBar && `${outlookOf(agreement)?.describe()}.`;
+  const repair = findShownRepair();
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
     : describeAlgorithm(state?.setup?.clock, convergence, atUs);
@@ -64,16 +66,20 @@ export function ClockPicture({ hasStatusBar = false }: { readonly hasStatusBar?:
       title={describeAgreement(agreement, formatTimeSpan)}
       sentence={obstacle || (convergence && curves && describePast(convergence, curves, atUs))}
       button={
-        <CommandButton
-          commands={state?.leader && !isScrambled ? [scrambleCommand] : []}
-          whyOff={
-            isScrambled
-              ? 'Wait until the clocks agree again.'
-              : 'There is no leader to bring the clocks together again.'
-          }
-        >
-          Scramble the clocks
-        </CommandButton>
+        repair ? (
+          <CommandButton commands={[repair.command]}>{repair.label}</CommandButton>
+        ) : (
+          <CommandButton
+            commands={state?.leader && !isScrambled ? [scrambleCommand] : []}
+            whyOff={
+              isScrambled
+                ? 'Wait until the clocks agree again.'
+                : 'There is no leader to bring the clocks together again.'
+            }
+          >
+            Scramble the clocks
+          </CommandButton>
+        )
       }
     >
       <div class="drawing" ref={box}>
@@ -274,9 +280,9 @@ function Chart({
         </text>
       )}
       {gap !== undefined && <path class="gap" d={`M${xOf(gap.position)} 18V${bottom + 4}`} />}
-      {labelled.map(({ id, hue, role, label, firstUs, firstPosition }, i) => (
+      {labelled.map(({ id, name, hue, role, label, firstUs, firstPosition }, i) => (
         <g key={id} class={`name of-${role} hue-${hue}`}>
-          <text x={left - 14} y={(labelYs[i] ?? 0) + 4}>
+          <text x={left - 14} y={(labelYs[i] ?? 0) + 4} data-node={name}>
             {label}
           </text>
           <path d={`M${left - 11} ${labelYs[i]}L${left} ${yOf(firstUs)}H${xOf(firstPosition)}`} />

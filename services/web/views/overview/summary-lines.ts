@@ -4,6 +4,7 @@ import { type Problem, problemsOf, type Severity, worstOf } from '../../../../sh
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { type ClusterClocks, judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { findOverlap, holdersOf } from '../../data/analysis/conditions.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';
 
@@ -25,21 +26,27 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
 }
 
 /** The result of the last check, and any earlier violation that no fault explains. It is also the title of the Verdicts view. */
-export function verdictLineOf({ verdicts, checkDelayUs }: Pick<StateView, 'verdicts' | 'checkDelayUs'>): SummaryLine {
+export function verdictLineOf(
+  state: Pick<StateView, 'verdicts' | 'checkDelayUs'> & Partial<ClusterClocks>,
+): SummaryLine {
+  const { verdicts, checkDelayUs, nodes = [], leader = null, setup = null } = state;
   if (verdicts.length === 0) return { text: 'No invariant has been checked yet.', tone: 'plain' };
   const problems = problemsOf(verdicts);
   const having = (time: Problem['when']): readonly Problem[] => problems.filter(({ when }) => when === time);
   const [now, earlier, undecided] = [having('now'), having('earlier'), having('undecided')];
   const hold = checkDelayUs > 0 ? `held ${describeDuration(checkDelayUs)} ago` : 'hold';
   const past = earlier.filter(({ verdict, severity }) => verdict === earlier[0]?.verdict && severity !== 'good');
+  // The invariant that the clocks meet allows several rounds, but an obstacle is known at once.
+  const areClocksStuck = judgeClocks({ nodes, leader, setup }).kind === 'stuck';
+  const allHold = areClocksStuck ? 'The clocks need a repair.' : `All ${verdicts.length} invariants ${hold}.`;
   const present =
     now.length > 0
       ? describeOngoing(now, { checkDelayUs })
       : undecided.length > 0
         ? `${undecided.length} of ${verdicts.length} invariants cannot be decided, and the rest ${hold}.`
-        : `All ${verdicts.length} invariants ${hold}.`;
+        : allHold;
   return {
     text: past.length === 0 ? present : `${present} ${describePast(past)}.`,
-    tone: worstOf(problems.map(({ severity }) => severity)),
+    tone: worstOf([areClocksStuck ? 'warn' : 'good', ...problems.map(({ severity }) => severity)]),
   };
 }

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../shared/checkers/standing.ts';
 import type { Evidence, Judgement, Verdict } from '../../../../shared/checkers/verdict.ts';
-import { assumptions } from '../../../../shared/core/assumptions.ts';
+import { type Assumption, assumptions } from '../../../../shared/core/assumptions.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
@@ -107,6 +107,14 @@ export function Cause({ verdict, cause, isPast }: Judgement & { readonly isPast?
   );
 }
 
+/** The released statements say "raw clock", which only the reference explains. */
+const assumptionTexts: Readonly<Record<Assumption, string>> = {
+  ...assumptions,
+  'bounded-drift': 'no clock drifts faster than a known limit',
+  'steady-rates': 'the drift of a clock changes only gradually',
+  'continuous-clocks': 'no fault makes a clock jump',
+};
+
 interface ItemProps {
   readonly verdict: Verdict;
   readonly judgement: Judgement;
@@ -122,7 +130,7 @@ function Item({ verdict: { rule, evidence = [] }, judgement: { cause }, classNam
       <summary>{summary}</summary>
       <div>
         {children}
-        {cause !== undefined && <p>The check assumes that {assumptions[cause.assumption]}.</p>}
+        {cause !== undefined && <p>The check assumes that {assumptionTexts[cause.assumption]}.</p>}
         {evidence.map((item) => (
           <EvidenceLine key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} {...item} />
         ))}
@@ -136,7 +144,10 @@ function Item({ verdict: { rule, evidence = [] }, judgement: { cause }, classNam
 function describeEvidence({ node, kind, trueUs }: Evidence): string {
   const event = store.events.between(trueUs, trueUs).find((one) => one.node === node && one.kind === kind);
   const text = event && toLogSentence(event, nameOf)?.text;
-  return text ?? `${nameOf(node)}: ${kind.replaceAll(/[.-]/g, ' ')}`;
+  return (
+    text ??
+    (kind === 'clock.line' || kind === 'clock.fault' ? `The clock of ${nameOf(node)}` : `An event at ${nameOf(node)}`)
+  );
 }
 
 function EvidenceLine(evidence: Evidence) {

@@ -22,7 +22,7 @@ export function Verdicts() {
   const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
   const { undecided, atRisk, held } = splitByStanding(verdicts);
   const problems = problemsOf(verdicts);
-  const { text, tone } = verdictLineOf({ verdicts, checkDelayUs });
+  const { text, tone } = verdictLineOf({ ...store.shown.value, verdicts, checkDelayUs });
   const Icon = statusIcons[tone];
   const [risks, doubts] = [atRisk.map(describeCauseOf), undecided.map(describeCauseOf)];
   const earlier = problems.filter(({ when }) => when === 'earlier');
@@ -49,7 +49,7 @@ export function Verdicts() {
           text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${risks[0]}`}
         />
         <Invariants
-          tone="good"
+          tone={tone === 'good' || held.length < verdicts.length ? 'good' : 'plain'}
           verdicts={held}
           isOpen={problems.every(({ when }) => when === 'undecided')}
           text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
@@ -72,20 +72,20 @@ const Violations = ({ title, problems }: { readonly title: string; readonly prob
     </section>
   );
 
+/**
+ * A verdict keeps only its latest expected violation, so a card may not have all that its fault did, and states no number.
+ * The fault itself may still last.
+ */
 const EarlierEffects = ({ groups }: { readonly groups: readonly Effects[] }) =>
   groups.length === 0 ? null : (
-    <section aria-label="Expected, and over">
-      <h3>Expected, and over</h3>
+    <section aria-label="Violated after these faults">
+      <h3>Violated after these faults</h3>
       {groups.map(({ cause, atUs, problems }) => (
         <details key={`${atUs} ${cause}`} class="violation warn">
           <summary>
             <span class="line-1">
               <statusIcons.warn />
-              <strong>{cause}</strong>{' '}
-              <span class="when">
-                {pluralise(problems.length, 'effect')}
-                {atUs !== undefined && `, ${ageOf(atUs)}`}
-              </span>
+              <strong>{cause}</strong> {atUs !== undefined && <span class="when">{ageOf(atUs)}</span>}
             </span>
           </summary>
           <div>
