@@ -4,6 +4,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { startChromium } from '../helpers/browser/chromium.ts';
+import { readLeaders, readVerdicts } from '../helpers/browser/past.ts';
 import {
   type Cluster,
   clockNodes,
@@ -223,6 +225,64 @@ describe('a killed member', () => {
     report(`mit within its bound ${since(started)} after its start: ${JSON.stringify(errorBoundOf(node))}`);
     expect(node.incarnation).toBeGreaterThan(incarnation);
   });
+});
+
+test('a reloaded page shows the same past as one that watched, also after a restart of the console', async () => {
+  const browser = await startChromium();
+  onTestFinished(() => browser.close());
+  const owner = await Owner.of({ here, observed });
+  onTestFinished(() => owner.close());
+  const [watcher, reloaded] = [await browser.newPage(), await browser.newPage()];
+  for (const page of [watcher, reloaded]) await page.goto(here.console);
+  const read = async (page) => ({ ...(await readLeaders(page)), ...(await readVerdicts(page)) });
+  /** Reloads one page, and returns what both show once the last lines of "What happened" match. */
+  const compare = async (happened: RegExp) => {
+    await reloaded.reload();
+    const [, shown] = await eventually(
+      `both pages show ${happened}`,
+      DEADLINE,
+      () => Promise.all([read(watcher), read(reloaded)]),
+      (both) =>
+        happened.test(both[1].incidents.join('\n')) &&
+        new Set(both.map(({ twoLeadersS, ...past }) => JSON.stringify(past))).size === 1,
+    );
+    return shown;
+  };
+  const follow = (leaders: string) =>
+    eventually(
+      `the members follow ${leaders}`,
+      DEADLINE,
+      observed.latest,
+      ({ nodes }) => nodes.flatMap(({ role, leader }) => (role === 'member' ? [leader] : [])).join() === leaders,
+    );
+
+  await here.compose('kill', 'master');
+  await follow('sols,sols,sols,sols,');
+  await compare(/master crashed.*sols became the leader/s);
+  await owner.watch(4);
+  await here.compose('start', 'master');
+  await follow('master,master,master,master,master');
+  const afterStart = await compare(/master started.*master became the leader/s);
+  expect(afterStart.bars).toEqual(
+    expect.arrayContaining(['sols', 'master'].map((name) => expect.stringContaining(name))),
+  );
+  expect(afterStart.twoLeadersS).toBeLessThan(2);
+
+  await owner.press('partition', 'kmc,mit,tapmi/sols,master');
+  await follow('tapmi,tapmi,tapmi,master,master');
+  await owner.watch(3);
+  const split = /The network was partitioned.*tapmi became the leader/s;
+  expect((await compare(split)).twoLeadersS).toBeGreaterThan(2);
+
+  await here.compose('restart', 'console');
+  await owner.expectAgreement();
+  const afterRestart = await compare(split);
+  expect(afterRestart.twoLeadersS).toBeGreaterThan(2);
+  // The new console knows nothing of master's first process.
+  expect(afterRestart.incidents.join()).not.toContain('master crashed');
+  await owner.press('heal');
+  await follow('master,master,master,master,master');
+  await eventually('all are in step', DEADLINE, observed.latest, (state) => inStep(state));
 });
 
 describe('the console, without access to the engine', () => {
