@@ -19,7 +19,7 @@ export interface FitResiduals {
   readonly below: readonly Dot[];
   /** The distance from the fitted line to the nearest bound on each side, in microseconds. */
   readonly marginUs: number;
-  /** The number of exchanges that the fit used, and the seconds that they span. */
+  /** The number of exchanges that the fit used, and the seconds that those span which the page has. */
   readonly used: number;
   readonly usedS: number;
   /** How much faster the leader's raw clock runs than this one, in parts per million. */

@@ -80,7 +80,7 @@ function computeFigures(): FigureData {
   return {
     samples,
     residuals: node && leader && fitResidualsOf(events, node.id, leader.id),
-    rates: node && leader && ratesOf(events, node.id, leader.id, drifts, atUs),
+    rates: node && leader && ratesOf(store.events.between(atUs - minuteUs, atUs), node.id, leader.id, drifts, atUs),
     histogram: histogramOf(deviations, bins),
     allan: sampleIntervalS > 0 ? allanDeviationOf(errors, sampleIntervalS) : [],
     raw: allanDeviationOf(
@@ -92,7 +92,7 @@ function computeFigures(): FigureData {
 
 /** Returns the true drift of the node and of its leader, for each snapshot in which both were up. */
 function driftsOf(name: string | undefined, leader: string | undefined, atUs: number): readonly Drifts[] {
-  return store.snapshots.between(atUs - 2 * minuteUs, atUs).flatMap(({ atUs, state: { nodes } }) => {
+  return store.snapshots.between(atUs - minuteUs, atUs).flatMap(({ atUs, state: { nodes } }) => {
     const [own, leaders] = [name, leader].map(
       (each) => nodes.find((n) => n.name === each)?.clock.driftPpm ?? undefined,
     );
@@ -187,7 +187,9 @@ function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined
   const y = (us: number): number => figureHeight * (0.5 - Math.max(-0.5, Math.min(0.5, us / (2 * halfRange))));
   const marks = (dots: readonly Dot[]): string =>
     dots.map(([agoS, us]) => `M${x(agoS).toFixed(1)} ${y(us).toFixed(1)}h0`).join('');
-  const caption = `A line fitted to ${used} exchanges over ${usedS.toFixed(0)} s, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator gains ${ratePpm.toFixed(1)} ppm.`;
+  // A page that has just opened can lack the first exchanges, and so does not know their span.
+  const span = above.length < used ? '' : ` over ${usedS.toFixed(0)} s`;
+  const caption = `A line fitted to ${used} exchanges${span}, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator gains ${ratePpm.toFixed(1)} ppm.`;
   return (
     <figure>
       <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
