@@ -193,6 +193,7 @@ function describeLinks(
   // In a partition, each node cuts its links to the other side.
   const side = group
     .filter((event) => event.kind === 'link.shaped' && `${event.to}` === `${to}`)
+    .sort((a, b) => a.node - b.node)
     .map(({ node }) => nameOf(node));
   const others = to.length > 0 ? formatAll(to.map(nameOf)) : 'all other nodes';
   return side.length === group.length
