@@ -191,12 +191,13 @@ export class Monitor {
       case 'events':
         node.unreadable += frame.unreadable?.length ?? 0;
         for (const event of frame.events) {
-          const isAfterGap = event.seq > node.seq + 1;
+          const missing = event.seq - node.seq - 1;
           if (!recordEvent(node, event)) continue;
           this.#checker.addEvent(event);
           this.#trackEvent(node, event);
           this.history.append(event);
-          this.backlog.addEvent(event, this.history.newest, isAfterGap);
+          if (missing > 0) this.backlog.recordGap(node, event, missing);
+          this.backlog.addEvent(event, this.history.newest);
           this.#convergence.addEvent(event);
           this.#changes.addEvent(event);
           this.#stateLog.addEvent(event);

@@ -6,16 +6,14 @@
 import type { Evidence } from '../../checkers/verdict.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { BacklogView, ConsoleEvent } from '../frames/live-frames.ts';
-import { isIncident, isReaction, retentionUs } from '../frames/rare-events.ts';
+import { isIncident, isReaction } from '../frames/rare-events.ts';
 import type { NodeRecord } from '../node-record.ts';
 import type { Snapshot } from '../snapshot.ts';
 import { forViewers, isShown } from '../viewer-data.ts';
 import { NewestEvents } from './newest-events.ts';
 import { ObservedBars } from './observed-bars.ts';
+import { frequentSpanUs, rareSpanUs } from './spans.ts';
 
-/** A viewer's playhead is a little behind the newest snapshot. */
-const marginUs = 2_000_000;
-const minuteUs = 60_000_000;
 const maxIncidents = 1_500;
 const maxReactions = 100;
 const maxFrequentEvents = 1_200;
@@ -23,12 +21,14 @@ const maxFrequentEvents = 1_200;
 const keyOf = ({ node, kind, trueUs }: Evidence): string => `${node} ${kind} ${trueUs}`;
 
 export class Backlog {
-  readonly #incidents = new NewestEvents(retentionUs + marginUs, maxIncidents);
-  readonly #reactions = new NewestEvents(retentionUs + marginUs, maxReactions);
-  readonly #frequent = new NewestEvents(minuteUs + marginUs, maxFrequentEvents);
+  readonly #incidents = new NewestEvents(rareSpanUs, maxIncidents);
+  readonly #reactions = new NewestEvents(rareSpanUs, maxReactions);
+  readonly #frequent = new NewestEvents(frequentSpanUs, maxFrequentEvents);
   readonly #bars = new ObservedBars();
   /** The events that the verdicts cite as evidence; `undefined` for one that viewers do not get. */
   #cited = new Map<string, ConsoleEvent | undefined>();
+  /** For each node, how many of its unreadable events have explained a gap. */
+  readonly #explained = new Map<number, number>();
   #lastSeq = 0;
   #nowUs = 0;
 
@@ -37,9 +37,18 @@ export class Backlog {
     return this.#bars.revision;
   }
 
-  /** `seq` is the event's number in the console's history. `isAfterGap` says that its node's previous event is missing. */
-  addEvent(event: HistoryEvent, seq: number, isAfterGap: boolean): void {
-    if (isAfterGap) this.#bars.recordGap(event);
+  /**
+   * Call this if `missing` events before `next` are not in the history. Those that the console could not read are
+   * of a newer release, and change no bar.
+   */
+  recordGap({ id, unreadable }: NodeRecord, next: HistoryEvent, missing: number): void {
+    const explained = this.#explained.get(id) ?? 0;
+    this.#explained.set(id, Math.min(unreadable, explained + missing));
+    if (explained + missing > unreadable) this.#bars.recordGap(next);
+  }
+
+  /** `seq` is the event's number in the console's history. */
+  addEvent(event: HistoryEvent, seq: number): void {
     this.add(event, seq);
     this.#bars.learnLeader(event);
   }
@@ -72,7 +81,7 @@ export class Backlog {
     return {
       lastSeq: this.#lastSeq,
       events: [...new Set([...kept, ...cited])].sort((a, b) => a.seq - b.seq),
-      bars: this.#bars.save(this.#nowUs - retentionUs - marginUs, this.#nowUs - minuteUs - marginUs),
+      bars: this.#bars.save(this.#nowUs),
     };
   }
 

@@ -1,5 +1,8 @@
 import type { ConsoleEvent } from '../frames/live-frames.ts';
 
+/** This many events are dropped together. */
+const surplus = 200;
+
 /** The events of a recent span of true time, or the newest of them if there are too many. */
 export class NewestEvents {
   readonly #spanUs: number;
@@ -13,7 +16,7 @@ export class NewestEvents {
 
   add(event: ConsoleEvent): void {
     this.#events.push(event);
-    if (this.#events.length >= 2 * this.#limit) this.#prune();
+    if (this.#events.length >= this.#limit + surplus) this.#prune();
   }
 
   findLast(matches: (event: ConsoleEvent) => boolean): ConsoleEvent | undefined {

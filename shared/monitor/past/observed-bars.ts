@@ -5,8 +5,8 @@
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { ClockSegment } from '../../runtime/oracle.ts';
 import { type Bar, type BarKind, Bars, type SavedBars } from '../../simulation/diagram/bars.ts';
-import { retentionUs } from '../frames/rare-events.ts';
 import type { NodeRecord } from '../node-record.ts';
+import { frequentSpanUs, rareSpanUs } from './spans.ts';
 
 /** These activities recur every few seconds, or much more often. */
 const frequentKinds: ReadonlySet<BarKind> = new Set(['round', 'wanted', 'held', 'lapsed']);
@@ -14,7 +14,8 @@ const frequentKinds: ReadonlySet<BarKind> = new Set(['round', 'wanted', 'held', 
 const maxSavedBars = 1_500;
 
 export class ObservedBars extends Bars {
-  protected override readonly retentionUs = retentionUs;
+  protected override readonly retentionOf = (kind: BarKind): number =>
+    frequentKinds.has(kind) ? frequentSpanUs : rareSpanUs;
   protected override readonly maxBarsPerLane = maxSavedBars;
   /** Increases with each change that `addEvent` did not make. */
   revision = 0;
@@ -47,14 +48,14 @@ export class ObservedBars extends Bars {
     this.revision += 1;
   }
 
-  /** Returns each lane's last bar, and the bars that lasted beyond `sinceUs`, or `frequentSinceUs` for a frequent kind. */
-  save(sinceUs: number, frequentSinceUs: number): SavedBars {
+  /** Returns each lane's last bar, and the bars that are retained at `nowUs`. */
+  save(nowUs: number): SavedBars {
     const newest = (isFrequent: boolean, afterUs: number): readonly Bar[] =>
       this.lanes
         .flatMap((bars) => bars.filter(({ kind, toUs }) => frequentKinds.has(kind) === isFrequent && toUs > afterUs))
         .sort((a, b) => a.fromUs - b.fromUs)
         .slice(-maxSavedBars);
-    const kept = new Set([...newest(false, sinceUs), ...newest(true, frequentSinceUs)]);
+    const kept = new Set([...newest(false, nowUs - rareSpanUs), ...newest(true, nowUs - frequentSpanUs)]);
     return this.saveWhere((bar) => kept.has(bar));
   }
 

@@ -65,7 +65,7 @@ export class Bars {
   /** The times between a node's events. Only those are kept that are longer than all later ones. */
   readonly #silences = new Map<number, Span[]>();
   /** A bar may be dropped this long after its end. */
-  protected readonly retentionUs: number = Number.POSITIVE_INFINITY;
+  protected readonly retentionOf: (kind: BarKind) => number = () => Number.POSITIVE_INFINITY;
   protected readonly maxBarsPerLane: number = Number.POSITIVE_INFINITY;
 
   bars(node: number, kind: BarKind): readonly Bar[] {
@@ -260,7 +260,8 @@ export class Bars {
   #push(bar: Bar): void {
     const bars = this.#bars.get(bar.node)?.get(bar.kind) ?? this.#setLane(bar.node, bar.kind, []);
     bars.push(bar);
-    const old = bars.findIndex(({ toUs }) => toUs > bar.fromUs - this.retentionUs);
+    const sinceUs = bar.fromUs - this.retentionOf(bar.kind);
+    const old = bars.findIndex(({ toUs }) => toUs > sinceUs);
     const surplus = Math.max(old, bars.length - this.maxBarsPerLane);
     if (surplus > 50) bars.splice(0, surplus);
   }

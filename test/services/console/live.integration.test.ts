@@ -138,6 +138,25 @@ describe('a viewer', () => {
     expect(parts).toEqual({ election: expect.objectContaining({ starts: [expect.objectContaining({ node: 1 })] }) });
   });
 
+  it('that asks for the backlog gets it before the state, and again in place of too many events', async () => {
+    fakeNodes.kmc?.event('clock.fault', { fault: 'freeze' });
+    const viewer = openViewer(served.port);
+    viewer.send({ type: 'auth', token: served.token, backlog: true });
+    await viewer.waitForFrame(({ type }) => type === 'state');
+    const withFault = { events: expect.arrayContaining([expect.objectContaining({ kind: 'clock.fault' })]) };
+    expect(viewer.frames.map(({ type }) => type)).toEqual(['hello', 'past', 'backlog', 'state']);
+    expect(viewer.frames[2]).toMatchObject({ lastSeq: served.monitor.history.newest, ...withFault });
+    for (let i = 0; i < 7_000; i += 1) fakeNodes.kmc?.event('clock.status', { n: i });
+    const lastSeq = served.monitor.history.newest;
+    served.live.tick();
+    expect(await viewer.waitForFrame((f) => f.type === 'backlog' && f.lastSeq === lastSeq)).toMatchObject(withFault);
+    fakeNodes.kmc?.event('berkeley.adjusted', {});
+    served.live.tick();
+    expect(await viewer.waitForFrame(({ type }) => type === 'events')).toMatchObject({
+      events: [{ seq: lastSeq + 1 }],
+    });
+  });
+
   it('receives each event once from where it resumes, without clock segments and messages', async () => {
     for (let i = 0; i < 1_200; i += 1) fakeNodes.kmc?.event('clock.status', { n: i });
     const viewer = await admitViewer();

@@ -29,7 +29,7 @@ const barSpansUs = {
   held: minuteUs,
   lapsed: minuteUs,
 };
-/** The console learns of a crash from the node's last report. */
+/** The bars may show two leaders for this long by mistake, because the console knows only a node's last report. */
 const toleranceUs = 200_000;
 
 const nameIn = (cluster, id) => cluster.boxes.get(id).node.name;

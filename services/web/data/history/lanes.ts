@@ -20,7 +20,7 @@ interface LabelledFault {
 }
 
 export class Lanes extends Bars {
-  protected override readonly retentionUs = retentionUs;
+  protected override readonly retentionOf = (): number => retentionUs;
   /** Increases with every change. `restores` increases only when earlier bars may have changed. */
   version = 0;
   restores = 0;

@@ -1,0 +1,66 @@
+import { beforeEach, expect, it } from 'vitest';
+import { Backlog } from '../../../../shared/monitor/past/backlog.ts';
+import { event } from '../../../helpers/unit/frames.ts';
+
+let backlog: Backlog;
+let seq: number;
+beforeEach(() => {
+  backlog = new Backlog();
+  seq = 0;
+});
+
+const eventAt = (seconds, kind, fields) => ({ ...event(1, kind, fields), trueUs: Math.round(seconds * 1e6) });
+function add(seconds, kind, fields = {}) {
+  seq += 1;
+  backlog.addEvent(eventAt(seconds, kind, fields), seq);
+}
+const tick = (seconds, verdicts = [], nodes = []) =>
+  backlog.addSnapshot(nodes, { atUs: seconds * 1e6, state: { verdicts } });
+const countOf = (kind) => backlog.view().events.filter((one) => one.kind === kind).length;
+const barsOf = (kind) => backlog.view().bars.lanes.find((lane) => lane.kind === kind)?.bars ?? [];
+const elected = { leader: 1, term: { number: 2, node: 1, incarnation: 7 } };
+
+it('keeps a fault for ten minutes, however many other events follow', () => {
+  add(1, 'link.shaped', { verb: 'partition' });
+  for (let i = 0; i < 5_000; i += 1) add(2 + i / 100, ['mutex.entered', 'mutex.fenced', 'mutex.exited'][i % 3]);
+  tick(60);
+  expect([countOf('link.shaped'), countOf('mutex.fenced'), backlog.view().events.length]).toEqual([1, 100, 1_301]);
+  expect(barsOf('held')).toHaveLength(1_500);
+  tick(600);
+  expect([countOf('link.shaped'), countOf('mutex.entered')]).toEqual([1, 0]);
+  tick(700);
+  expect(backlog.view().events).toEqual([]);
+});
+
+it('keeps the bar of a leader that won an hour ago', () => {
+  add(1, 'election.elected', elected);
+  tick(3_600);
+  expect(barsOf('leads')).toMatchObject([{ fromUs: 1e6, toUs: null, label: 'term 2' }]);
+});
+
+it('keeps an event for as long as a verdict cites it', () => {
+  const verdicts = [{ evidence: [{ node: 1, kind: 'mutex.entered', trueUs: 1e6 }] }];
+  add(1, 'mutex.entered');
+  for (const seconds of [2, 3_600]) tick(seconds, verdicts);
+  expect(countOf('mutex.entered')).toBe(1);
+  tick(3_601);
+  expect(countOf('mutex.entered')).toBe(0);
+});
+
+it('ends the bars at lost events, but not at events that it could not read', () => {
+  const node = { id: 1, unreadable: 2 };
+  add(1, 'election.elected', elected);
+  backlog.recordGap(node, eventAt(2, 'clock.status'), 2);
+  add(2, 'clock.status');
+  expect([backlog.revision, barsOf('leads')]).toMatchObject([0, [{ toUs: null }]]);
+  backlog.recordGap(node, eventAt(9, 'clock.status'), 1);
+  add(9, 'clock.status');
+  expect([backlog.revision, barsOf('leads')]).toMatchObject([1, [{ toUs: 2e6 }]]);
+});
+
+it('ends the bars of a process that no snapshot has shown as running', () => {
+  add(1, 'node.started');
+  add(1.05, 'election.elected', elected);
+  tick(2, [], [{ id: 1, state: 'down', connected: false, segments: [] }]);
+  expect([backlog.revision, barsOf('up'), barsOf('leads')]).toMatchObject([1, [{ toUs: 1.05e6 }], [{ toUs: 1.05e6 }]]);
+});
