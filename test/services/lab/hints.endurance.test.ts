@@ -98,6 +98,8 @@ test.runIf(hasPython).each([
   ['hints/berkeley_waits_for_all.py', 'berkeley', 'crashes', /none from n4, which is down.*waits for all/],
   ['subtle-bugs/berkeley_old_master_goes_on.py', 'berkeley', 'crashes', /n3 still sends corrections/],
   ['hints/bully_follows_nobody.py', 'bully', 'successor-dies', /from n2, which is now down.*time-out/],
+  ['hints/bully_ignores_coordinator.py', 'bully', 'one-notices', /n1 received .* from n4.*does not accept it/],
+  ['hints/ring_forgets_own_id.py', 'ring', 'start', /n1 won when it handled .* from n3.*puts into the message/],
   ['hints/bully_without_on_elect.py', 'bully', 'one-notices', /did nothing.*on_elect/],
   ['hints/ra_without_reset.py', 'ricart-agrawala', 'restarts', /got reset, but did not send.*on_reset/],
   ['hints/ra_stamp_before_tick.py', 'ricart-agrawala', 'restarts', /got reset, but did not send.*on_reset/],
@@ -121,6 +123,14 @@ test.each([
 ] as const)('tells a lock that %s what the trace shows', (_, edit, hint) => {
   const launch = launchInProcess('hints/ra-flags-stay.mjs', edit);
   expect(runTrial(trialOf('ricart-agrawala', 'alone'), launch).failure.hint).toMatch(hint);
+});
+
+test('does not speak of a permission if a node has entered without a message', () => {
+  const launch = launchInProcess('hints/ra-flags-stay.mjs', [
+    "this.broadcast('request', { time: this.stamp });",
+    'this.enter();',
+  ]);
+  expect(runTrial(trialOf('ricart-agrawala', 'crowd'), launch).failure.hint).toMatch(/entered as soon as it wanted/);
 });
 
 test.runIf(hasPython)(

@@ -2,12 +2,13 @@
  * Explains why two clocks differ. A hint says what the run shows. It names one cause if the run points to it, and else
  * the usual ones.
  */
-import { milliseconds } from '../../../core/time.ts';
+import { milliseconds, seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
 import { type Observed, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
+import { joinHints, quoteType } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 
 interface Gap {
@@ -56,7 +57,28 @@ export function explainGap(observed: Observed, gap: Gap): Wording {
   );
 }
 
-function explainNoAdjustment({ observed, steps, recent, from, at, period }: Evidence): Wording {
+/** A message that was sent long ago and has not arrived was lost, or its receiver was down. */
+function hasLostMessage({ steps, at }: Evidence): boolean {
+  const arrived = new Set(steps.flatMap(({ input, received }) => (input.type === 'message' ? [received] : [])));
+  return steps.some((step) => step.at < at - seconds(1) && step.sent?.some((id) => !arrived.has(id)));
+}
+
+/** The first message after which its receiver has sent nothing to its sender. */
+function findUnanswered(steps: readonly CausalStep[], sender?: number): CausalStep | undefined {
+  const lastSends = new Map(sendsOf(steps).map(({ from, to, at }) => [`${from} ${to}`, at]));
+  return steps.find((step) => {
+    const from = senderOf(step);
+    return from !== undefined && from === (sender ?? from) && (lastSends.get(`${step.node} ${from}`) ?? -1) < step.at;
+  });
+}
+
+const describeUnanswered =
+  (step: CausalStep): Wording =>
+  (quote) =>
+    `${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}, and has sent it nothing since. If that message needs an answer, check its handler.`;
+
+function explainNoAdjustment(evidence: Evidence): Wording {
+  const { observed, steps, recent, from, at, period } = evidence;
   const hasAdjusted = steps.some(adjusts);
   const fact = hasAdjusted
     ? `Neither node has adjusted its clock in the last ${formatLength(at - from)}.`
@@ -66,23 +88,31 @@ function explainNoAdjustment({ observed, steps, recent, from, at, period }: Evid
     (step) => senderOf(step) !== undefined && step.trigger && senderOf(originOf(step.trigger)) === step.node,
   );
   const toCrashed = sends.findLast(({ to }) => !period.running.has(to));
-  if (answer !== undefined && toCrashed?.from === answer.node)
+  if (
+    answer !== undefined &&
+    toCrashed?.from === answer.node &&
+    !recent.some((step) => senderOf(step) === toCrashed.to)
+  )
     return `${fact} ${nameOf(answer.node)} gets answers, but none from ${nameOf(toCrashed.to)}, which is down. If a round waits for all nodes, it never ends. It must go on with the answers that have arrived.`;
   const nodes = [...period.running.keys()];
   const timer = explainRunningTimer(observed, { at, since: period.from, nodes }, 'the next synchronisation');
   if (timer !== undefined) return timer;
-  if (answer !== undefined)
-    return `${fact} But ${nameOf(answer.node)} gets answers. Usual causes: it waits for more answers, it ignores them, or the call of adjust is missing or skipped.`;
-  const last = sends.at(-1);
-  if (last !== undefined)
-    return period.running.has(last.to)
-      ? `${fact} ${nameOf(last.from)} sent to ${nameOf(last.to)}, and got no answer. Usual causes: the receiver does not reply to this type of message, or the sender waits for a message that was lost.`
-      : `${fact} ${nameOf(last.from)} sent to ${nameOf(last.to)}, which is down. Usual causes: it waits for that answer, or it still uses the old leader.`;
+  const last = recent.findLast((step) => senderOf(step) !== undefined);
+  if (answer !== undefined && last !== undefined)
+    return (quote) =>
+      `${fact} But ${nameOf(answer.node)} gets answers. The last message that arrived was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)} to ${nameOf(last.node)}. Usual causes: a node waits for more answers, it ignores a message, or the call of adjust is missing or skipped.`;
+  if (toCrashed !== undefined && toCrashed === sends.at(-1))
+    return `${fact} ${nameOf(toCrashed.from)} sent to ${nameOf(toCrashed.to)}, which is down. Usual causes: it waits for that answer, or it still uses the old leader.`;
+  const unanswered = findUnanswered(recent);
+  if (unanswered !== undefined)
+    return joinHints(fact, describeUnanswered(unanswered), 'If it brings a time or a correction, call adjust.');
+  if (sendsOf(steps).length === 0 && !hasAdjusted && !recent.some(({ input }) => input.type === 'timer'))
+    return `${fact} Send a message to read another clock, and call adjust with the difference.`;
+  if (sends.length > 0) return `${fact} Find the step in which a node should have called adjust.`;
+  const silence = `In ${hasAdjusted ? 'that time' : `the last ${formatLength(at - from)}`}, no node has sent a message to another`;
   if (recent.some(({ input }) => input.type === 'timer'))
-    return `${fact} A timer expired, but no message was sent. Usual causes: the node waits for a reply that was lost, it does not know the leader, or the timer is not set again.`;
-  return sendsOf(steps).length === 0 && !hasAdjusted
-    ? `${fact} Send a message to read another clock, and call adjust with the difference.`
-    : `${fact} The nodes have stopped sending, and no timer is running. A timer must start the next synchronisation, also if a reply does not come or the leader changes.`;
+    return `${fact} ${silence}, although a timer expired. Usual causes: ${hasLostMessage(evidence) ? 'the node waits for a reply that was lost' : 'a condition skips the request'}, it does not know the leader, or the timer is not set again.`;
+  return `${fact} ${silence}, and no timer has expired. A timer must start the next synchronisation, also if a reply does not come or the leader changes.`;
 }
 
 function explainOldLeader({ steps, recent, leader, isAveraged }: Evidence): Wording | undefined {
@@ -102,23 +132,27 @@ function explainOldLeader({ steps, recent, leader, isAveraged }: Evidence): Word
   );
 }
 
-function explainUnmovedClock({
-  steps,
-  recent,
-  leader,
-  ahead,
-  behind,
-  isAveraged,
-  from,
-  at,
-}: Evidence): Wording | undefined {
+function explainUnmovedClock(evidence: Evidence): Wording | undefined {
+  const { steps, recent, leader, ahead, behind, isAveraged, from, at } = evidence;
   if (isAveraged && leader !== undefined && !steps.some((step) => step.node === leader && adjusts(step)))
     return `The leader ${nameOf(leader)} has never adjusted its own clock. It must move to the average too.`;
   const unmoved = [ahead, behind].find(
     (node) => node !== leader && !recent.some((step) => step.node === node && adjusts(step)),
   );
   if (unmoved === undefined) return undefined;
-  return `${nameOf(unmoved)} has not adjusted its clock in the last ${formatLength(at - from)}. Usual causes: it is left out of the synchronisation, it waits for a message that was lost, or its call of adjust is missing or skipped.`;
+  const fact = `${nameOf(unmoved)} has not adjusted its clock in the last ${formatLength(at - from)}.`;
+  const last = recent.findLast((step) => step.node === unmoved && senderOf(step) !== undefined);
+  if (last === undefined) {
+    const unanswered = findUnanswered(recent, unmoved);
+    const causes = `Usual causes: it is left out of the synchronisation, or it ${hasLostMessage(evidence) ? 'waits for a message that was lost' : 'does not ask the leader'}.`;
+    return joinHints(
+      fact,
+      'It has received no message in that time.',
+      unanswered ? describeUnanswered(unanswered) : causes,
+    );
+  }
+  return (quote) =>
+    `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}. Usual causes: it gets no time or correction, or its call of adjust is missing or skipped.`;
 }
 
 /** Fewer adjustments may fall short by chance, and so may one that covers more than this share of the distance. */
@@ -173,5 +207,5 @@ function explainAmounts({ observed, steps, size }: Evidence): Wording {
     if (Math.abs(by) > readingError && nodes.every((other) => other.id === id || (offset - other.offset) * by > 0))
       return `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment moved it further away. Usual causes: the sign is wrong (a positive amount moves a clock forwards), the amount is meant for another node, or it is a time and not a difference.`;
   }
-  return 'The clocks are adjusted, but by wrong amounts. Usual causes: the amount is not the target time minus this node’s clock, it uses an old reading, or it is applied twice.';
+  return 'The clocks still differ after an adjustment. Usual causes: the amount is not the target time minus this node’s clock, it uses an old reading, or it is applied twice.';
 }

@@ -76,7 +76,7 @@ function describeUninformed({ at, node }: CausalStep, { winner, since, isSuccess
   return {
     invariant: 'election.causality',
     message: `${nameOf(node)} followed ${nameOf(winner)}, but it had no message from ${nameOf(winner)}${isSuccession ? ' since the old leader crashed' : ''}, directly or through other nodes.`,
-    hint: 'The election is missing. The list of ids and the failure detector do not elect a leader. Call follow when a message brings the result.',
+    hint: 'The list of ids and the failure detector do not elect a leader. Call follow when a message brings the result.',
     at,
     since,
     nodes: [node, winner],

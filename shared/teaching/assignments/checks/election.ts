@@ -3,17 +3,18 @@
  * is checked separately, so that a later election cannot hide a failed election.
  */
 
-import { milliseconds, seconds } from '../../../core/time.ts';
-import { maxDelayOf } from '../../../runtime/faults/delay.ts';
+import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Scenario } from '../../../simulation/scenario/scenario.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
 import type { Check, Observed, Send, Violation } from './check.ts';
-import { explainCrashedLeader, explainNoLeader, explainTwoLeaders } from './election-hints.ts';
+import { explainEarlyVictory } from './early-winner-hints.ts';
+import { type Evidence, explainNoRunningLeader, explainTwoLeaders } from './election-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
+import { type Explanation, joinHints } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 import { outranks, rankWordsOf, strongestOf } from './winner.ts';
 
@@ -24,6 +25,8 @@ export const electionTime = seconds(10);
 export type Elections = 'first' | 'later';
 
 interface Choice {
+  /** The position of its step. */
+  readonly index: number;
   readonly at: number;
   readonly node: number;
   readonly leader: number | null;
@@ -32,11 +35,11 @@ interface Choice {
 /** Each change of a node's leader. A node that has just started has no leader. */
 export function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
   const current = new Map<number, number | null>();
-  return steps.flatMap(({ at, node, input, actions }) => {
+  return steps.flatMap(({ at, node, input, actions }, index) => {
     const named = actions.findLast((action) => action.type === 'leader');
     if (input.type !== 'init' && (named === undefined || named.id === current.get(node))) return [];
     current.set(node, named?.id ?? null);
-    return [{ at, node, leader: named?.id ?? null }];
+    return [{ index, at, node, leader: named?.id ?? null }];
   });
 }
 
@@ -86,32 +89,27 @@ function winnerOf(observed: Observed, { from, running }: QuietPeriod): number {
 const rankInvariantOf = ({ winner }: Observed): Violation['invariant'] =>
   winner === 'lowest' ? 'election.lowest' : 'election.highest';
 
-type Finding = Pick<Violation, 'invariant' | 'nodes'> & { readonly text: string; readonly hint: Wording };
+type Finding = Pick<Violation, 'invariant' | 'nodes'> & Explanation & { readonly text: string };
 
-function findDisagreement(
-  steps: readonly TimedExchange[],
-  period: QuietPeriod,
-  leaderOf: (node: number) => number | null,
-): Finding | undefined {
-  const invariant = 'election.agreement';
+function findDisagreement(evidence: Evidence): Finding | undefined {
+  const { period, leaderOf } = evidence;
   const nodes = [...period.running.keys()];
+  const found = { invariant: 'election.agreement', nodes } as const;
   const undecided = nodes.find((node) => leaderOf(node) === null);
-  if (undecided !== undefined) {
-    const hint = explainNoLeader(steps, period, undecided);
-    return { invariant, text: `${nameOf(undecided)} has no leader`, hint, nodes };
-  }
+  if (undecided !== undefined)
+    return { ...found, text: `${nameOf(undecided)} has no leader`, ...explainNoRunningLeader(evidence, undecided) };
   const follows = (node: number): string =>
     `follows ${leaderOf(node) === node ? 'itself' : nameOf(leaderOf(node) ?? 0)}`;
   const orphan = nodes.find((node) => !period.running.has(leaderOf(node) ?? 0));
   if (orphan !== undefined) {
-    const hint = explainCrashedLeader(steps, period, leaderOf(orphan) ?? 0);
-    return { invariant, text: `${nameOf(orphan)} still ${follows(orphan)}, which is down`, hint, nodes };
+    const text = `${nameOf(orphan)} still ${follows(orphan)}, which is down`;
+    return { ...found, text, ...explainNoRunningLeader(evidence, orphan) };
   }
   const last = Math.max(...nodes);
   const other = nodes.find((node) => leaderOf(node) !== leaderOf(last));
   if (other === undefined) return undefined;
-  const hint = explainTwoLeaders(steps, period, [other, last]);
-  return { invariant, text: `${nameOf(other)} ${follows(other)}, but ${nameOf(last)} ${follows(last)}`, hint, nodes };
+  const text = `${nameOf(other)} ${follows(other)}, but ${nameOf(last)} ${follows(last)}`;
+  return { ...found, text, ...explainTwoLeaders(evidence, other, last) };
 }
 
 function findWrongWinner(
@@ -143,28 +141,22 @@ export const checkAgreement: Check = (observed) => {
     ]) {
       const leaderOf = (node: number): number | null =>
         choices.findLast((choice) => choice.node === node && choice.at <= at)?.leader ?? null;
-      const steps = observed.steps.filter((step) => step.at <= at);
+      const steps = causalStepsOf(observed).filter((step) => step.at <= at);
       const found =
-        findDisagreement(steps, period, leaderOf) ??
+        findDisagreement({ observed, steps, period, leaderOf }) ??
         (winner === 'any' ? undefined : findWrongWinner(observed, period, leaderOf));
       if (found === undefined) continue;
       const { text, ...rest } = found;
       const message: Wording = (quote) => `${describeTime(at, period, electionTime, quote)}, ${text}.`;
       const violation = { ...rest, message, at, since: period.from };
-      return {
-        ...violation,
-        hint: (at === first ? explainRunningTimer(observed, violation, 'the election') : undefined) ?? violation.hint,
-      };
+      const timer = at === first ? explainRunningTimer(observed, violation, 'the election') : undefined;
+      if (timer === undefined) return violation;
+      // A timer must not hide that a message has arrived.
+      return { ...violation, hint: found.messages === undefined ? timer : joinHints(found.hint, timer) };
     }
   }
   return undefined;
 };
-
-/** The tasks of the built-in assignments promise 30 ms, whatever delays a seed draws. */
-function longestRoundTripOf({ run: { scenario } }: Observed): number {
-  const delays = (scenario.links ?? []).flatMap((link) => (link.verb === 'delay' ? [link.delay] : []));
-  return 2 * Math.max(milliseconds(15), ...[scenario.delay, ...delays].map(maxDelayOf));
-}
 
 /**
  * Checks that no node wins while a higher node is running. A node that has just restarted does not count, because the
@@ -175,18 +167,19 @@ export const checkNoEarlyWinner =
   (observed) => {
     const { run, steps } = observed;
     const periods = quietPeriodsOf(run).filter(({ from }) => (from === 0) === (which === 'first'));
-    for (const { at, node, leader } of choicesOf(steps)) {
+    for (const { index, at, node, leader } of choicesOf(steps)) {
       const period = periods.find(({ from, until }) => from <= at && at < until);
       if (leader !== node || period === undefined) continue;
-      const [stronger] =
-        [...period.running].findLast(
-          ([id, started]) => outranks(observed, id, node) && (started === 0 || started + electionTime <= at),
-        ) ?? [];
-      if (stronger === undefined) continue;
+      const rivals = [...period.running].flatMap(([id, started]) =>
+        outranks(observed, id, node) && (started === 0 || started + electionTime <= at) ? [id] : [],
+      );
+      const stronger = rivals.at(-1);
+      const victory = causalStepsOf(observed)[index];
+      if (stronger === undefined || victory === undefined) continue;
       return {
         invariant: rankInvariantOf(observed),
         message: `${nameOf(node)} made itself the leader while ${nameOf(stronger)}, which has a ${rankWordsOf(observed).stronger} id, was running.`,
-        hint: `A node may win only when it knows that no ${rankWordsOf(observed).stronger} node is running. A message and its answer take up to ${formatLength(longestRoundTripOf(observed))} together.`,
+        ...explainEarlyVictory(observed, { victory, rivals, since: period.from }),
         at,
         since: period.from,
         nodes: [node, stronger],
@@ -230,6 +223,15 @@ function isPing(arrival: CausalStep): boolean {
   );
 }
 
+/** Says whether a timer or only other messages led to a message that is one too many. */
+function explainSurplus({ departure }: Message, since: number): Wording {
+  const { at, node, input } = traceBack(departure, (step) => step.at >= since && 'message' in step.input);
+  if (at < since || input.type !== 'timer')
+    return 'Look for a message that no node stops, or one that starts the election again.';
+  return (quote) =>
+    `${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)} led to the last message. Check whether it is too short, or stays set after the election.`;
+}
+
 function findEndlessElection(observed: Observed, period: QuietPeriod): Violation | undefined {
   const leader = winnerOf(observed, period);
   const isLate = ({ at }: { readonly at: number }): boolean => at >= period.from + electionTime && at < period.until;
@@ -251,7 +253,7 @@ function findEndlessElection(observed: Observed, period: QuietPeriod): Violation
       invariant: 'election.termination',
       message: (quote) =>
         `The election does not end: ${describeTime(late.at, period, electionTime, quote)}, ${nameOf(late.from)} still sends ${quote(JSON.stringify(late.type), 'a message')} to ${nameOf(late.to)}.`,
-      hint: 'Look for a message that no node stops, or a timer that stays set after the election.',
+      hint: explainSurplus(late, late.at - seconds(1)),
       at: late.at,
       since: period.from,
       nodes: [...period.running.keys()],
@@ -318,7 +320,10 @@ export const checkRingCost: Check = (observed) => {
     return {
       invariant: 'program.cost',
       message: `One election took more than ${limit} messages, which is the limit for a ring of ${length} nodes.`,
-      hint: 'An election needs one round to find the winner and one to announce it. Look for a timer that starts it again too early.',
+      hint: joinHints(
+        'An election needs one round to find the winner and one to announce it.',
+        explainSurplus(surplus, period.from),
+      ),
       at: surplus.at,
       since: period.from,
       nodes: [...period.running.keys()],

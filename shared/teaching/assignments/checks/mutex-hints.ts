@@ -33,7 +33,10 @@ export function explainOverlap(all: Steps, first: Entry, second: Entry): Explana
   return (
     explainExtraReply(stepsOf(second), second.node, first.node) ??
     explainExtraReply(stepsOf(first), first.node, second.node) ?? {
-      hint: `Find the step that allowed ${nameOf(second.node)} to enter. The node that sent this permission should have waited.`,
+      hint:
+        cause === 'want'
+          ? `${nameOf(second.node)} entered as soon as it wanted to, and waited for no message. Find out why it took the lock to be free.`
+          : `Find the step that allowed ${nameOf(second.node)} to enter. Either that was no permission, or its sender should have waited.`,
     }
   );
 }
@@ -89,7 +92,9 @@ export function explainWait(steps: Steps, node: number, hasAnyEntered: boolean):
       ? advice
       : 'No node has entered. After want, ask the other nodes for permission, and call enter when you have it.';
   const silent = new Set(requests.flatMap((request) => (isAnswered(steps, request) ? [] : [nameOf(request.to)])));
+  const hasHeard = receiptsOf(steps).some(({ from }) => silent.has(nameOf(from)));
+  const rest = hasHeard ? ', unless an answer has the same type as its request' : '';
   return silent.size > 0
-    ? `${name} has asked ${formatAll([...silent])}, and has got no answer. ${advice}`
+    ? `${name} has asked ${formatAll([...silent])}, and has got no answer${rest}. ${advice}`
     : `${name} has an answer from every node that it asked, but has not called enter. Usual causes: one answer is not a permission, ${name} waits for one too many, or the call is missing.`;
 }

@@ -14,6 +14,9 @@ interface Timer {
 
 type Deadline = Pick<Violation, 'at' | 'since' | 'nodes'>;
 
+/** A timer that takes less than this share of the allowed time cannot be why that time ran out. */
+const minShare = 0.1;
+
 function runningTimersOf({ run, steps }: Observed, node: number, at: number): readonly Timer[] {
   const crashed =
     run.history.findLast((event) => event.kind === 'node.stopped' && event.node === node && event.trueUs <= at)
@@ -44,7 +47,9 @@ export function explainRunningTimer(
   const recent = observed.steps.filter((step) => step.at >= since && step.at <= at);
   const repeats = ({ node, name }: Timer): boolean =>
     recent.filter((step) => step.node === node && step.input.type === 'timer' && step.input.name === name).length >= 2;
-  const timers = nodes.flatMap((node) => runningTimersOf(observed, node, at)).filter((timer) => !repeats(timer));
+  const timers = nodes
+    .flatMap((node) => runningTimersOf(observed, node, at))
+    .filter((timer) => timer.after >= minShare * (at - since) && !repeats(timer));
   const [first] = timers.toSorted((a, b) => a.due - b.due);
   if (first === undefined) return undefined;
   const running = `of ${nameOf(first.node)} was still running.`;

@@ -39,6 +39,11 @@ it.each([
   ['has expired', atInit(timer('wait', 1)), []],
   ['was cancelled', atInit(timer('wait', 30), { type: 'cancel_timer', name: 'wait' }), []],
   ['repeats', ({ type }) => (type === 'init' || type === 'timer' ? [timer('ping', 3)] : []), []],
+  [
+    'is too short to matter',
+    ({ type, step }) => (type === 'init' || type === 'timer' ? [timer(`round ${step}`, 0.3)] : []),
+    [],
+  ],
   ['ended with its node', atInit(timer('wait', 30)), [{ at: seconds(1), verb: 'kill', node: 'n2' }]],
 ])('does not blame a timer that %s', (_, handle, timeline) => {
   expect(hintOf(agreement, 'election', handle, timeline)).not.toContain('still running');

@@ -1,0 +1,39 @@
+/** A hint states only what its run shows. `assignment-hints.endurance.test.ts` plays all mistakes in all stages. */
+import { expect, it } from 'vitest';
+import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { launchInProcess } from '../../../programs/examples.ts';
+import { findFalseStatements } from '../../../programs/hint-oracle.ts';
+import { mistakes } from '../../../programs/mistakes.ts';
+import { trialOf } from '../../../programs/trials.ts';
+
+function fail(name, stage, seed = 1) {
+  const { assignment, edits, says } = mistakes.find((each) => each.name === name);
+  const launch = launchInProcess(`solutions/${assignment}.mjs`, ...edits);
+  return { ...runTrial(trialOf(assignment, stage, seed), launch).failure, says };
+}
+
+it.each([
+  ['misspells the type of the request', 'offsets'],
+  ['misspells the type of the answer', 'start'],
+  ['waits 1 ms for an answer', 'start'],
+  ['accepts no leader below the old one', 'one-notices'],
+  ['does not add its id', 'start'],
+])('tells a program that %s what has happened', (name, stage) => {
+  const failure = fail(name, stage);
+  expect(failure.hint).toMatch(failure.says);
+  expect(findFalseStatements(failure)).toEqual([]);
+});
+
+it('does not take the result of an earlier election for a message that a node waits after', () =>
+  expect(fail('drops a message that was not delivered', 'one-notices', 2).hint).toMatch(/did not reach/));
+
+it.each([
+  'n1 received "ok" from n2, but sent it nothing before n2 won.',
+  'n2 received "election" from n1, but sent it nothing before n1 won.',
+  'n1 had received "ok" from n2, but it still won when its timer "time-out" expired.',
+  'n1 won when its timer "time-out" expired. While it waited, it asked no running node with a higher id.',
+  'A message and its answer take up to 30 ms together.',
+  'Look for a node that waits for a message that never comes.',
+])('the check of the hints rejects: %s', (hint) =>
+  expect(findFalseStatements({ ...fail('misspells the type of the answer', 'start'), hint })).toHaveLength(1),
+);
