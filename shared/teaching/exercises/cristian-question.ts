@@ -212,6 +212,15 @@ function resultOf(question: GivenTimes, outcome: Outcome) {
   };
 }
 
+/** The lab sheet's lines have dates and seconds, and always add half the round trip. */
+const fitsSheet = ({ hasServerTime, isPlain, minDelays }: GivenTimes): boolean =>
+  hasServerTime && !isPlain && splitMinDelays(minDelays).shift === 0;
+
+const onSheetError = [
+  'The output\'s "Synchronization error" is the error before the adjustment.',
+  'The error that remains after it is at most the accuracy.',
+];
+
 function workingOf(question: GivenTimes, outcome: Outcome): readonly WorkingLine[] {
   const { rows, exchanges } = outcome;
   const time = timeFormatOf(question, outcome);
@@ -220,6 +229,7 @@ function workingOf(question: GivenTimes, outcome: Outcome): readonly WorkingLine
     ...(isMeasured ? ['The client measures each round trip, so it is a little longer than in the input.'] : []),
     ...(rows.length > 1 ? formatChoice(outcome, question, time) : []),
     ...formatArithmetic(outcome, question, time),
+    ...(fitsSheet(question) && outcome.chosen.client !== undefined ? onSheetError : []),
   ];
 }
 
@@ -230,8 +240,6 @@ function answerOf(question: GivenTimes, run: Run): Answer | undefined {
   if (first === undefined || outcomes.length < clients.length) return undefined;
   const { names, hasServerTime, isPlain } = question;
   const summary = names === undefined ? summaryOf(question, first) : summaryOfClients(question, outcomes);
-  // The lab sheet's lines have dates and seconds, and always add half the round trip.
-  const fitsSheet = hasServerTime && !isPlain && splitMinDelays(question.minDelays).shift === 0;
   const listEach = <Line>(heading: (name: string) => string, write: (outcome: Outcome) => readonly Line[]) =>
     outcomes.length === 1
       ? write(first)
@@ -243,7 +251,7 @@ function answerOf(question: GivenTimes, run: Run): Answer | undefined {
   return {
     summary,
     ...inBothWordings((wording) =>
-      fitsSheet
+      fitsSheet(question)
         ? listEach(
             (name) => `Synchronising ${name}`,
             (each) => linesOf(each, run, wording),

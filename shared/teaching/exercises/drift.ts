@@ -7,6 +7,7 @@ import { type Flag, fieldOf } from './fields.ts';
 import { formatLength, toTable, toWorking } from './format.ts';
 import { type DriftQuestion, type Rate, readDrift } from './reader/drift.ts';
 import { readQuestion } from './reader/index.ts';
+import { isNumber } from './reader/values.ts';
 import { restateDrift } from './sentences/readings.ts';
 import type { Calculation, Solution } from './types.ts';
 
@@ -56,14 +57,17 @@ function explainRate({ text, drift, isBound, ticks }: Rate, nominal: number | un
   return drift === 0 ? '0' : `${text} ${signOf(drift)} ${value}`;
 }
 
-function solveDrift({ rates, nominal, intervalUs, limitUs, residualUs }: DriftQuestion) {
+function solveDrift({ rates, names, nominal, intervalUs, limitUs, residualUs }: DriftQuestion) {
   const { fast, slow } = findExtremes(rates);
   const apart = clean(fast - slow);
   const skewUs = intervalUs === undefined ? undefined : clean(residualUs + apart * intervalUs);
   const longestUs = limitUs === undefined || apart === 0 ? undefined : clean((limitUs - residualUs) / apart);
   const [rate, left] = [formatRate(apart), formatSeconds(residualUs)];
   const rows = [
-    ...rates.map((each, i) => [`drift of clock ${i + 1}`, explainRate(each, nominal)]),
+    ...rates.map((each, i) => [
+      `drift of ${names[i] === undefined || isNumber(names[i]) ? 'clock ' : ''}${names[i] ?? i + 1}`,
+      explainRate(each, nominal),
+    ]),
     [
       'relative drift',
       `fastest - slowest = ${formatRate(fast)} - ${slow < 0 ? `(${formatRate(slow)})` : formatRate(slow)} ${signOf(apart)} ${rate}`,

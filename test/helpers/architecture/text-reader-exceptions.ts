@@ -28,6 +28,8 @@ export const textReaderExceptions: Readonly<Record<string, string>> = {
   'services/lab/grade/canvas-sheet.ts: title.replace': "a column of Canvas's gradebook",
   'shared/teaching/assignments/folder/stage.ts: title.replaceAll': "a title in a lecturer's file",
   'shared/teaching/assignments/stages/template.ts: text.replaceAll': "the variables in a lecturer's file",
+  'shared/teaching/exercises/reader/cristian.ts: label.test': 'a label that the user has typed',
+  'shared/teaching/exercises/reader/rows.ts: label.test': 'a label that the user has typed',
   'shared/teaching/exercises/reader/values.ts: label.test': 'a label that the user has typed',
   'services/web/views/exercises/working.tsx: summary.includes': 'a list of whole lines',
 };

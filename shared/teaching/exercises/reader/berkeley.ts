@@ -20,6 +20,7 @@ import {
   parseNames,
   readValue,
   readValues,
+  refuseOffsetInName,
   remarkOnDecimals,
   splitNumberError,
   toName,
@@ -53,6 +54,7 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
   const typed = textOr(form, 'clocks', 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55');
   const { entries, texts } = readValues(form, 'clocks', typed);
   requireCount('clocks', entries.length, 'clocks', 2, maxNodes);
+  for (const entry of entries) refuseOffsetInName('clocks', entry);
   const unnamed = entries.find(({ label }) => label === undefined);
   if (unnamed !== undefined && /^\d/.test(unnamed.text) && entries.some(({ label }) => label !== undefined))
     throw new InputError('clocks', { kind: 'unnamed', found: unnamed.text });
@@ -90,6 +92,9 @@ function readClocks(form: Form): BerkeleyQuestion {
   const likely = readings.find(({ name }) => /^(?:MASTER|COORDINATOR|LEADER|(?:TIME-?)?(?:DAEMON|SERVER$))/.test(name));
   if (likely !== undefined && likely.name !== first)
     form.remark('clocks', { kind: 'master', first, likely: likely.name });
+  const signed = readings.slice(1).find(({ text }) => /^[+-]/.test(text));
+  if (signed !== undefined && master === undefined && masterUs !== 0 && /^\d/.test(readings[0]?.text ?? ''))
+    form.remark('clocks', { kind: 'signed-clock', found: signed.text });
   const notation = notationOf(times);
   const nearest = readings.map(({ time, us }) => (time && master ? differenceOf(time, master) : us));
   const midnightUs = master && findMidnight(master, times);

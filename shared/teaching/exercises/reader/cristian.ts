@@ -9,6 +9,7 @@ import type { Flag } from '../fields.ts';
 import { splitMinDelays } from '../min-delays.ts';
 import { parseLength, parseOffset } from './duration.ts';
 import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
+import { isTimeLabel, matchRows } from './rows.ts';
 import {
   differenceOf,
   findMidnight,
@@ -27,6 +28,7 @@ import {
   matchLabels,
   parseNames,
   readValues,
+  refuseOffsetInName,
   remarkOnDecimals,
   splitNumberError,
   toName,
@@ -48,6 +50,8 @@ export interface GivenTimes {
   readonly form: 'times';
   /** The client of each exchange. Without names, all exchanges are those of one client. */
   readonly names: readonly string[] | undefined;
+  /** For each field, the student's label of each exchange. */
+  readonly labels: ReadonlyMap<Flag, readonly (string | undefined)[]>;
   readonly exchanges: readonly Exchange[];
   /** Without it, only the accuracy is known, and each `serverUs` is 0. */
   readonly hasServerTime: boolean;
@@ -70,6 +74,7 @@ const defaultOffsetsMs = [480, -310, 750, -620, 260];
 function readClients(form: Form, typed: string) {
   const { entries } = readValues(form, 'clients', typed);
   requireCount('clients', entries.length, 'clients', 1, maxNodes - 1);
+  for (const entry of entries) refuseOffsetInName('clients', entry);
   const labels = entries.map(({ label, text }) => (label === undefined ? text : toName(label)));
   const names = parseNames('clients', labels);
   if (names.includes('SERVER')) throw new InputError('clients', { kind: 'reserved', name: 'SERVER' });
@@ -95,11 +100,11 @@ function readOffsets(form: Form): Read<GivenOffsets> {
 function readColumn(form: Form, flag: Flag, typed: string, names: readonly string[] | undefined): Values {
   const values = readValues(form, flag, typed);
   const labels = values.entries.flatMap(({ label }) => label ?? []);
-  const label = labels.find((each) => /^t\d$/i.test(each) && each.toLowerCase() !== flag);
+  const label = labels.find((each) => isTimeLabel(each) && each.toLowerCase() !== flag);
   if (label !== undefined) form.remark(flag, { kind: 'label', label });
   requireCount(flag, values.texts.length, 'values', 1, names === undefined ? maxExchanges : maxNodes);
   const inOrder = values.entries.toSorted((a, b) => Number(a.label) - Number(b.label));
-  if (names === undefined) return { ...values, texts: inOrder.map(({ text }) => text) };
+  if (names === undefined) return { ...values, entries: inOrder, texts: inOrder.map(({ text }) => text) };
   if (values.doubt !== undefined && names.length === 1) throw splitNumberError(flag, values.doubt);
   const isShared = values.texts.length === 1 && labels.every((each) => /^(?:t|ts|t\d|rtt)$/i.test(each));
   if (isShared && names.length > 1) form.remark(flag, { kind: 'for-all' });
@@ -133,11 +138,36 @@ function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duratio
   return us;
 }
 
-function readMinDelays(form: Form, shortest: number, isPlain: boolean) {
+const isRequestLabel = (label: string): boolean => /req|send|forward|\b(?:out|up)|^client\b.*\bserver/i.test(label);
+const isReplyLabel = (label: string): boolean => /rep|resp|return|back|\bdown|^server\b.*\bclient/i.test(label);
+
+/** The request's delay comes first, unless the labels say otherwise. */
+function orderMinDelays(form: Form, values: Values, clients: readonly string[] = []): Values {
+  const labels = values.entries.map(({ label = '' }) => label);
+  const [first = '', second] = labels;
+  const name = labels.find(
+    (label) => clients.length > 1 && clients.includes(toName(label).toUpperCase().replaceAll(' ', '-')),
+  );
+  if (name !== undefined) throw new InputError('min-delay', { kind: 'delay-of-client', name });
+  if (second === undefined) {
+    if (isRequestLabel(first) || isReplyLabel(first))
+      form.remark('min-delay', { kind: 'both-directions', label: first });
+    return values;
+  }
+  const leanOf = (label: string): number => Number(isReplyLabel(label)) - Number(isRequestLabel(label));
+  const entries = leanOf(first) > leanOf(second) ? values.entries.toReversed() : values.entries;
+  const [request, reply] = entries.map(({ label, text }) => label ?? text);
+  if (labels.every(Boolean) && request !== undefined && reply !== undefined && leanOf(first) === leanOf(second))
+    form.remark('min-delay', { kind: 'directions', request, reply });
+  return { ...values, entries, texts: entries.map(({ text }) => text) };
+}
+
+function readMinDelays(form: Form, shortest: number, isPlain: boolean, clients: readonly string[] | undefined) {
   if (form.typed['min-delay'] === undefined) return undefined;
-  const values = readValues(form, 'min-delay', form.typed['min-delay']);
+  const typed = readValues(form, 'min-delay', form.typed['min-delay']);
+  requireCount('min-delay', typed.texts.length, 'delays', 1, 2);
+  const values = orderMinDelays(form, typed, clients);
   const { texts, doubt } = values;
-  requireCount('min-delay', texts.length, 'delays', 1, 2);
   const [request = none, reply = request] = texts.map((text) => parseLength('min-delay', text, isPlain, 'min-delay'));
   const fits = request + reply <= shortest;
   if (doubt !== undefined && !fits) throw splitNumberError('min-delay', doubt);
@@ -152,14 +182,16 @@ function readTimes(form: Form): Read<GivenTimes> {
     throw new InputError(typed.t0 ? 't1' : typed.t1 ? 't0' : 'round-trip', { kind: 'no-round-trip' });
   const clients = typed.clients === undefined ? undefined : readClients(form, typed.clients);
   const names = clients?.map(({ name }) => name);
-  const columns = new Map(
+  const typedColumns = new Map(
     columnFlags.flatMap((flag) => (typed[flag] ? [[flag, readColumn(form, flag, typed[flag], names)]] : [])),
   );
-  settleCommas(form, columns);
-  const [other = 't0', { texts: rows } = { texts: [] }] = [...columns].at(-1) ?? [];
-  for (const [flag, { texts }] of columns)
+  settleCommas(form, typedColumns);
+  const [other = 't0', { texts: rows } = { texts: [] }] = [...typedColumns].at(-1) ?? [];
+  for (const [flag, { texts }] of typedColumns)
     if (texts.length !== rows.length)
       throw new InputError(flag, { kind: 'columns', count: texts.length, other, otherCount: rows.length });
+  const columns = names === undefined ? matchRows(form, typedColumns) : typedColumns;
+  const labels = new Map([...columns].map(([flag, { entries }]) => [flag, entries.map(({ label }) => label)]));
   const textsOf = (flag: (typeof columnFlags)[number]): readonly string[] => columns.get(flag)?.texts ?? [];
   const isPlain = arePlain(columnFlags.flatMap(textsOf));
   const timeFlags = (['t0', 't1', 'server-time'] as const).filter((flag) => columns.has(flag));
@@ -180,7 +212,7 @@ function readTimes(form: Form): Read<GivenTimes> {
   });
   const notation = notationOf([...sent, ...received, ...own.flatMap(({ clock }) => clock ?? []), ...server]);
   const roundTrips = rows.map((_, i) => roundTripOf(sent[i], received[i], trips[i], isPlain));
-  const min = readMinDelays(form, Math.min(...roundTrips), isPlain);
+  const min = readMinDelays(form, Math.min(...roundTrips), isPlain, names);
   const { shift } = splitMinDelays(min?.delays);
   const exchanges = roundTrips.map((roundTrip, i): Exchange => {
     const [t0, t1, reply, offset] = [sent[i], received[i] ?? own[i]?.clock, server[i], own[i]?.offset];
@@ -200,7 +232,7 @@ function readTimes(form: Form): Read<GivenTimes> {
   const named = clients?.map(({ name, text }) => (text ? `${name}=${withoutSpaces(text)}` : name));
   const hasServerTime = server.length > 0;
   return {
-    question: { form: 'times', names, exchanges, hasServerTime, minDelays: min?.delays, notation, isPlain },
+    question: { form: 'times', names, labels, exchanges, hasServerTime, minDelays: min?.delays, notation, isPlain },
     input: {
       ...(named && { clients: named.join() }),
       ...Object.fromEntries([...columns].map(([flag, values]) => [flag, joinValues(values)])),

@@ -16,6 +16,8 @@ export interface Rate {
 export interface DriftQuestion {
   /** Two or more. */
   readonly rates: readonly Rate[];
+  /** The student's name for each of `rates`, if it has one. */
+  readonly names: readonly (string | undefined)[];
   readonly nominal: number | undefined;
   /** At least one of these two is given. */
   readonly intervalUs: number | undefined;
@@ -91,6 +93,7 @@ export function readDrift(form: Form): Read<DriftQuestion> {
   const { entries, doubt } = readValues(form, 'rates', textOr(form, 'rates', '50ppm'));
   // In "loses 30 ppm", the first word is no name.
   const texts = entries.map(({ label, text }) => (!typed.nominal && directed.exec(`${label} ${text}`)?.[0]) || text);
+  const names = entries.map(({ label, text }, i) => (texts[i] === text ? label : undefined));
   // Only ticks are whole numbers, and those are close to the nominal number.
   if (doubt !== undefined && !texts.every((text) => Number(text) > Number.parseFloat(typed.nominal ?? '') / 2))
     throw splitNumberError('rates', doubt);
@@ -111,5 +114,5 @@ export function readDrift(form: Form): Read<DriftQuestion> {
   });
   if (intervalUs === undefined && limitUs === undefined) throw new InputError('limit', { kind: 'no-drift-question' });
   if (limitUs !== undefined && residualUs >= limitUs) throw new InputError('residual', { kind: 'large-residual' });
-  return { question: { rates, nominal, intervalUs, limitUs, residualUs }, input };
+  return { question: { rates, names: names.length > 1 ? names : [], nominal, intervalUs, limitUs, residualUs }, input };
 }

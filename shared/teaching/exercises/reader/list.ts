@@ -100,6 +100,13 @@ const canBePair = (pair: readonly Entry[]): boolean =>
   pair.every(({ label }) => label === undefined) &&
   /^(?:\d{1,4}\n.+|\p{L}.*\n\P{L}.*)$/u.test(pair.map(({ text }) => text).join('\n'));
 
+/** The lines of a list, if there are several and each could be a label and its value. */
+export function findLinesOfTwo(items: readonly Entry[]): readonly Entry[] | undefined {
+  const lines = groupItems(items, ({ joiner }) => !joiner.includes('\n'));
+  if (lines.length < 2 || !lines.every((line) => line.length === 2 && canBePair(line))) return undefined;
+  return lines.flatMap(([a, b]) => (a && b ? { ...b, label: a.text } : []));
+}
+
 const countUp = (all: readonly string[]): boolean => [0, 1].some((n) => all.every((_, i) => all.includes(`${n + i}`)));
 
 /**

@@ -76,6 +76,8 @@ export function readMutex(form: Form): Read<MutexQuestion> {
     throw new InputError('requests', { kind: 'unordered-lock', algorithm, ordered });
   if (timestamps === undefined && ordered.includes(algorithm) && requesters.length > 1)
     form.remark('requests', { kind: 'no-timestamps', names: requesters.map(nameOf) });
+  const isInTurn = splitList(unwrap(typed ?? '')).some(({ joiner }) => isArrow(joiner) || /then/i.test(joiner));
+  if (isInTurn && timestamps === undefined) form.remark('requests', { kind: 'same-time' });
   const arrows = splitList(unwrap(nodes ?? '')).filter(({ joiner }) => isArrow(joiner));
   const isLine = algorithm === 'raymond' && arrows.length > 0;
   if (isLine && (arrows.length !== all.ids.length - 1 || `${unsorted.ids}` !== `${all.ids}`))

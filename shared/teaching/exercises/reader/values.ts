@@ -4,7 +4,7 @@ import { isTimeUnit } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
 import type { Expected } from '../sentences/expected.ts';
 import { type Form, InputError, mismatch, requireDistinct } from './form.ts';
-import { type Entry, findPairs, groupItems, splitEntries, unwrap } from './list.ts';
+import { type Entry, findLinesOfTwo, findPairs, groupItems, isArrow, splitEntries, unwrap } from './list.ts';
 import { isTimestamp } from './timestamp.ts';
 
 export const isNumber = (text: string): boolean => /^[+-]?\d+(?:\.\d+)?$/.test(text);
@@ -53,6 +53,21 @@ function findSharedUnit(entries: readonly Entry[]): string | undefined {
   return isTimeUnit(unit) && others.every(isNumber) && others.some(Number) ? unit : undefined;
 }
 
+/**
+ * Lines of two numbers may be a list that runs over several lines, or a table whose labels start anywhere. They are
+ * refused if the first numbers count the lines, or if an arrow leads from each to a number that may have a sign.
+ */
+function checkLinesOfTwo(form: Form, flag: Flag, items: readonly Entry[]): void {
+  const entries = findLinesOfTwo(items);
+  if (entries === undefined) return;
+  const hasArrows = entries.every(({ joiner }) => isArrow(joiner));
+  const hasSigns = entries.some(({ text }) => /^[+-]/.test(text));
+  const countsLines = entries.every(({ label }, i) => Number(label) === Number(entries[0]?.label) + i);
+  if (hasSigns ? hasArrows || countsLines : hasArrows && countsLines && entries.length > 2)
+    throw new InputError(flag, { kind: 'pairs', entries });
+  if (hasArrows || (countsLines && entries.length > 2)) form.remark(flag, { kind: 'no-labels', entries });
+}
+
 /** With `isWhole`, the numbers have no decimals. If a field needs `count` values, that many items are those values. */
 export function readValues(form: Form, flag: Flag, text: string, { isWhole = false, count = 0 } = {}): Values {
   // A column may come with a heading such as `Round trip (ms)`, or with the format of its times.
@@ -65,6 +80,7 @@ export function readValues(form: Form, flag: Flag, text: string, { isWhole = fal
   if (pairs?.isCertain === false) throw new InputError(flag, { kind: 'pairs', entries: pairs.entries });
   if (typed.some(({ joiner }) => /^ ?\t[\t ]*$/.test(joiner)) && typed.some(({ joiner }) => joiner.includes('\n')))
     throw mismatch(flag, text, 'one-column');
+  if (pairs === undefined && !isWhole && items.length !== count) checkLinesOfTwo(form, flag, items);
   for (const { label = '', text: found } of typed) {
     // `10 : 30` may be a time of day.
     if (!isWhole && /^\d/.test(label) && (!isNumber(label) || /\d ?: /.test(text))) throw mismatch(flag, label, 'name');
@@ -110,6 +126,20 @@ export function matchLabels(flag: Flag, { entries }: Values, names: readonly str
 
 /** The name of a node begins with a letter, so the label 2 is called P2. */
 export const toName = (text: string): string => (isNumber(text) ? `P${text}` : text);
+
+/**
+ * A name may have several words, so `Mobile behind 3s` would be a name without an offset, and `Mobile behind=3s` a
+ * clock that is ahead.
+ */
+export function refuseOffsetInName(flag: Flag, { label, text }: Entry): void {
+  const units = [...text.matchAll(/ [+-]?\d[\d.]* ?(\p{L}+)/gu)].map(([, unit = '']) => unit);
+  const hasOffset =
+    label === undefined
+      ? /^\p{L}/u.test(text) &&
+        (units.some(isTimeUnit) || / (?:ahead|behind)\b| (?:fast|slow) (?:by )?[+-]?\d/i.test(text))
+      : / (?:behind|slow|late)(?: by)?$/i.test(label) && /^\+?[\d.]*[1-9][^:]*$/.test(text);
+  if (hasOffset) throw new InputError(flag, { kind: 'offset-in-name', found: label ?? text });
+}
 
 /** In capital letters, as on the lab sheet. Every name that this function returns is also valid for a real node. */
 export function parseNames(flag: Flag, texts: readonly string[]): readonly string[] {

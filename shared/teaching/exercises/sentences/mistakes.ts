@@ -7,7 +7,7 @@ import { formatLength } from '../format.ts';
 import { describeIds, isRange, type Processes, processNamer } from '../processes.ts';
 import { unitsOf } from '../units.ts';
 import { type Expected, expectations } from './expected.ts';
-import { describeNoon, describeRemark, type NoonDoubt, type Remark } from './remarks.ts';
+import { describeNoon, describeRemark, type NoonDoubt, type OtherLabels, type Remark } from './remarks.ts';
 import { type DetailOf, quote, type Voice } from './voice.ts';
 
 type Found = { found: string };
@@ -135,6 +135,14 @@ const onClocks = {
     `${field('t0')} or ${field('t1')} already gives the clock of ${m.name}: write only the name here`,
   columns: (m: { count: number; other: Flag; otherCount: number }, { field }: Voice) =>
     `the number of values is ${m.count}, but ${field(m.other)} has ${m.otherCount}: give each one value for each request`,
+  'other-rows': (m: OtherLabels, { field }: Voice) =>
+    `the labels are ${m.labels}, but those of ${field(m.other)} are ${m.otherLabels}: give each request the same label in both, or use no labels`,
+  'row-order': (m: { flags: readonly Flag[] }, { field }: Voice) =>
+    `${formatAll(m.flags.map(field))} have their labels in different orders, so the order of these values is not known: give them the same labels`,
+  'delay-of-client': (m: Named) =>
+    `${m.name} is a client, but the minimum delay is the same for all clients: give one value, or one for the request and one for the reply`,
+  'offset-in-name': ({ found }: Found) =>
+    `${quote(found)} looks like a name and an offset: write NAME=+3s for a clock that is ahead, and NAME=-3s for one that is behind`,
   'early-reply': (m: { sent: string; received: string; noon: NoonDoubt | undefined }, { field }: Voice) =>
     `the reply arrives at ${m.received}, before the request is sent at ${m.sent}. ${m.noon ? describeNoon(m.noon).join(' ') : `Give the time of the request in ${field('t0')}, and the time of the reply in ${field('t1')}.`}`,
   'two-round-trips': (m: Plain & { stated: number; sent: string; received: string; us: number }, { omit }: Voice) =>

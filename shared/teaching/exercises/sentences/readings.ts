@@ -26,6 +26,8 @@ const shorten = (items: readonly string[]): readonly string[] =>
 const countAndList = (items: readonly string[], noun: string, joiner = ', '): string =>
   items.length === 0 ? `no ${noun}s` : `${pluralise(items.length, noun)}: ${shorten(items).join(joiner)}`;
 
+const withName = (name: string | undefined, text: string): string => (name === undefined ? text : `${name} = ${text}`);
+
 function formatTime(question: Pick<GivenTimes, 'notation' | 'isPlain'>, us: number): string {
   if (question.notation === 'duration') return `${us < 0 ? '-' : ''}${unitsOf(question).length(us)}`;
   return (question.notation === '12-hour' ? formatTwelveHourClock : formatClock)(us, countDecimals([us]) || undefined);
@@ -49,11 +51,11 @@ export function restateOffsets({ clients }: GivenOffsets): Readings {
 }
 
 export function restateTimes(question: GivenTimes): Readings {
-  const { names, exchanges, minDelays: [request, reply] = [none, none] } = question;
+  const { names, labels, exchanges, minDelays: [request, reply] = [none, none] } = question;
   const [{ length }, time] = [unitsOf(question), (us: number) => formatTime(question, us)];
-  const column = (noun: string, write: (exchange: Exchange) => string): string =>
+  const column = (flag: Flag, noun: string, write: (exchange: Exchange) => string): string =>
     countAndList(
-      exchanges.map((each, i) => `${names === undefined ? '' : `${names[i]} = `}${write(each)}`),
+      exchanges.map((each, i) => withName((names ?? labels.get(flag))?.[i], write(each))),
       noun,
     );
   const clients = exchanges.map(({ sentUs, roundTrip }, i) =>
@@ -61,10 +63,10 @@ export function restateTimes(question: GivenTimes): Readings {
   );
   return {
     ...(names && { clients: countAndList(clients, 'client') }),
-    t0: column('time', ({ sentUs = 0 }) => time(sentUs)),
-    t1: column('time', ({ sentUs = 0, roundTrip }) => time(sentUs + roundTrip)),
-    'round-trip': column('round trip', ({ roundTrip }) => length(roundTrip)),
-    'server-time': column('time', ({ serverUs }) => time(serverUs)),
+    t0: column('t0', 'time', ({ sentUs = 0 }) => time(sentUs)),
+    t1: column('t1', 'time', ({ sentUs = 0, roundTrip }) => time(sentUs + roundTrip)),
+    'round-trip': column('round-trip', 'round trip', ({ roundTrip }) => length(roundTrip)),
+    'server-time': column('server-time', 'time', ({ serverUs }) => time(serverUs)),
     'min-delay':
       request === reply
         ? `${length(request)} in each direction`
@@ -77,11 +79,12 @@ export function restateNtp({ exchanges }: NtpQuestion, time: (value: bigint) => 
   return { times: countAndList(rows, 'exchange', ';\n') };
 }
 
-export function restateDrift({ rates }: DriftQuestion, formatNumber: (value: number) => string): Readings {
-  const clocks = rates.map(({ drift, isBound }) => {
+export function restateDrift({ rates, names }: DriftQuestion, formatNumber: (value: number) => string): Readings {
+  const drifts = rates.map(({ drift, isBound }) => {
     const size = `${formatNumber(Math.abs(drift) * 1e6)} ppm`;
     return drift === 0 ? 'exact' : isBound ? `up to ${size} fast or slow` : `${size} ${drift > 0 ? 'fast' : 'slow'}`;
   });
+  const clocks = drifts.map((text, i) => withName(names[i], text));
   return {
     rates: new Set(clocks).size === 1 ? `${clocks.length} clocks, each ${clocks[0]}` : countAndList(clocks, 'clock'),
   };
@@ -108,7 +111,8 @@ export function restateMutex(question: MutexQuestion): Readings {
   const requests = requesters.map(
     (id) => `process ${nameOf(id)}${timestamps ? ` with timestamp ${timestamps.get(id)}` : ''}`,
   );
-  return { nodes: countProcesses(question), requests: countAndList(requests, 'request') };
+  const when = requests.length > 1 ? ', all at the same time' : '';
+  return { nodes: countProcesses(question), requests: `${countAndList(requests, 'request')}${when}` };
 }
 
 export function restateLogical({ processes, events, senders, starts, rates, compared }: LogicalQuestion): Readings {

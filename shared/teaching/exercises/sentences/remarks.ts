@@ -25,6 +25,8 @@ export function describeNoon({ early, earlyUs, late, apartUs }: NoonDoubt): Advi
 }
 
 type Found = { found: string };
+/** The labels of a field, and those of another field that they do not match. */
+export type OtherLabels = { labels: string; other: Flag; otherLabels: string };
 
 const writers = {
   default: (r: { value: string }, { literal }: Voice) => `Lockstep assumes ${literal(r.value)}.`,
@@ -50,6 +52,24 @@ const writers = {
   ],
   label: (r: { label: string }, { field }: Voice, flag: Flag) =>
     `Your ${r.label} is read as the value of ${field(flag)}.`,
+  rows: (r: { names: readonly string[] }) => `The requests are numbered from 1, in this order: ${r.names.join(', ')}.`,
+  'by-position': (r: OtherLabels, { field }: Voice) =>
+    `The labels (${r.labels}) are not those of ${field(r.other)} (${r.otherLabels}), so the values are matched by their position.`,
+  directions: (r: { request: string; reply: string }) =>
+    `Your ${r.request} is read as the delay of the request, and your ${r.reply} as that of the reply.`,
+  'both-directions': (r: { label: string }) => [
+    `Your ${r.label} is used for both directions.`,
+    'If the request and the reply differ, give two values.',
+  ],
+  'no-labels': (r: { entries: readonly { label: string | undefined; text: string }[] }, { literal }: Voice) => [
+    `Each line is read as two values, so these are ${2 * r.entries.length} values.`,
+    `If each line begins with a label, write ${literal(r.entries.map(({ label, text }) => `${label}=${text}`).join(', '))}.`,
+  ],
+  'signed-clock': (r: Found) => [
+    `${r.found} is read as the value of a clock, not as its offset from the master.`,
+    "For offsets, write 0 as the master's clock.",
+  ],
+  'same-time': () => 'All requests are made at the same time, not one after another.',
   'for-all': () => 'This value is used for every client.',
   'client-clock': () => "A time is read as the client's clock when the reply arrives.",
   'client-offset': () => "An offset is read as the client's clock minus its new time.",
@@ -121,6 +141,9 @@ const inReading: readonly Remark['kind'][] = [
   'comma',
   'shared-unit',
   'for-all',
+  'rows',
+  'no-labels',
+  'same-time',
   'numbered',
   'highest-down',
   'range',

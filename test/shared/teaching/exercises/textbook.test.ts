@@ -30,6 +30,8 @@ describe('Cristian', () => {
       "By this estimate, the client's clock is 1 min 9.8 s behind the server's.",
       'The client sets its clock to 5:09:25.700, with an accuracy of ±200 ms.',
       "The server's clock is then between 5:09:25.500 and 5:09:25.900.",
+      'The output\'s "Synchronization error" is the error before the adjustment.',
+      'The error that remains after it is at most the accuracy.',
     ]);
     expect(run.history.find(({ kind }) => kind === 'cristian.read').by).toBe(69_800_000);
   });

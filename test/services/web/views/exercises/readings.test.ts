@@ -25,6 +25,18 @@ it.each([
     { t1: '3:00:05, 3:00:09', 'round-trip': '22 and 20 ms', 'min-delay': '8ms, 6ms' },
     { t1: /3:00:05, 3:00:09$/, 'round-trip': /22 ms, 20 ms$/, 'min-delay': /^8 ms for the request, 6 ms/ },
   ],
+  [
+    'cristian',
+    { t0: '8:00:01', 'round-trip': '6s', 'server-time': '7:59:40' },
+    { t0: /^1 time: 8:00:01$/, 'round-trip': /: 6 s$/, 'server-time': /^1 time: 7:59:40$/ },
+  ],
+  [
+    'cristian',
+    { 'round-trip': 'A=20ms, B=40ms', 'server-time': 'B=10:00:05, A=10:00:01' },
+    { 'round-trip': /A = 20 ms, B = 40 ms$/, 'server-time': /A = 10:00:01, B = 10:00:05$/ },
+  ],
+  ['drift', { rates: 'B=+20ppm, A=-5ppm', limit: '1s' }, { rates: /B = 20 ppm fast, A = 5 ppm slow$/ }],
+  ['mutex', { nodes: '5', requests: '4 then 2' }, { nodes: /1 to 5$/, requests: /process 2, all at the same time$/ }],
   ['ntp', { times: 'T3=4, T2=6, T1=5, T0=1' }, { times: /T1 = 1, T2 = 5, T3 = 6, T4 = 4$/ }],
   ['drift', { rates: '501, 498', nominal: '500', limit: '1s' }, { rates: /2000 ppm fast, 4000 ppm slow$/ }],
   [
