@@ -328,6 +328,8 @@ const advice = [
   'The leader read its clock at some moment of the round trip',
   'An election needs one round to find the winner and one to announce it',
   'In (?:Cristian’s|the Bully) algorithm[^.]*',
+  'The list of ids and the failure detector do not elect a leader',
+  'A crash only starts an election',
   'Skip a node only if it is down',
 ].map((text) => [text, () => true]);
 

@@ -157,6 +157,12 @@ export const mistakes: readonly Mistake[] = [
       'one-notices leader-dies restarts messages successor-dies',
       /on_elect/,
     ],
+    [
+      'does not follow itself',
+      [['this.follow(leader);', 'if (leader !== this.id) this.follow(leader);']],
+      'all',
+      /n3 does not follow itself/,
+    ],
   ]),
   ...mistakesOf('ring', [
     [

@@ -76,7 +76,6 @@ function explainSilence(evidence: Evidence, node: number): Wording | undefined {
 function explainMissedResult(evidence: Evidence, node: number, winner: number): Explanation {
   const { observed, period, leaderOf } = evidence;
   const name = nameOf(node);
-  const winnerFor = (id: number): string => (id === winner ? 'itself' : nameOf(winner));
   // A node is right to refuse a weaker winner.
   if (observed.winner !== 'any' && outranks(observed, node, winner))
     return {
@@ -85,6 +84,8 @@ function explainMissedResult(evidence: Evidence, node: number, winner: number): 
         `A node follows ${nameOf(winner)}, although ${name} is running. The running node with the ${rankWordsOf(observed).strongest} id must win.`,
     };
   const results = findResults(evidence, node, winner);
+  const notItself = `Another node follows ${name}, but ${name} does not follow itself. The winner must call follow too.`;
+  if (results[0] !== undefined && node === winner) return { hint: notItself };
   if (results[0] !== undefined) {
     const sender = senderOf(results[0]) ?? 0;
     const isOne = results.length === 1;
@@ -92,7 +93,7 @@ function explainMissedResult(evidence: Evidence, node: number, winner: number): 
       ...showMessagesOf(...results),
       hint(quote) {
         const types = quote(formatAll(results.map((step) => quoteType(step, quote))), isOne ? 'a message' : 'messages');
-        return `${name} received ${types} from ${nameOf(sender)}, which now follows ${winnerFor(sender)}. But ${name} has not followed ${winnerFor(node)} since then. If ${isOne ? 'that message' : 'one of these messages'} brings the result, find out why ${name} does not accept it. If not, a node must send the result.`;
+        return `${name} received ${types} from ${nameOf(sender)}, which now follows ${sender === winner ? 'itself' : nameOf(winner)}. But ${name} has not followed ${nameOf(winner)} since then. If ${isOne ? 'that message' : 'one of these messages'} brings the result, find out why ${name} does not accept it. If not, a node must send the result.`;
       },
     };
   }
@@ -107,10 +108,7 @@ function explainMissedResult(evidence: Evidence, node: number, winner: number): 
   }
   const silence = explainSilence(evidence, node) ?? explainSilence(evidence, winner);
   if (silence !== undefined) return { hint: silence };
-  if (node === winner)
-    return {
-      hint: `Another node follows ${name}, but ${name} does not follow itself. The winner must call follow too.`,
-    };
+  if (node === winner) return { hint: notItself };
   return {
     hint: `After ${period.cause}, ${name} has had no message from a node that follows ${nameOf(winner)}. The result of an election must reach every node.`,
   };
