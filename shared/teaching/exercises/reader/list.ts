@@ -109,31 +109,97 @@ export function findLinesOfTwo(items: readonly Entry[]): readonly Entry[] | unde
 
 const countUp = (all: readonly string[]): boolean => [0, 1].some((n) => all.every((_, i) => all.includes(`${n + i}`)));
 
+/** A list, divided into groups by one kind of separator. `1 -> 140, 2 -> 134` has two groups for the arrow. */
+interface Division {
+  readonly items: readonly Entry[];
+  /** The kind of separator inside the groups. */
+  readonly kind: string;
+  readonly groups: readonly (readonly Entry[])[];
+  /** The groups that have more than one item. */
+  readonly pairs: readonly (readonly Entry[])[];
+  /** The first item of each pair, which may be its label. */
+  readonly keys: readonly string[];
+  /** Whether the labels of this field are the ids of processes. */
+  readonly areIds: boolean;
+}
+
+function divide(items: readonly Entry[], kind: string, areIds: boolean): Division {
+  const groups = groupItems(items, (item) => kindOf(item) === kind);
+  const pairs = groups.filter(({ length }) => length > 1);
+  return { items, kind, groups, pairs, keys: pairs.map(([key]) => key?.text ?? ''), areIds };
+}
+
+const separatorKindsOf = (items: readonly Entry[]): readonly string[] => [...new Set(items.slice(1).map(kindOf))];
+
+/** An arrow or a tab binds a value to its label, as in `1 -> 140`. The comma in `1, 140` does not. */
+const bindsValues = ({ kind }: Division): boolean => kind === '>' || kind === '\t';
+
+/** A name cannot be a value: `K -> 140, L -> 134`. */
+const hasNames = ({ keys }: Division): boolean => keys.some((key) => /^\D/.test(key));
+
+/** The keys count the pairs, as in `1 -> 140, 2 -> 134`, or they are ids, as in the requests `4 -> 12, 2 -> 8`. */
+const hasIdentifyingKeys = ({ keys, areIds }: Division): boolean => keys.length > 1 && (areIds || countUp(keys));
+
+/** Every value has a colon or a unit: `3, 7:10; 5, 7:16`. `3,5s; 4,5s` may have decimal commas, and does not count. */
+const hasTimesAsValues = ({ pairs }: Division): boolean =>
+  pairs.every(([, value]) => /:|^(?!,\d).*\d ?\p{L}/su.test(`${value?.joiner}${value?.text}`));
+
+/** Every group is a pair, unlike in `3, 140; 7, 134; 146`. Only bound keys may repeat, unlike in `3, 140; 3, 134`. */
+function isRegular(division: Division): boolean {
+  const { keys, groups } = division;
+  const count = bindsValues(division) ? keys.length : new Set(keys).size;
+  return keys.length > 1 && count === groups.length;
+}
+
+/** The pairs have tabs, or arrows that lead from small keys to larger values: `3 -> 140` above `7 -> 134`. */
+function looksLikeTable(division: Division): boolean {
+  const { kind, pairs, keys } = division;
+  if (kind === '\t') return true;
+  return bindsValues(division) && pairs.every(([, value]) => keys.every((key) => Number(key) < Number(value?.text)));
+}
+
 /**
- * A second kind of separator means structure. Finds the kind that divides a list into groups of a label and its value.
- * That reading is certain if the labels cannot be values, or if an arrow or a tab follows numbers that identify the
- * groups. Numbers do so if they count the groups, or if the labels of the field `areIds`. A new line is
- * no second kind if nothing suggests a table, or if all the numbers count up, as in `1, 2` above `3, 4`.
+ * The list has one kind of separator, and only breaks its lines. That is so if all its numbers count up, as in `1, 2`
+ * above `3, 4`, or if nothing suggests labels, as in `140, 134` above `146, 148`.
  */
-export function findPairs(items: readonly Entry[], areIds = false) {
-  const kinds = new Set(items.slice(1).map(kindOf));
-  const hasOneMark = [...kinds].filter((kind) => !kind.includes('\n')).length < 2;
-  for (const kind of kinds) {
-    const groups = groupItems(items, (item) => kindOf(item) === kind);
-    const pairs = groups.filter(({ length }) => length > 1);
-    const keys = pairs.map(([key]) => key?.text ?? '');
-    if (!pairs.every(canBePair)) continue;
-    const [binds, areNames] = [['>', '\t'].includes(kind), keys.some((key) => /^\D/.test(key))];
-    const identify = keys.length > 1 && (areIds || countUp(keys));
-    const isRegular = keys.length > 1 && (binds ? keys.length : new Set(keys).size) === groups.length;
-    const areTimes = pairs.every(([, value]) => /:|^(?!,\d).*\d ?\p{L}/su.test(`${value?.joiner}${value?.text}`));
-    const isCertain = (binds && (areNames || identify)) || (isRegular && (areNames || areTimes));
-    const mayBeTable =
-      kind === '\t' || (binds && pairs.every(([, value]) => keys.every((key) => +key < Number(value?.text))));
-    const runsOverLines = hasOneMark && (countUp(items.map(({ text }) => text)) || !(identify || mayBeTable));
-    if (!isCertain && (!isRegular || runsOverLines)) continue;
-    const entries = groups.flatMap(([a, b]) => (a && b ? { ...a, label: a.text, text: b.text } : (a ?? [])));
-    return { entries, isCertain, isLikely: (isCertain || identify) && !(runsOverLines && identify) };
-  }
-  return undefined;
+function runsOverLines(division: Division): boolean {
+  const { items } = division;
+  if (separatorKindsOf(items).filter((kind) => !kind.includes('\n')).length > 1) return false;
+  if (countUp(items.map(({ text }) => text))) return true;
+  return !hasIdentifyingKeys(division) && !looksLikeTable(division);
+}
+
+/** The keys can only be labels: `K -> 140`, `1 -> 140, 2 -> 134`, `K, 140; L, 134` and `3, 7:10; 5, 7:16`. */
+function isCertain(division: Division): boolean {
+  if (bindsValues(division) && (hasNames(division) || hasIdentifyingKeys(division))) return true;
+  return isRegular(division) && (hasNames(division) || hasTimesAsValues(division));
+}
+
+/** The keys may be labels or values: `3, 140; 7, 134`. */
+const isPossible = (division: Division): boolean => isRegular(division) && !runsOverLines(division);
+
+/**
+ * The keys are probably labels even in a list of ids: `1 -> 14, 2 -> 9`. But `1 -> 3` above `2 -> 4` is a ring that runs
+ * over two lines.
+ */
+const isLikely = (division: Division): boolean =>
+  hasIdentifyingKeys(division) ? !runsOverLines(division) : isCertain(division);
+
+interface Pairs {
+  readonly entries: readonly Entry[];
+  readonly isCertain: boolean;
+  readonly isLikely: boolean;
+}
+
+/**
+ * A second kind of separator means structure. Finds the first kind that divides a list into groups of a label and its
+ * value. With `areIds`, the labels of the field are the ids of processes.
+ */
+export function findPairs(items: readonly Entry[], areIds = false): Pairs | undefined {
+  const division = separatorKindsOf(items)
+    .map((kind) => divide(items, kind, areIds))
+    .find((each) => each.pairs.every(canBePair) && (isCertain(each) || isPossible(each)));
+  if (division === undefined) return undefined;
+  const entries = division.groups.flatMap(([a, b]) => (a && b ? { ...a, label: a.text, text: b.text } : (a ?? [])));
+  return { entries, isCertain: isCertain(division), isLikely: isLikely(division) };
 }
