@@ -34,6 +34,8 @@ export async function startWeakRegistry(lockfile, cache) {
     const { integrity } = entries.find((entry) => entry.name === name && `${entry.version}.tgz` === file);
     const tarball = readCached(cache, integrity);
     response.setHeader('content-length', tarball.length);
+    // Without this header of a real registry, npm would keep nothing for its next try.
+    response.setHeader('cache-control', 'public, immutable, max-age=31557600');
     if (name !== state.name || state.resetsLeft === 0) {
       state.bytes += tarball.length;
       return response.end(tarball);
