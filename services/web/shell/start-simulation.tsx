@@ -4,7 +4,6 @@
  */
 import { setOperating } from '../data/control/operator.ts';
 import { homeExperiment, isHomeRun } from '../data/simulation/experiment/home.ts';
-import { withoutFaults } from '../data/simulation/experiment/presets.ts';
 import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from '../data/simulation/source.ts';
 import { syncWithUrl, view } from '../data/state/model.ts';
 import { hasServedHistory } from '../data/state/simulated.ts';
@@ -23,11 +22,10 @@ function prefetchViews(): void {
 
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
-  const opensHome = !hasServedHistory && parseUrlState(location.hash).view === 'home';
   // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web`
   // serves. So that run is shown.
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
-  void syncRunWithUrl(opensHome ? homeExperiment : withoutFaults).then(async () => {
+  void syncRunWithUrl(homeExperiment).then(async () => {
     if (opensHistory)
       await (await import('../data/simulation/served-history.ts')).openServedHistory(
         new URLSearchParams(location.search),

@@ -254,6 +254,14 @@ describe('the site', () => {
     await page.close();
   });
 
+  it('has the cluster of chapter 1, whichever view opens first', async () => {
+    const page = await open('#view=exercises');
+    await showView(page, 'Cluster');
+    await page.locator('.node', { hasText: 'master' }).waitFor();
+    expect(await page.locator('.node').count()).toBe(8);
+    await page.close();
+  });
+
   it('writes a change to the URL before the simulation has finished', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();

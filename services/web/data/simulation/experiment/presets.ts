@@ -6,7 +6,7 @@ import type { Experiment } from './experiment.ts';
 /** Five members that request the critical section at random times, to write to the ledger. */
 const fiveMembers: CustomCluster = { nodes: 5, thinkMs: 1_500 };
 
-/** The run of a URL that names none, except on the home page. */
+/** The first custom cluster of the Scenarios view. */
 export const withoutFaults: Experiment = { scenario: fiveMembers, edits: [] };
 
 /** Custom clusters to start from, with three levels of faults. */
