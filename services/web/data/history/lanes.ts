@@ -87,10 +87,13 @@ export class Lanes extends Bars {
     super.restore(saved);
   }
 
-  /** Takes over the console's list. */
+  /** Takes over the console's list. That has a limit, so the earlier faults of a long simulated run stay. */
   setFaults(spans: readonly FaultSpan[]): void {
     this.version += 1;
-    this.faults.clear();
+    const sinceUs = (spans.at(-1)?.fromUs ?? 0) - retentionUs;
+    const isKept = ({ fault, toUs }: LabelledFault): boolean =>
+      Number.isFinite(toUs) && toUs >= sinceUs && spans.every((span) => span.fault.id !== fault.id);
+    for (const [id, known] of this.faults) if (!isKept(known)) this.faults.delete(id);
     for (const { fault, leader, fromUs, toUs } of spans) {
       const label = describeFault(fault, leader);
       this.faults.set(fault.id, { fault, verb: fault.verb, label, fromUs, toUs: toUs ?? Number.POSITIVE_INFINITY });

@@ -131,7 +131,7 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>
       {incidents.length === 0 && (
-        <p class="soft">The console has seen no fault and no change of leader in the last ten minutes.</p>
+        <p class="soft">No fault and no change of leader was recorded in the last ten minutes.</p>
       )}
       <ol>
         {incidents.map(({ atUs, text, tone }) => (
