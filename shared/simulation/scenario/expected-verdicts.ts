@@ -68,24 +68,11 @@ export function acceptedVerdictsOf(
 ): Readonly<Record<string, VerdictKind>> {
   const { expectedVerdicts = {}, isVersion1, isBeforeVersion3 } = scenario;
   const isAccepted = (found: Verdict): boolean => {
-    const { rule, verdict, isViolated, evidence } = found;
+    const { rule, verdict, isViolated } = found;
     const expected = expectedVerdicts[rule];
     if (isNewerCheck(scenario, found) && (isViolated || expected !== undefined)) return true;
-    // Earlier releases counted the refusal of the last node to enter as a violation of fencing, and files expect that.
-    if (rule === 'mutex.fencing' && expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
-      return evidence?.some(({ kind }) => kind === 'ledger.refused') === true;
-    if (
-      expected === 'expected-violation' &&
-      !isViolated &&
-      verdict !== 'inconclusive' &&
-      countedCopies(scenario, found)
-    )
-      return true;
-    // Earlier releases counted several elections as one, which never fitted the formula, and files expect that.
-    if (expected === 'expected-violation' && 'elections' in found && !isViolated && verdict !== 'inconclusive')
-      return scenario.isBeforeVersion4 ?? scenario.hasJointElectionCount ?? false;
-    // Earlier releases counted the messages that an unfinished election had not yet sent as missing.
-    if (expected === 'expected-violation' && found.isCutShort && !isViolated) return verdict !== 'inconclusive';
+    if (expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
+      return wasViolationEarlier(scenario, found);
     // No file of an earlier release could name these invariants, and every long fault keeps some node from the others.
     if (rule === 'clock.convergence' || rule === 'switch.agreement')
       return expected === undefined && isViolated && verdict !== 'bug';
@@ -107,6 +94,16 @@ export function acceptedVerdictsOf(
     ...expectedVerdicts,
     ...Object.fromEntries(verdicts.filter(isAccepted).map(({ rule, verdict }) => [rule, verdict])),
   };
+}
+
+/** Whether an earlier release found a violation where there is none, so that its files expect one. */
+function wasViolationEarlier(scenario: VerdictExpectations, found: Verdict): boolean {
+  // The refusal of the last node to enter counted as a violation of fencing.
+  const wasRefused = found.rule === 'mutex.fencing' && found.evidence?.some(({ kind }) => kind === 'ledger.refused');
+  // Several elections counted as one, which never fitted the formula.
+  const wereJoined = 'elections' in found && (scenario.isBeforeVersion4 ?? scenario.hasJointElectionCount);
+  // The messages that an unfinished election had not yet sent counted as missing.
+  return wasRefused || wereJoined || found.isCutShort || countedCopies(scenario, found);
 }
 
 /** Whether the release of the scenario would have counted duplicated messages against this invariant. */

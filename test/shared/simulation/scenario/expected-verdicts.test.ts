@@ -31,3 +31,18 @@ it.each([
   const run = cutOff({ lockstep, span: '0s', expect: { verdicts } });
   expect(compareWithExpectations(run, [{ rule, verdict, detail: '' }]).held).toBe(held);
 });
+
+it('passes a file that expects a wrong count of several elections, the last of which is unfinished', () => {
+  const { scenario } = readScenario({
+    lockstep: 5,
+    name: 'two-elections',
+    nodes: 3,
+    election: { algorithm: 'bully', begins: 'manual' },
+    delay: '10ms',
+    span: '3s',
+    timeline: ['1s elect 2', '2990ms elect 1'],
+    expect: { verdicts: { 'election.counts': 'expected-violation' } },
+  });
+  expect(checkRun(runScenario(scenario)).held).toBe(true);
+  expect(checkRun(runScenario({ ...scenario, span: 4e6 })).held).toBe(false);
+});
