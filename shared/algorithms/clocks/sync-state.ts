@@ -183,7 +183,7 @@ export function acceptSample(s: SyncState, errorBound: ErrorBound, sample: Drift
   const limit = ppm(Math.max(...samples.map((other) => other.apart)));
   const drift = isDriftBelow(samples, limit) ? undefined : estimateDrift(samples);
   if (drift !== undefined && Math.abs(drift.rate) - Math.max(drift.uncertainty, drift.worst) > limit) {
-    const why = `the measured drift against the leader is ${drift.rate.toFixed(0)} ppm, but two correct clocks differ by at most ${limit} ppm`;
+    const why = `the measured drift against the leader is ${drift.rate.toFixed(0)} ppm, but two correct clocks differ by at most ${limit.toFixed(0)} ppm`;
     return { ...corrected, status: 'disrupted', why, errorBound: undefined };
   }
   return { ...corrected, status: 'synchronized', why: 'a sample was accepted', errorBound };
@@ -264,6 +264,15 @@ export const targetOf = (now: Pick<Reading, 'clock' | 'pending'>): ClockTime => 
 
 /** The rate at which two clocks, each within rho of true time, can drift apart. */
 export const maxRelativeDrift = (rho: Ppm): Ppm => ppm(2 * rho);
+
+/**
+ * Rho on a node's own clock, on which it measures the age of a reading. That clock may be slow: while it advances by
+ * 1 - rho, two clocks drift apart by 2 rho. The papers neglect this, as a term in rho squared.
+ */
+export const rhoOnOwnClock = (rho: Ppm): Ppm => ppm(rho / (1 - rho / 1e6));
+
+/** The most that a `rate` on another node's raw clock can be on ours. `rho` is that on our own clock. */
+export const maxRemoteRate = (rate: Ppm, rho: Ppm): Ppm => ppm(rate * (1 + maxRelativeDrift(rho) / 1e6));
 
 /** Allowance for rounding: each clock reading and each slew is rounded to a microsecond. */
 const rounding = 2 as Duration;

@@ -17,7 +17,7 @@ import type { Duration, RawTime } from '../../../core/time.ts';
 import { elapsed, half, maxDriftOver, microseconds, minus, ppm, shortest, sum } from '../../../core/time.ts';
 import { planCorrection, withFrequency } from '../correction.ts';
 import { createClockProtocol, handleSilenceTimer } from '../handlers.ts';
-import { maxRelativeDrift, statusChange, targetOf } from '../sync-state.ts';
+import { maxRelativeDrift, rhoOnOwnClock, statusChange, targetOf } from '../sync-state.ts';
 import { decideAverage } from './average.ts';
 import { roundEvents } from './events.ts';
 import { fittedMethod } from './fitted/method.ts';
@@ -119,7 +119,7 @@ function handleReport(
  *     error = (min(T2 - T1) + min(T3 - T2)) / 2 + 2 rho * (the length of the round)
  */
 function estimateOffsets({ rho }: Config, { sent, probed }: Gathering, now: Reading): readonly PeerReading[] {
-  const drift = maxDriftOver(elapsed(sent.raw, now.raw), maxRelativeDrift(rho));
+  const drift = maxDriftOver(elapsed(sent.raw, now.raw), maxRelativeDrift(rhoOnOwnClock(rho)));
   return [...probed].flatMap(([of, { forth, back, roundTrip, since }]) => {
     const offset = half(minus(forth, back));
     const error = sum(half(sum(forth, back)), drift, rounding);

@@ -7,6 +7,7 @@ import { type Duration, none, type Ppm, ppm, type RawTime } from '../../../core/
 import { resetFrequency } from '../correction.ts';
 import type { FittedEvent } from '../disciplines/index.ts';
 import type { SyncState } from '../sync-state.ts';
+import { maxRelativeDrift, maxRemoteRate, rhoOnOwnClock } from '../sync-state.ts';
 import type { Adjust, Report } from './messages.ts';
 import type { Berkeley, Config, Gathering, PeerReading, State, Voter } from './types.ts';
 
@@ -53,7 +54,15 @@ export interface Rates {
   readonly forPeer: (reading: PeerReading, limit: Ppm) => Pick<Adjust, 'frequency' | 'steady' | 'limit'>;
 }
 
-const unchangedRates: Rates = { common: ppm(0), forPeer: (_, limit) => ({ frequency: ppm(0), steady: null, limit }) };
+/** A peer's bound grows by 2 rho and `limit`, on its own clock. So `limit` includes what a slow clock would miss. */
+function keepRates({ rho }: Config): Rates {
+  const ownRho = rhoOnOwnClock(rho);
+  const missed = maxRelativeDrift(ownRho) - maxRelativeDrift(rho);
+  return {
+    common: ppm(0),
+    forPeer: (_, limit) => ({ frequency: ppm(0), steady: null, limit: ppm(maxRemoteRate(limit, ownRho) + missed) }),
+  };
+}
 
 /** The paper's method remembers no reading between rounds, and corrects no rate. */
 export const paperMethod = (
@@ -66,7 +75,7 @@ export const paperMethod = (
     readings: estimateOffsets(config, gathering, now),
     isAdopting: false,
     ownOffset: () => none,
-    planRates: () => unchangedRates,
+    planRates: () => keepRates(config),
     events: [],
     followed,
   }),

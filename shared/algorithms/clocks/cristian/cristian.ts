@@ -21,7 +21,7 @@ import { type Duration, minus, type Ppm, type RawTime } from '../../../core/time
 import { afterRefusal, beyondPanicLimit, planCorrection, withFrequency } from '../correction.ts';
 import { type ClockHandlers, createClockProtocol, handleSilenceTimer } from '../handlers.ts';
 import { type SyncState, statusChange, targetOf } from '../sync-state.ts';
-import { type Estimate, estimate, roundTrip, type Sample, type Samples } from './estimators.ts';
+import { type Estimate, estimate, exactAssumptions, roundTrip, type Sample, type Samples } from './estimators.ts';
 import { readingEvents } from './events.ts';
 import { fittedMethod } from './fitted/method.ts';
 import type { Reply, Request } from './messages.ts';
@@ -128,7 +128,7 @@ const estimateServerClock = (
   { estimator, rho }: Config,
   { leastDelay }: State,
   samples: Samples,
-): Estimate | undefined => estimate(estimator, samples, { rho, leastDelay });
+): Estimate | undefined => estimate(estimator, samples, exactAssumptions(rho, leastDelay));
 
 /**
  * Step 5. The client adjusts its clock. A reading without any sample has failed, and changes nothing.

@@ -2,9 +2,10 @@
  * The formulas of Cristian's algorithm (Cristian 1989, sections 4 and 5): the server's clock, estimated from one sample
  * or from several. An estimate is the server's clock minus our raw clock, which changes only as the clocks drift.
  */
+import { square } from '../../../core/maths.ts';
 import type { ClockTime, Duration, Ppm, RawTime } from '../../../core/time.ts';
 import { elapsed, longest, maxDriftOver, microseconds, minus, shortest, sum } from '../../../core/time.ts';
-import { maxRelativeDrift } from '../sync-state.ts';
+import { maxRelativeDrift, rhoOnOwnClock } from '../sync-state.ts';
 
 export interface Sample {
   /** Raw time when the request was sent and when the reply arrived. */
@@ -21,6 +22,15 @@ export interface Assumptions {
   readonly rho: Ppm;
   readonly leastDelay: Duration;
 }
+
+/**
+ * The formulas neglect terms in rho squared. Given these assumptions in place of the true ones, they leave out nothing.
+ * The minimum delay shrinks so that min (1 + rho), the only term that a larger rho makes unsafe, keeps its value.
+ */
+export const exactAssumptions = (rho: Ppm, leastDelay: Duration): Assumptions => ({
+  rho: rhoOnOwnClock(rho),
+  leastDelay: Math.floor(leastDelay * (1 - square(rho / 1e6))) as Duration,
+});
 
 export interface Estimate {
   /** Server's target clock minus our raw clock. */

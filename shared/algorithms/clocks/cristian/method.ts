@@ -7,7 +7,7 @@ import type { Duration, RawTime } from '../../../core/time.ts';
 import { resetFrequency } from '../correction.ts';
 import type { DisciplineDescriptor } from '../disciplines/descriptor.ts';
 import { disciplines } from '../disciplines/index.ts';
-import type { Estimate, Sample, Samples } from './estimators.ts';
+import { type Estimate, exactAssumptions, type Sample, type Samples } from './estimators.ts';
 import type { Reply } from './messages.ts';
 import { type Conclusion, concludeFromEstimate } from './safeguards/reading.ts';
 import type { Config, Cristian, State } from './types.ts';
@@ -47,9 +47,13 @@ export const paperMethod = (
   recordExchange: (state) => state,
   usesUnfinishedReading: false,
   conclude: (state, samples, newest, now) =>
-    concludeFromEstimate(estimateServerClock(config, state, samples), samples, newest, state.sync, now, {
-      rho: config.rho,
-      leastDelay: state.leastDelay,
-    }),
+    concludeFromEstimate(
+      estimateServerClock(config, state, samples),
+      samples,
+      newest,
+      state.sync,
+      now,
+      exactAssumptions(config.rho, state.leastDelay),
+    ),
   adoption: { discipline: disciplines.strip, adoptsRate: false },
 });

@@ -60,6 +60,9 @@ const extraDivergenceRate = (rho: Ppm, common: Ppm, frequency: Ppm, limit: Ppm):
 
 /** The peer's error bound on the coordinator's clock, assuming that the rates of the raw clocks change only slowly. */
 function peerSteadyBound({ error, rates }: SteadyReading, common: Ppm, frequency: Ppm, limit: Ppm): SteadyBound {
-  const divergences = rates.map((rate) => Math.abs(matchingFrequency(frequency, rate) - common));
-  return { error, growth: ppm(Math.max(...divergences) + limit + Math.abs(common) + 1) };
+  const divergenceAt = (rate: Ppm): number => Math.abs(matchingFrequency(frequency, rate) - common);
+  const onOurClock = Math.max(...rates.map(divergenceAt)) + limit + Math.abs(common) + 1;
+  // The peer measures the age of its bound on its own raw clock, which may be the slower one.
+  const onPeerClock = rates.map((rate) => (divergenceAt(rate) + limit) / (1 + rate / 1e6));
+  return { error, growth: ppm(Math.max(onOurClock, ...onPeerClock)) };
 }

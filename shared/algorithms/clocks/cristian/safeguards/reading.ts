@@ -4,7 +4,13 @@ import { type Duration, elapsed, maxDriftOver, minus, none, type Ppm, ppm, sum }
 import type { FittedLine } from '../../disciplines/descriptor.ts';
 import type { DriftSample } from '../../estimation/drift.ts';
 import type { SteadyOffsetBounds } from '../../estimation/steady-rates.ts';
-import { type ErrorBound, findContradiction, maxRelativeDrift, type SyncState } from '../../sync-state.ts';
+import {
+  type ErrorBound,
+  findContradiction,
+  maxRelativeDrift,
+  maxRemoteRate,
+  type SyncState,
+} from '../../sync-state.ts';
 import {
   type Assumptions,
   type Estimate,
@@ -68,14 +74,15 @@ export function concludeFromEstimate(
 
 function errorBoundOf(result: Estimate, samples: Samples, newest: Reply, { rho }: Assumptions): ErrorBound {
   const last = samples.at(-1) ?? samples[0];
+  const slewRate = maxRemoteRate(newest.limit, rho);
   // The reply says how much the server still had to slew. The server may have slewed further while the reply was in
   // transit.
-  const slewed = maxDriftOver(elapsed(last.sent, result.asOf), newest.limit);
+  const slewed = maxDriftOver(elapsed(last.sent, result.asOf), slewRate);
   return {
     leaderPending: newest.pending,
     error: sum(result.error, slewed),
     asOf: result.asOf,
-    growth: ppm(maxRelativeDrift(rho) + newest.limit),
+    growth: ppm(maxRelativeDrift(rho) + slewRate),
   };
 }
 

@@ -242,10 +242,12 @@ describe("Cristian's client", () => {
     startReading();
     receiveReply({ limit: ppm(500), pending: us(-700) });
     const { sync } = client.state;
-    expect(sync.errorBound).toMatchObject({ growth: 600, leaderPending: -700 });
+    // The server's clock runs 50 ppm fast and slews by 500 ppm, and ours runs 50 ppm slow.
+    const fastest = 1e6 * (((1 + 50e-6) * (1 + 500e-6)) / (1 - 50e-6) - 1);
+    expect(sync.errorBound).toMatchObject({ growth: expect.closeTo(fastest, 6), leaderPending: -700 });
     expect(offsetOf(sync, reading(now))).toBe(700);
     const at = boundOf(sync, reading(now)) ?? 0;
-    expect((boundOf(sync, reading(now + 10_000_000)) ?? 0) - at).toBe(6_000);
+    expect((boundOf(sync, reading(now + 10_000_000)) ?? 0) - at).toBe(Math.ceil(10 * fastest));
   });
 
   it('becomes free-running if it accepts no reading, and later withdraws its error bound', () => {
