@@ -1,3 +1,5 @@
+import { largestSubset } from '../algorithms/clocks/berkeley/averaging-rules.ts';
+import { defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/types.ts';
 import { planCorrection } from '../algorithms/clocks/correction.ts';
 import { defaultPolicy } from '../core/correction-policy.ts';
 import type { Duration } from '../core/time.ts';
@@ -12,21 +14,30 @@ import {
   targetOf,
 } from './clock-agreement.ts';
 
+/** Of two clocks, the leader's always decides. */
+const lacksMajority = (targetsUs: readonly number[]): boolean =>
+  targetsUs.length > 2 && 2 * largestSubset(targetsUs as Duration[], berkeleyDefaults.gamma).length <= targetsUs.length;
+
 /**
  * The answer after the clock of `name` has jumped by `byUs`, and the next correction has come. It is `may-step` if that
- * correction can be a step, which depends on when the clock is read. It is `undefined` under a user's program.
+ * correction can be a step, which depends on when the clock is read. It is `may-spread` if Berkeley's next round
+ * may find no majority that outvotes the clock. It is `undefined` under a user's program.
  */
 export function foreseeStep(
   cluster: ClusterClocks,
   name: string,
   byUs: number,
-): Agreement | { readonly kind: 'may-step' } | undefined {
+): Agreement | { readonly kind: 'may-step' | 'may-spread' } | undefined {
   const algorithm = cluster.setup?.clock ?? 'program';
   const before = listRunning(cluster);
   if (algorithm === 'program' || before.length < 2 || before.every((node) => node.name !== name)) return undefined;
   const jumped = before.map((node) =>
     node.name === name ? { ...node, clock: { ...node.clock, errorUs: errorOf(node) + byUs } } : node,
   );
+  // A clock that refuses its correction does not count in a round.
+  const members = jumped.filter(({ role, clock }) => role === 'member' && !clock.isRefusing);
+  const isAveraged = algorithm === 'berkeley' && members.some((node) => node.name === name);
+  if (isAveraged && lacksMajority(members.map(targetOf))) return { kind: 'may-spread' };
   const leader = jumped.find((node) => node.name === cluster.leader);
   const groupUs = findGroupTime(jumped, leader, algorithm === 'berkeley');
   let mayStep = false;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { errorAt } from '../../../../shared/runtime/oracle.ts';
+import { errorAt, slewAt } from '../../../../shared/runtime/oracle.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
@@ -66,4 +66,22 @@ it.each([
     const segment = history.findLast(({ kind, node }) => kind === 'clock.line' && node === id);
     expect(Math.abs(errorAt(segment, scenario.span))).toBeLessThan(10_000);
   }
+});
+
+it.each([
+  [1, /may move the other clocks/, true],
+  [5, /^kmc will refuse/, false],
+])('foresees what a large step does %d s after a scramble', (delay, text, movesOthers) => {
+  const timeline = ['10s scramble', `${10 + delay}s step kmc 20min`];
+  const fields = { lockstep: 5, nodes: ['kmc', 'mit', 'master'], election: 'bully', clock: 'berkeley', timeline };
+  const { history, scenario } = runScenario(scenarioOf({ ...fields, span: '20s' }));
+  const segmentBefore = (id, us) =>
+    history.findLast(({ kind, node, trueUs }) => kind === 'clock.line' && node === id && trueUs < us);
+  const at = scenario.timeline[1].at;
+  const nodes = scenario.nodes.map(({ id, name, role }) => {
+    const segment = segmentBefore(id, at);
+    return { name, role, clock: { ...segment, errorUs: errorAt(segment, at), slew: slewAt(segment, at) } };
+  });
+  expect(describeRepair({ ...clusterOf('berkeley'), nodes }, 'kmc', 1_200e6)).toMatch(text);
+  expect(segmentBefore(scenario.nodes[1].id, scenario.span).pendingUs > 60e6).toBe(movesOthers);
 });
