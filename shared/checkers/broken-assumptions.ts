@@ -21,9 +21,13 @@ export interface BrokenAssumption {
   /** `forever` while the assumption is still broken. */
   readonly until: TrueTime;
   readonly description: Text;
+  /** The description at a later time, if another fault can have taken over as the reason. */
+  readonly describeAt?: (at: TrueTime) => Text;
   readonly proof: readonly HistoryEvent[];
   /** The start of a real cluster, or its first election. It can explain a violation, but puts no invariant at risk. */
   readonly isClusterStart?: boolean;
+  /** For a clock fault: by how much it shifts the time, or by how much its rate exceeds what is assumed. */
+  readonly size?: { readonly us: number } | { readonly ppm: number };
 }
 
 /** Describes which broken assumptions could explain a violation at time `at`. */
@@ -40,6 +44,10 @@ export interface Cause {
   readonly about?: readonly NodeId[];
   /** The assumptions that could explain the violation. Defaults to those of the invariant. */
   readonly assumptions?: readonly Assumption[];
+  /** Excludes the records that the violation cannot depend on, although they concern its nodes. */
+  readonly canDependOn?: (broken: BrokenAssumption) => boolean;
+  /** How badly the `size` of a fault fits that of the violation, or `undefined` if it has none. */
+  readonly misfitOf?: (broken: BrokenAssumption) => number | undefined;
 }
 
 export const forever = Number.POSITIVE_INFINITY as TrueTime;
@@ -54,6 +62,8 @@ export const isInferredRestart = ({ assumption, from, until, proof }: BrokenAssu
   proof.some(
     ({ seq, kind }) => seq === 0 && (kind === 'node.started' || (assumption === 'no-crash' && from === until)),
   );
+
+const sizeOf = ({ size = { us: 0 } }: BrokenAssumption): number => ('us' in size ? size.us : size.ppm);
 
 export class BrokenAssumptions {
   /** How long after its end a broken assumption can still cause a violation. */
@@ -81,7 +91,10 @@ export class BrokenAssumptions {
     const key = broken.of.join();
     const earlier = (byNodes.get(key) ?? []).filter(({ until }) => later(until, assumptionRetention) >= broken.from);
     const last = earlier.at(-1);
-    const isSame = last !== undefined && broken.from - last.until <= mergeGap && last.from - broken.until <= mergeGap;
+    const isClose = last !== undefined && broken.from - last.until <= mergeGap && last.from - broken.until <= mergeGap;
+    // A much larger fault must not hide behind the description of a small one, which it ends.
+    const isSame = isClose && sizeOf(broken) <= 2 * sizeOf(last);
+    if (isClose && !isSame) earlier.splice(-1, 1, { ...last, until: Math.min(last.until, broken.from) as TrueTime });
     // Prefer the record that has events as evidence. An inferred restart also replaces the crash inferred with it.
     const isBetter = last?.proof.every(({ seq }) => seq === 0 && isInferredRestart(broken)) && broken.proof.length > 0;
     const merged = isSame
@@ -111,10 +124,11 @@ export class BrokenAssumptions {
   /**
    * Finds a broken assumption that matches the cause. An assumption that is still broken at `at` is preferred.
    * Otherwise the order of `assumptions` decides. Within one assumption, the nodes in `involved` come first, in order.
+   * But a fault whose size fits the violation better replaces that choice.
    */
   findExplanation(
     assumptions: readonly Assumption[],
-    { since, at, of, about }: Cause,
+    { since, at, of, about, canDependOn, misfitOf }: Cause,
     involved: readonly NodeId[] = [],
     counts: (broken: BrokenAssumption) => boolean = () => true,
   ): BrokenAssumption | undefined {
@@ -123,7 +137,11 @@ export class BrokenAssumptions {
       ((of === undefined || broken.of.every((id) => of.includes(id))) &&
         (about === undefined || broken.of.some((id) => about.includes(id))));
     const matches = (b: BrokenAssumption): boolean =>
-      b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b) && counts(b);
+      b.from <= at &&
+      later(b.until, this.#aftermath) >= since &&
+      concerns(b) &&
+      counts(b) &&
+      (canDependOn?.(b) ?? true);
     const closeness = ({ of: ids }: BrokenAssumption): number =>
       ids.filter((id) => involved.includes(id)).length + (ids.length > 0 && ids[0] === involved[0] ? 0.5 : 0);
     // Every invariant asks at every snapshot, and nearly always in vain, so the search allocates little.
@@ -138,12 +156,27 @@ export class BrokenAssumptions {
     const real = found.filter((broken) => !isInferredRestart(broken));
     const isEffect = ({ assumption }: BrokenAssumption): boolean =>
       consequences.includes(assumption) && assumption !== real[0]?.assumption;
-    return real.find((broken) => broken.until >= at && !isEffect(broken)) ?? real[0] ?? found[0];
+    const first = real.find((broken) => broken.until >= at && !isEffect(broken)) ?? real[0] ?? found[0];
+    return misfitOf === undefined ? first : findBestFit(first as BrokenAssumption, real, misfitOf);
   }
 
   findFirst(assumption: Assumption): BrokenAssumption | undefined {
     return [...(this.#records.get(assumption)?.values() ?? [])][0]?.[0];
   }
+}
+
+/** Returns `first`, unless it has a size and that of another fault fits better, or as well and lasted longer. */
+export function findBestFit(
+  first: BrokenAssumption,
+  others: readonly BrokenAssumption[],
+  misfitOf: NonNullable<Cause['misfitOf']>,
+): BrokenAssumption {
+  function isBetter(other: BrokenAssumption, best: BrokenAssumption): boolean {
+    const gain = (misfitOf(best) ?? Number.NaN) - (misfitOf(other) ?? Number.NaN);
+    // A change of rate breaks two assumptions, which are one fault.
+    return other.proof[0] !== best.proof[0] && (gain > 0 || (gain === 0 && other.until > best.until));
+  }
+  return others.reduce((best, other) => (isBetter(other, best) ? other : best), first);
 }
 
 /** The two nodes in ascending order, for relations that are symmetric. */

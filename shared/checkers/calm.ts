@@ -82,7 +82,7 @@ export class Calm {
       this.#recoveredAt = this.recoveredSince((at - 1) as TrueTime);
     },
     'node.started': (event, node, at) => {
-      if (event.role !== 'member') return;
+      if (event.role !== 'member' || this.#faults.isBeginning(event)) return;
       this.#noteMembership(event, clause`${nodeName(event.name)} started`);
       const { waits } = this.#faults;
       if (waits) this.#waiting.set(node, { startedAt: at, isReturn: false, until: later(at, waits.atStart) });

@@ -53,6 +53,8 @@ export interface FaultPlan {
   readonly from?: TrueTime;
   /** Whether nothing else can delay a message or a node. Only the simulator ensures that. */
   readonly isComplete?: boolean;
+  /** Whether the members count as running before time zero. Their starts at that time then disturb nothing. */
+  readonly isUnderWay?: boolean;
   readonly settings?: Omit<ClusterSettings, 'hasElect'>;
 }
 
@@ -218,6 +220,11 @@ export class Faults {
     return found;
   }
 
+  /** Whether this start only marks the beginning of a run whose members were already running. */
+  isBeginning({ trueUs }: EventOf<'node.started'>): boolean {
+    return trueUs === 0 && this.#plan.isUnderWay === true;
+  }
+
   /** Whether the node's persisted state can have been deleted by `at`. */
   mayHaveLostDisk(node: NodeId, at: TrueTime): boolean {
     const isWipe = (fault: FaultAction<string>): boolean => fault.verb === 'wipe' && this.#idOf(fault.node) === node;
@@ -273,9 +280,12 @@ export class Faults {
     return fault && this.#describe(fault, [sender], [receiver]);
   }
 
-  /** The same, for the silence that made a node suspect its peer. */
-  findSuspicionCause({ node, peer, trueUs: at }: EventOf<'heartbeat.suspected'>): BrokenAssumption | undefined {
-    return this.findSilenceCause({ since: (at - this.detectionTime) as TrueTime, at }, peer, node);
+  /** The same, for the silence that made a node suspect its peer, and lasted until `at`. */
+  findSuspicionCause(
+    { node, peer, trueUs }: EventOf<'heartbeat.suspected'>,
+    at = trueUs,
+  ): BrokenAssumption | undefined {
+    return this.findSilenceCause({ since: (trueUs - this.detectionTime) as TrueTime, at }, peer, node);
   }
 
   /** A partition during the period between one of `some` and one of `others`. */

@@ -16,7 +16,13 @@ import type { NodeId } from '../core/protocol.ts';
 import { clause, type Text } from '../core/text/clause.ts';
 import type { TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
-import { type BrokenAssumption, type BrokenAssumptions, type Cause, isInferredRestart } from './broken-assumptions.ts';
+import {
+  type BrokenAssumption,
+  type BrokenAssumptions,
+  type Cause,
+  findBestFit,
+  isInferredRestart,
+} from './broken-assumptions.ts';
 import type { Calm, CalmLevel } from './calm.ts';
 import { maxRetainedViolations, recurrenceGap } from './limits.ts';
 import {
@@ -39,6 +45,8 @@ export interface Violation extends Cause {
   readonly or?: Cause | undefined;
   /** The cause, if the checker knows it, or the reason why the checker cannot decide whether this is a violation. */
   readonly unsure?: BrokenAssumption | undefined;
+  /** When it became a violation, if that was before `at`. A later fault has only prolonged it. */
+  readonly beganAt?: TrueTime;
   /** If a false suspicion is the cause, it is best named as that of this node about this peer. */
   readonly suspicion?: readonly [by: NodeId, of: NodeId];
   /** Whether it is recorded again while it lasts, with the same `proof`. The last record has its whole length. */
@@ -197,7 +205,8 @@ export class Findings {
   }
 
   #describe({ verdict, violation, cause }: Finding, summary: Text): Judgement {
-    const named = cause && this.#withSettings(cause, violation);
+    const later = violation && cause?.describeAt?.(Math.min(violation.at, cause.until) as TrueTime);
+    const named = cause && this.#withSettings({ ...cause, description: later ?? cause.description }, violation);
     const finding = violation?.description ?? summary;
     return {
       verdict,
@@ -220,14 +229,23 @@ export class Findings {
   }
 
   #judge(violation: Violation): Finding {
-    const { calm, areFaultsLocal } = this.#premises;
-    const { at, since } = violation;
-    const disturbance =
-      violation.calm && calm.findDisturbance(violation.calm, areFaultsLocal ? violation : { at, since });
-    const cause = this.#explain(violation, disturbance);
+    const cause = this.#findCause(violation);
     if (cause !== undefined) return findingOf(violation, cause);
     const doubt = this.#findUnprovedPremise(violation);
     return { verdict: doubt === undefined ? 'bug' : 'inconclusive', violation, cause: doubt };
+  }
+
+  #findCause(violation: Violation): BrokenAssumption | undefined {
+    const { calm, areFaultsLocal } = this.#premises;
+    const { at, since, beganAt, or } = violation;
+    const findDisturbance = (end: TrueTime): BrokenAssumption | undefined =>
+      violation.calm &&
+      calm.findDisturbance(violation.calm, areFaultsLocal ? { ...violation, at: end } : { at: end, since });
+    const cause = this.#explain(violation, findDisturbance(at));
+    if (cause === undefined || beganAt === undefined || cause.from <= beganAt) return cause;
+    const beginning = { ...violation, at: beganAt, or: or && { ...or, at: beganAt } };
+    const first = this.#explain(beginning, findDisturbance(beganAt));
+    return first === undefined || observerAssumptions.includes(first.assumption) ? cause : first;
   }
 
   /**
@@ -241,7 +259,9 @@ export class Findings {
     const findBroken = (of?: readonly Assumption[]): BrokenAssumption | undefined => {
       const search = (cause: Cause): BrokenAssumption | undefined =>
         brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause, involved);
-      return search(violation) ?? (or && search(or));
+      const found = search(violation);
+      if (found === undefined || violation.misfitOf === undefined) return found ?? (or && search(or));
+      return findBestFit(found, [(or && search(or)) ?? found], violation.misfitOf);
     };
     const { at, since } = violation;
     const own = findBroken();

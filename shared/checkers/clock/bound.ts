@@ -22,6 +22,7 @@ import type { EventHandlers, Handler } from '../invariant-checker.ts';
 import { promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
+import { FaultEffects, type LastReading } from './fault-effects.ts';
 import { summariseBound, type Tally } from './tally.ts';
 
 export type SegmentEvent = EventOf<'clock.line'>;
@@ -40,7 +41,7 @@ export const onCorrection = (handler: Handler<Correction>): EventHandlers => ({
  * has made since. The node's bound uses the readings since the older one, and those of the `boundMemory` before
  * it.
  */
-type Basis = readonly { readonly at: TrueTime; readonly leaderSteps: Duration }[];
+type Basis = readonly (LastReading & { readonly leaderSteps: Duration })[];
 
 /** The rate at which the clock really slews, as a fraction. */
 const slewOf = (segment: SegmentEvent): number =>
@@ -53,6 +54,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
    */
   const segments = new Map<NodeId, SegmentEvent>();
   const bases = new Map<NodeId, Basis>();
+  const effects = new FaultEffects();
   /** By Berkeley peer: when it was last read. The adjustment from that reading may arrive much later. */
   const readAt = new Map<NodeId, TrueTime>();
   /** The devices that ask every member for the leader's time. */
@@ -137,13 +139,18 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
           ? { unsure: hostClockUncertainty([node, leader ?? node], at, hostUncertainty) }
           : {};
         const message = clause`${observer.cluster.name(node)} reports an offset of ${amount(toOffset(offsetUs), 'offset')} ${amount(bound, 'bound')}, but the true offset is ${amount(toOffset(trueOffsetUs), 'offset')}`;
-        const missed = findMissedAnnouncement(segment, { at, since, of });
+        const criteria = effects.criteriaFor({
+          node,
+          leader: leader ?? node,
+          at,
+          errorUs: Math.abs(offsetUs - trueOffsetUs),
+          reading: bases.get(node)?.at(-1),
+        });
+        const cause = { at, since, of, ...criteria };
         report(boundKind, {
           kind: 'wrong-value',
-          at,
-          since,
-          of,
-          unsure: missed,
+          ...cause,
+          unsure: findMissedAnnouncement(segment, cause),
           ...unsure,
           description: message,
           proof: [segment],
@@ -165,7 +172,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   }
 
   function recordCorrection(event: Correction, node: NodeId, at: TrueTime): void {
-    bases.set(node, [...(bases.get(node) ?? []).slice(-1), { at: readAt.get(node) ?? at, leaderSteps: none }]);
+    const latest = { kind: event.kind, at: readAt.get(node) ?? at, leaderSteps: none };
+    bases.set(node, [...(bases.get(node) ?? []).slice(-1), latest]);
     readAt.delete(node);
     if (event.kind === 'marzullo.selected') askingAll.add(node);
     if (event.kind === 'program.adjusted') recordProgramStep(event);
@@ -185,7 +193,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
         continue;
       bases.set(
         node,
-        basis.map(({ at, leaderSteps }) => ({ at, leaderSteps: sum(leaderSteps, magnitude(by)) })),
+        basis.map((one) => ({ ...one, leaderSteps: sum(one.leaderSteps, magnitude(by)) })),
       );
     }
   }
@@ -226,6 +234,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
 
   const on: EventHandlers = {
     'berkeley.sampled': ({ of }, _, at) => readAt.set(of, at),
+    'node.lies': (event) => effects.noteLie(event),
     'berkeley.round-finished': noteRoundEnd,
     'berkeley.round-refused': noteRoundEnd,
     'node.switched': (_, node, at) => roundEnds.has(node) && roundEnds.set(node, [at]),

@@ -16,7 +16,7 @@ import { panicLimit } from '../../core/correction-policy.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, type Clause, clause } from '../../core/text/clause.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
-import { type Agreement, judgeClocks } from '../../runtime/clock-agreement.ts';
+import { type Agreement, frozenPpm, judgeClocks } from '../../runtime/clock-agreement.ts';
 import { type ClockRecord, updateClockRecord } from '../../runtime/clock-record.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { errorAt, pendingAt, slewAt } from '../../runtime/oracle.ts';
@@ -30,6 +30,7 @@ import type { Observer } from '../observer.ts';
 import { dataOf, type Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';
+import { compareSizes } from './fault-effects.ts';
 import { checkReturningServers } from './returning-server.ts';
 
 interface Position {
@@ -126,11 +127,21 @@ export function convergenceCheckers(
     const since = (at - maxLagOf(now)) as TrueTime;
     const all = [node, ...cluster.ids];
     if (!waits.isObserved(all, since, at)) return undefined;
+    // A frozen clock cannot catch up, whatever else has failed.
+    const isFrozen = now.segment.driftPpm === frozenPpm;
+    const misfitOf = compareSizes(now.distance, at);
     return {
       ...waits.premisesOf(node, since, at),
-      assumptions: clockAssumptions.convergence,
+      misfitOf,
+      assumptions: isFrozen ? ['bounded-drift', ...clockAssumptions.convergence] : clockAssumptions.convergence,
       // Any member's clock can move the group's time. The time limit already leaves room for the repair.
-      or: { since: later(since, observer.limits.aftermath), at, of: all, assumptions: clockAssumptions.bound },
+      or: {
+        since: later(since, observer.limits.aftermath),
+        at,
+        of: all,
+        assumptions: clockAssumptions.bound,
+        misfitOf,
+      },
       description: clause`${describe(now, at)}, and did not catch up`,
       proof: [now.segment],
     };

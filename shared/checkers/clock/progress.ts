@@ -7,6 +7,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause } from '../../core/text/clause.ts';
 import { formatTimes } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
@@ -32,10 +33,16 @@ export function progressChecker(observer: Observer, waits: CorrectionWaits): Inv
     const premises = waits.premisesOf(node, since, at);
     if (!waits.isObserved(premises.of ?? [], since, at)) return undefined;
     const { last } = clock;
+    // A faulty clock delays corrections by making nodes refuse them. If none did, any disturbance explains more.
+    const isClockBlameless =
+      observer.brokenAssumptions.findExplanation(['agreeing-clocks'], premises) === undefined &&
+      observer.calm.findDisturbance('led', premises) !== undefined;
+    const canDependOn = ({ size }: BrokenAssumption): boolean => size === undefined || !isClockBlameless;
     return {
       ...premises,
+      canDependOn,
       assumptions: clockAssumptions.progress,
-      or: { since, at, of: premises.of ?? [], assumptions: ['bounded-drift', 'continuous-clocks'] },
+      or: { since, at, of: premises.of ?? [], assumptions: ['bounded-drift', 'continuous-clocks'], canDependOn },
       description: clause`${observer.cluster.name(node)} was not corrected for ${amount(at - last.trueUs, 's', 1)}`,
       proof: [last],
     };

@@ -97,6 +97,9 @@ export function agreement(
   const maxBackoff = (since: number): number =>
     Math.max(0, ...[...backoffs.values()].map((backoff) => backoffDelay(backoff, coordinatorWithin, readingAt(since))));
 
+  const isCalled = (at: TrueTime): boolean =>
+    algorithm !== 'program' && observer.faults.callsElection({ since: (at - settle()) as TrueTime, at });
+
   function checkAgreement(at: TrueTime): readonly Verdict[] {
     const { live } = cluster;
     if (live.length === 0) return agreed.verdicts(at, 0, 'no node is up');
@@ -104,9 +107,7 @@ export function agreement(
     const violations = findViolations(at, observer.isWatched);
     if (violations.length > 0) {
       const found = agreed.verdict(at, '', violations);
-      const isCalled =
-        algorithm !== 'program' && observer.faults.callsElection({ since: (at - settle()) as TrueTime, at });
-      const isCutShort = found.cause?.assumption === 'stable-membership' && (isCalled || hasTimeLeft(at, false));
+      const isCutShort = found.cause?.assumption === 'stable-membership' && (isCalled(at) || hasTimeLeft(at, false));
       return [{ ...found, ...(isCutShort && { isCutShort }) }];
     }
     if (dissenting.length > 0) return agreed.verdicts(at, 0, 'the first election has not finished yet');
@@ -144,7 +145,7 @@ export function agreement(
     const isElecting =
       begins === 'by-itself'
         ? lastAgreedAt === undefined && findDisturbance()?.assumption === 'stable-membership'
-        : hasTimeLeft(at, goesOn) && findDisturbance() === undefined;
+        : (hasTimeLeft(at, goesOn) || isCalled(at)) && findDisturbance() === undefined;
     if (isElecting) return [];
     // An election that a fault interrupted may be retried only after a backoff. A user's textbook program never
     // retries, because it has no heartbeats that would tell it that the election failed.

@@ -7,7 +7,7 @@ import type { Assumption } from '../../core/assumptions.ts';
 import { compareTerms } from '../../core/protocol.ts';
 import { amount, clause } from '../../core/text/clause.ts';
 import { formatTimes, pluralise } from '../../core/text/plural.ts';
-import { type Duration, elapsed, longest, none, type TrueTime } from '../../core/time.ts';
+import { type Duration, elapsed, later, longest, none, type TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
@@ -37,6 +37,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
       ...when,
       of: [first.node, second.node],
       or: when,
+      beganAt: later(second.trueUs, settle()),
       suspicion: [second.node, first.node],
       calm: 'trusted',
       kind: 'conflict',

@@ -108,7 +108,7 @@ export class AssumptionTracker {
     assumption: Assumption,
     of: readonly NodeId[],
     description: Text,
-    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart'>> = {},
+    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'size' | 'describeAt'>> = {},
   ): void {
     const { trueUs: at } = event;
     this.calm.noteChange(at);
@@ -127,8 +127,9 @@ export class AssumptionTracker {
     of: readonly NodeId[],
     isBroken: boolean,
     description: Text,
+    more: Pick<BrokenAssumption, 'size'> = {},
   ): void {
-    if (isBroken) this.beginBroken(event, assumption, of, description);
+    if (isBroken) this.recordBroken(event, assumption, of, description, { until: forever, ...more });
     else this.brokenAssumptions.end(assumption, of, event.trueUs);
   }
 

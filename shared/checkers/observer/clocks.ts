@@ -60,6 +60,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         rate === frozenPpm
           ? clause`${clock} froze`
           : clause`${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
+        { size: { ppm: Math.abs(rate) - rho } },
       );
       // Other nodes keep using their earlier measurements of this clock for `steadyWindow`.
       const until = later(at, steadyWindow);
@@ -69,6 +70,8 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         : clause`the rate of ${clock} jumped by ${by.toFixed(0)} ppm`;
       tracker.recordBroken(segment, 'steady-rates', [node], rate === frozenPpm ? clause`${clock} froze` : change, {
         until,
+        // A clock that runs normally again gains nothing more.
+        size: { ppm: wasFrozen ? 0 : Math.abs(by) },
       });
     },
     'clock.fault': (event) => {
@@ -78,9 +81,11 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       else if (strobing.has(node)) return;
       brokenAssumptions.end('continuous-clocks', [node], at);
       if (event.fault !== 'step' && event.fault !== 'strobe' && event.fault !== 'flip') return;
-      const description = clause`the ${rawClock} of ${cluster.name(node)} jumped by ${amount(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
+      const by = event.fault === 'flip' ? 2 ** event.bit : event.by;
+      const description = clause`the ${rawClock} of ${cluster.name(node)} jumped by ${amount(by)}`;
       tracker.recordBroken(event, 'continuous-clocks', [node], description, {
         until: event.fault === 'strobe' ? forever : at,
+        size: { us: Math.abs(by) },
       });
     },
     // Injected faults end when the node restarts.
@@ -96,6 +101,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         [node],
         by !== 0,
         clause`${cluster.name(node)} reports a time that is wrong by ${amount(by)}`,
+        { size: { us: Math.abs(by) } },
       );
     },
   };

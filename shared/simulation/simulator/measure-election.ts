@@ -29,7 +29,7 @@ import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../../core/protocol.ts';
-import { type Duration, milliseconds, ppm, seconds, type TrueTime } from '../../core/time.ts';
+import { type Duration, milliseconds, none, ppm, seconds, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
@@ -75,12 +75,16 @@ export interface MeasuredElection {
   readonly delivered: number;
   /** The predicted message counts of one run. */
   readonly expected: ExpectedCounts;
+  /** Set if a run was shorter than an election may take, and its running members had not yet agreed on one of them. */
+  readonly endedEarly?: { readonly runs: number; readonly neededUs: Duration };
   readonly verdicts: readonly Verdict[];
 }
 
 export interface ElectionBatch extends BatchResult, Pick<MeasuredElection, 'leader' | 'messages' | 'verdicts'> {
   /** The elections of all its runs. A run can have none, or several. */
   readonly series: CountedSeries | undefined;
+  /** The number of runs that ended too early for the members to agree. */
+  readonly earlyEnds: number;
 }
 
 export const measureElection = (
@@ -110,9 +114,18 @@ export function* runElectionBatch(
   let verdicts: readonly Verdict[] = [];
   let series: CountedSeries | undefined;
   let isSettled = false;
+  let earlyEnds = 0;
   let leader: NodeId | null = null;
   const runs = yield* runEachSeed(batch, function* (seed) {
-    const checker = new RunChecker({ election: config, faults: { nodes: [], delay, loss, isComplete: true } });
+    const faults = {
+      nodes: [],
+      delay,
+      loss,
+      timeline: [{ at: none, verb: 'elect' }],
+      isComplete: true,
+      isUnderWay: true,
+    };
+    const checker = new RunChecker({ election: config, faults });
     // A member that never starts leaves no event, so the checker would take the running members for a majority.
     if (minorityOf(experiment) !== undefined) for (const id of down) checker.cluster.members.add(nodeId(id));
     const sim = startElection(experiment, seed, (event) => {
@@ -123,6 +136,8 @@ export function* runElectionBatch(
     isSettled = hasSettled(experiment, sim);
     addMessages(messages, sim.counts);
     leader = leaderOf(sim.processes.map(({ state }) => state));
+    if (isFinished && !isSettled && minorityOf(experiment) === undefined && !followOneLeader(sim, leader))
+      earlyEnds += 1;
     verdicts = mostSevereOf([...verdicts, ...checker.verdicts(sim.now())]);
     const measured = Object.fromEntries(sim.counts);
     const verdict = checkElectionCounts(findings, {
@@ -138,7 +153,7 @@ export function* runElectionBatch(
     ]);
     return isFinished;
   });
-  return runs > 0 || isSettled ? { runs, leader, messages, verdicts, series } : undefined;
+  return runs > 0 || isSettled ? { runs, leader, messages, verdicts, series, earlyEnds } : undefined;
 }
 
 function startElection(
@@ -196,6 +211,10 @@ function* splitRun(
 const hasSettled = (experiment: ElectionExperiment, sim: Simulator): boolean =>
   sim.now() >= settlingTimeOf(configOf(experiment), experiment.nodes);
 
+const followOneLeader = ({ processes }: Simulator, leader: NodeId | null): boolean =>
+  leader !== null &&
+  processes.every(({ state }) => state?.role !== 'member' || state.election.leadership.leader === leader);
+
 const beforeTheRun = -1 as TrueTime;
 
 export function combineElectionBatches(
@@ -212,12 +231,15 @@ export function combineElectionBatches(
   const isSumEnough =
     broken !== undefined || (series?.elections === runs && series.worst.verdict === 'holds' && !totals.isViolated);
   const counts = isSumEnough ? totals : series && verdictOnSeries(series);
+  const earlyEnds = sumOf(batches, (batch) => batch.earlyEnds);
+  const neededUs = settlingTimeOf(configOf(experiment), experiment.nodes);
   return {
     seed: experiment.seed,
     leader: batches.at(-1)?.leader ?? null,
     messages,
     delivered,
     expected,
+    ...(earlyEnds > 0 && { endedEarly: { runs: earlyEnds, neededUs } }),
     verdicts: [...mostSevereOf(batches.flatMap(({ verdicts }) => verdicts)), ...(counts === undefined ? [] : [counts])],
   };
 }

@@ -139,6 +139,9 @@ export function* runMutexBatch(
       mutex: lock,
       faults: { nodes: [], delay: experiment.delay, loss: experiment.loss },
     });
+    // A member that never starts leaves no event, but it has its place in the quorums.
+    if (locks[lock.algorithm].topology === 'quorums')
+      for (const id of experiment.down) checker.cluster.members.add(nodeId(id));
     const requests = new LockWaits();
     const run = runOnce({ ...experiment, seed }, lock, (event) => {
       checker.observe(event);

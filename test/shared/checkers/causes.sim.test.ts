@@ -187,3 +187,32 @@ it('passes a released file that expects wrong counts of an unfinished election',
   const run = { lockstep: 5, nodes: 4, election: { begins: 'manual' }, timeline: ['2s elect kmc'], span: '2001ms' };
   expect(findUnexpected({ ...run, expect: { verdicts: { 'election.counts': 'expected-violation' } } })).toEqual([]);
 });
+
+const two = { nodes: ['sols', 'master'], span: '22s' };
+const three = { ...two, nodes: ['mit', 'sols', 'master'] };
+
+it.each([
+  ['clock.bound', 'cristian', two, ['6s lie sols 1s', '8s drift master 5000ppm'], /master drifts/],
+  ['clock.bound', 'cristian', three, ['6s lie master 1s mit', '8s step sols 1s', '7s kill mit'], /sols jumped/],
+  ['clock.bound', 'berkeley', three, ['6s lie master 1s', '8s step sols 1s'], /sols jumped/],
+  ['clock.bound', 'cristian', two, ['6s lie master 2ms', '9s step sols 1s'], /sols jumped/],
+  ['clock.progress', 'berkeley', two, ['6s drift master 300ppm', '8s partition sols/master'], /was cut/],
+  ['clock.convergence', 'berkeley', three, ['6s drift master 300ppm', '7s freeze master'], /master froze/],
+  ['clock.convergence', 'cristian', three, ['7s kill master', '11s freeze mit'], /mit froze/],
+  [
+    'election.agreement',
+    'cristian',
+    { ...three, election: 'bully' },
+    ['8s pause master 3s', '10s partition master/mit,sols'],
+    /was cut/,
+  ],
+  [
+    'election.one-leader',
+    'cristian',
+    { ...two, election: 'bully' },
+    ['5s partition master/sols --for 6s', '9.5s pause sols 3s'],
+    /was cut/,
+  ],
+])('blames %s under %s on the harmful one of two faults: %#', (rule, clock, cluster, timeline, cause) =>
+  expect(verdictOn(rule, { ...cluster, clock, timeline }).cause.description).toMatch(cause),
+);

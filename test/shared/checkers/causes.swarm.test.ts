@@ -6,6 +6,7 @@ import { randomCluster } from '../../../shared/simulation/simulator/random-clust
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 import { checkCause } from '../../helpers/swarm/cause-oracle.ts';
+import { judgeFaultPair } from '../../helpers/swarm/fault-pairs.ts';
 import { isReplay, swarm } from '../../helpers/swarm/swarm.ts';
 
 /** The oracle must understand every cause with one of these assumptions, so that a new wording cannot escape it. */
@@ -85,4 +86,18 @@ it('every cause has happened, and every kind of cause is reached', { timeout: 0 
     'two leaders',
   ];
   if (!isReplay) expect(wanted.filter((kind) => !kinds.flat().includes(kind))).toEqual([]);
+});
+
+it('of two faults, the one that is harmless by itself is not the cause', { timeout: 0 }, () => {
+  const judged = swarm(
+    Number(process.env.SEEDS ?? 20),
+    (seed) => {
+      const violations = judgeFaultPair(seed);
+      expect(violations.filter(({ blamesHarmless }) => blamesHarmless)).toEqual([]);
+      return violations;
+    },
+    // Two faults can act together, and then either is a right cause.
+    'none',
+  );
+  if (!isReplay) expect(judged.flat()).not.toEqual([]);
 });

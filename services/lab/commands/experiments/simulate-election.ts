@@ -49,18 +49,25 @@ export async function simulateElection(flags: ElectionFlags): Promise<void> {
   await simulateRuns({ kind: 'election', experiment, steps: estimateElectionSteps(experiment) }, flags, {
     sizeOptions: '--runs, --nodes or --for',
     combine: (batches) => combineElectionBatches(experiment, batches),
-    format: formatResult,
+    format: (measured) => formatResult(measured, runs),
   });
 }
 
 const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);
 
-function formatResult({ seed, leader, messages, delivered, expected, verdicts }: MeasuredElection): readonly string[] {
+function describeEarlyEnd({ runs, neededUs }: NonNullable<MeasuredElection['endedEarly']>, allRuns: number): string {
+  const which = allRuns === 1 ? 'The run' : `${runs} of ${allRuns} runs`;
+  return `${which} ended too early: the election was not over. Use --for ${Math.ceil(neededUs / 1_000)}ms or more.`;
+}
+
+function formatResult(measured: MeasuredElection, runs: number): readonly string[] {
+  const { seed, leader, messages, delivered, expected, endedEarly, verdicts } = measured;
   const formatRange = ({ least, most }: { readonly least: number; readonly most: number }): string =>
     least === most ? `${least}` : Number.isFinite(most) ? `${least} to ${most}` : `at least ${least}`;
   const theory = new Map(Object.entries(expected));
   return [
     `seed ${seed}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
+    ...(endedEarly === undefined ? [] : [describeEarlyEnd(endedEarly, runs)]),
     ...Object.entries(messages).map(([kind, m]) => {
       const predicted = theory.get(kind);
       const expectation =

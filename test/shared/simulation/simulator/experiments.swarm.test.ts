@@ -1,4 +1,4 @@
-/** Random experiments of `simulate`, with delays of up to a second. None has a bug, and slow links alone stop none. */
+/** Random experiments of `simulate`. None has a bug, and slow links alone stop none. */
 import { expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../../shared/core/random.ts';
@@ -7,6 +7,7 @@ import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts'
 import { measureClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
 import { measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { measureMutex } from '../../../../shared/simulation/simulator/measure-mutex.ts';
+import { drawExperiment, experimentKinds } from '../../../helpers/swarm/random-experiment.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
 function drawCommon(seed) {
@@ -77,4 +78,11 @@ const experiments = {
 
 it.each(Object.keys(experiments))('a random %s experiment works on slow links', { timeout: 0 }, (kind) => {
   swarm(Number(process.env.SEEDS ?? 20), (seed) => experiments[kind](drawCommon(seed)));
+});
+
+it.each(experimentKinds)('a %s experiment from the whole range of every option has no bug', { timeout: 0 }, (kind) => {
+  swarm(Number(process.env.SEEDS ?? 10), (seed) => {
+    const { measure, experiment } = drawExperiment(kind, seed);
+    measureWithoutBug(measure, experiment);
+  });
 });

@@ -1,0 +1,77 @@
+/** Runs two faults together and each alone, to find a cause that names the harmless one. It uses no code of the checkers. */
+import { lockNames } from '../../../shared/algorithms/locks/index.ts';
+import { stream } from '../../../shared/core/random.ts';
+import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { scenarioOf } from '../sim/scenario-of.ts';
+
+const members = ['kmc', 'mit', 'sols', 'master'];
+
+/** Each fault has a command, and a pattern that finds it in a cause. */
+function listFaults(pick, nodes) {
+  const node = pick([...nodes, 'master']);
+  const other = pick(nodes.filter((name) => name !== node));
+  const rest = nodes.filter((name) => name !== node);
+  const lasts = pick(['', ' --for 2s', ' --for 6s']);
+  const by = pick(['2ms', '50ms', '-300ms', '1s']);
+  return {
+    lie: [`lie ${node} ${by}${pick(['', '', ` ${other}`])}${lasts}`, `${node} reports a time`],
+    step: [`step ${node} ${by}`, `(?<!rate of )the raw clock of ${node} jumped`],
+    drift: [
+      `drift ${node} ${pick([300, 5_000, -20_000])}ppm`,
+      `of ${node} drifts? by|rate of the raw clock of ${node}`,
+    ],
+    freeze: [`freeze ${node}${lasts}`, `the raw clock of ${node} (?:froze|runs again)`],
+    kill: [`kill ${node}${lasts}`, `${node} (?:crashed|is down|restarted|started)`],
+    pause: [`pause ${node} ${pick(['200ms', '3s'])}`, `${node} was paused`],
+    partition: [`partition ${node}/${rest.join()}${lasts}`, 'was cut|on a cut link'],
+    lose: [`lose ${node}:${other} ${pick([0.1, 0.9])}${lasts}`, 'loses \\S+ %|was lost'],
+    delay: [`delay ${node}:${other} constant:${pick([40, 900])}ms${lasts}`, 'delays messages|took \\S+ m?s'],
+  };
+}
+
+function drawPair(seed) {
+  const random = stream(seed, 'fault pairs');
+  const pick = (list) => list[Math.floor(random() * list.length)];
+  const nodes = members.slice(pick([0, 0, 1, 2]));
+  const cluster = {
+    seed,
+    nodes,
+    clock: pick(['cristian', 'berkeley']),
+    ...pick([{}, { election: 'bully' }, { election: pick(['bully', 'ring']), mutex: pick(lockNames) }]),
+    span: '22s',
+  };
+  // The faults of clocks come more often, because all of them can violate the same invariant.
+  const verbs = ['lie', 'lie', 'step', 'drift', ...Object.keys(listFaults(pick, nodes))];
+  const first = pick(verbs);
+  const faults = [first, pick(verbs.filter((verb) => verb !== first))].map((verb) => {
+    const [command, pattern] = listFaults(pick, nodes)[verb];
+    return { entry: `${5_000 + Math.floor(6_000 * random())}ms ${command}`, pattern: new RegExp(pattern) };
+  });
+  return { cluster, faults };
+}
+
+function findViolations(cluster, faults) {
+  const scenario = scenarioOf({ ...cluster, timeline: faults.map(({ entry }) => entry) });
+  const checker = checkerOf(scenario);
+  const observe = (event) => checker.observe(event);
+  const sim = createScenarioSimulator(scenario, { seed: scenario.seed, vectors: false, observe });
+  sim.run(scenario.span);
+  return checker.finalVerdicts(sim.now()).filter(({ isViolated }) => isViolated);
+}
+
+/** Returns the violations that only one of the two faults causes by itself. */
+export function judgeFaultPair(seed) {
+  const { cluster, faults } = drawPair(seed);
+  const together = findViolations(cluster, faults);
+  if (together.length === 0) return [];
+  const alone = faults.map((fault) => findViolations(cluster, [fault]).map(({ rule }) => rule));
+  return together.flatMap(({ rule, cause, detail }) => {
+    const harmless = faults.filter((_, i) => !alone[i].includes(rule));
+    if (harmless.length !== 1) return [];
+    const isBlamed = ({ pattern }) => pattern.test(cause?.description ?? '');
+    const harmful = faults.find((fault) => fault !== harmless[0]);
+    const blamesHarmless = isBlamed(harmless[0]) && !isBlamed(harmful);
+    return { rule, detail, cluster, harmful: harmful.entry, harmless: harmless[0].entry, blamesHarmless };
+  });
+}
