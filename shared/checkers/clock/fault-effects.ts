@@ -3,13 +3,12 @@
 import { log } from '../../core/maths.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
-import type { EventOf } from '../../runtime/history.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Cause } from '../broken-assumptions.ts';
-import type { Correction } from './bound.ts';
 
 /** The latest correction of a node, and the time of the reading behind it. */
 export interface LastReading {
-  readonly kind: Correction['kind'];
+  readonly kind: HistoryEvent['kind'];
   readonly at: TrueTime;
 }
 
