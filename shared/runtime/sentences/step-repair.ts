@@ -25,7 +25,8 @@ export function describeRepair(cluster: ClusterClocks, name: string, byUs: numbe
   }
   if (next?.kind !== 'converging' || next.neededUs < longRepairUs) return undefined;
   const time = describeAge(next.neededUs);
-  if (next.node === name) return `${name} will need about ${time} to correct this. It is quicker to restart ${name}.`;
+  if (next.node === name)
+    return `${name} will need about ${time} to correct this. It is quicker to kill ${name}, and then restart it.`;
   // The slowest clock may still be busy with an earlier jump of its own.
   const isFollowed = next.from === name && 2 * Math.abs(byUs) > next.distanceUs;
   return isFollowed ? `The other nodes will need about ${time} to follow.` : `${outlookOf(next)?.describe()}.`;

@@ -115,18 +115,25 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   await code.write('pass');
   await page.goto(`${site.url}#view=exercises&exercise=ring&task=task-4`);
   await page.getByRole('textbox', { name: 'Crashed', exact: true }).fill('7');
+  // No single tab writes the key of an other text. lab-record.long.browser.test.ts opens one that a release stored.
   const written = {
-    'lockstep.code.assignment': ['', 'ring'],
-    'lockstep.code.language': ['', 'python'],
-    'lockstep.code.ASSIGNMENT.LANGUAGE': ['ring.python', 'pass'],
-    'lockstep.code.passed.ASSIGNMENT.LANGUAGE': ['bully.javascript', stored['lockstep.code.bully.javascript']],
-    'lockstep.sheet': ['', expect.stringContaining('"down":"7"')],
+    'lockstep.code.assignment': ['lockstep.code.assignment', 'ring'],
+    'lockstep.code.language': ['lockstep.code.language', 'python'],
+    'lockstep.code.ASSIGNMENT.LANGUAGE': ['lockstep.code.ring.python', 'pass'],
+    'lockstep.code.passed.ASSIGNMENT.LANGUAGE': [
+      'lockstep.code.passed.bully.javascript',
+      stored['lockstep.code.bully.javascript'],
+    ],
+    'lockstep.sheet': ['lockstep.sheet', expect.stringContaining('"down":"7"')],
+    'lockstep.code.language.ASSIGNMENT': ['lockstep.code.language.ring', 'python'],
   };
-  for (const { recorded } of recordsOf('localStorageKeys')) {
-    const keys = recorded.map((key) => key.replace('ASSIGNMENT.LANGUAGE', written[key][0]));
-    const read = () => page.evaluate((names) => names.map((name) => localStorage.getItem(name)), keys);
-    await expect.poll(read).toEqual(recorded.map((key) => written[key][1]));
-  }
+  const read = (key) => page.evaluate((name) => localStorage.getItem(name), key);
+  for (const [key, text] of Object.values(written)) await expect.poll(() => read(key)).toEqual(text);
+  await page.getByRole('link', { name: 'All exercises' }).click();
+  for (const name of ['Remove my work', 'Remove']) await page.getByRole('button', { name, exact: true }).click();
+  expect(await read('lockstep.removal')).not.toBeNull();
+  const tested = [...Object.keys(written), 'lockstep.removal', 'lockstep.code.other.ASSIGNMENT.LANGUAGE.ID'];
+  for (const { recorded } of recordsOf('localStorageKeys')) expect(tested).toEqual(expect.arrayContaining(recorded));
 });
 
 it.each([

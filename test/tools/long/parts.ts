@@ -25,6 +25,7 @@ const owner = 'test/deploy/owner.long.e2e.test.ts';
 const matrix = 'test/deploy/matrix.long.e2e.test.ts';
 const histories = 'test/compatibility/released-histories.endurance.test.ts';
 const programs = 'test/compatibility/released-programs.endurance.test.ts';
+const grades = 'test/compatibility/released-grade.endurance.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
 const firstStart = 'test/deploy/first-start.endurance.test.ts';
 const start = 'test/deploy/start.long.e2e.test.ts';
@@ -147,7 +148,7 @@ export const parts: readonly Part[] = [
     commands: [
       [
         'test:endurance',
-        ...testsIn('endurance', [histories, programs, installed, firstStart, ...assignments, ...simulations]),
+        ...testsIn('endurance', [histories, programs, grades, installed, firstStart, ...assignments, ...simulations]),
       ],
     ],
   },
@@ -164,7 +165,7 @@ export const parts: readonly Part[] = [
     load: 'alone',
     needs: ['git-history'],
     commands: [
-      ['test:endurance', programs],
+      ['test:endurance', programs, grades],
       ['test:e2e', upgrade],
     ],
   },

@@ -16,8 +16,8 @@ const clusterOf = (clock: string, kmc = {}) => ({
 });
 
 it.each([
-  ['berkeley', 'kmc', -5, /^kmc .* 1 min 40 s .* restart kmc/],
-  ['berkeley', 'master', 600, /^master .* 3 h .* restart master/],
+  ['berkeley', 'kmc', -5, /^kmc .* 1 min 40 s .* kill kmc, and then restart it/],
+  ['berkeley', 'master', 600, /^master .* 3 h .* kill master, and then restart it/],
   ['berkeley', 'kmc', 1_500, /^kmc will refuse .* 1000 s.* restart kmc/],
   ['cristian', 'master', 60, /^The other nodes .* 20 min to follow\.$/],
   ['cristian', 'master', -1_500, /^The other nodes will refuse .* restart master/],
@@ -58,7 +58,7 @@ it.each([
   ['berkeley', 'master'],
   ['cristian', 'kmc'],
 ])('under %s, it is indeed quicker to restart %s', (clock, name) => {
-  expect(describeRepair(clusterOf(clock), name, 600e6)).toContain(`quicker to restart ${name}`);
+  expect(describeRepair(clusterOf(clock), name, 600e6)).toContain(`quicker to kill ${name}, and then restart it`);
   const timeline = [`10s step ${name} 10min`, `15s restart ${name}`];
   const fields = { lockstep: 5, nodes: ['kmc', 'mit', 'master'], election: 'bully', clock, timeline, span: '25s' };
   const { history, scenario } = runScenario(scenarioOf(fields));
