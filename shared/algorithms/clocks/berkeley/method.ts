@@ -58,10 +58,9 @@ export interface Rates {
 function keepRates({ rho }: Config): Rates {
   const ownRho = rhoOnOwnClock(rho);
   const missed = maxRelativeDrift(ownRho) - maxRelativeDrift(rho);
-  return {
-    common: ppm(0),
-    forPeer: (_, limit) => ({ frequency: ppm(0), steady: null, limit: ppm(maxRemoteRate(limit, ownRho) + missed) }),
-  };
+  // Students read this number in transcripts, so it is rounded up to one decimal.
+  const widen = (limit: Ppm): Ppm => ppm(Math.ceil(10 * (maxRemoteRate(limit, ownRho) + missed)) / 10);
+  return { common: ppm(0), forPeer: (_, limit) => ({ frequency: ppm(0), steady: null, limit: widen(limit) }) };
 }
 
 /** The paper's method remembers no reading between rounds, and corrects no rate. */
