@@ -48,7 +48,8 @@ export function parseCluster(text: string): ParsedCluster {
 /** Returns the peer, or an error message. */
 function parseEntry(text: string): Peer | string {
   const [, id = '', typedName = '', typedRole = 'member', host = '', port = ''] = entryPattern.exec(text) ?? [];
-  const [name, role] = [typedName.toLowerCase(), typedRole.toLowerCase()];
+  const name = typedName.toLowerCase();
+  const role = typedRole.toLowerCase();
   if (id === '') return `entry "${text.slice(0, 80)}" is not of the form ${entryForm}`;
   if (!namePattern.test(name))
     return `entry "${text.slice(0, 80)}" has the name "${name.slice(0, 80)}": expected up to 31 letters, digits and dashes, starting with a letter`;

@@ -28,7 +28,8 @@ export function withTargetsFromFile(text: string): string {
 // Node has import.meta.main only since 24.2.
 if (process.argv[1]?.endsWith('build-prometheus-config.ts')) {
   const folder = process.argv[2] ?? '.';
-  const [source, derived] = [join(folder, 'prometheus.yml'), join(folder, 'from-file.yml')];
+  const source = join(folder, 'prometheus.yml');
+  const derived = join(folder, 'from-file.yml');
   try {
     if (existsSync(derived)) console.log(`${derived} exists, so Prometheus reads it and not ${source}`);
     else writeFileSync(derived, withTargetsFromFile(readFileSync(source, 'utf8')));

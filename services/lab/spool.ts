@@ -57,7 +57,8 @@ export class Spool {
   *chunks(from = 0, to: number = this.size): Generator<Uint8Array> {
     const buffer = Buffer.allocUnsafe(chunkBytes);
     for (let position = from; position < to; ) {
-      const [block, offset] = [Math.floor(position / blockBytes), position % blockBytes];
+      const block = Math.floor(position / blockBytes);
+      const offset = position % blockBytes;
       const length = Math.min(chunkBytes, blockBytes - offset, to - position);
       const chunk =
         this.#file !== undefined && block < this.#blocksInFile

@@ -69,7 +69,8 @@ export function startNode(
   exit: (reason: string) => never = fail,
 ): RunningNode {
   const { cluster, self, seed } = config;
-  const [started, superseded] = [Promise.withResolvers<void>(), Promise.withResolvers<string>()];
+  const started = Promise.withResolvers<void>();
+  const superseded = Promise.withResolvers<string>();
   // The runtime records its first events before it is assigned.
   let runtime: NodeRuntime;
   let isStarted = false;

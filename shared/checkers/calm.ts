@@ -165,7 +165,8 @@ export class Calm {
 
   /** The wait begins again with each peer that a member hears. A peer with a leader shows that the cluster runs. */
   #extendWait(node: NodeId, peer: NodeId, at: TrueTime): void {
-    const [wait, { waits, maxDelay }] = [this.#waiting.get(node), this.#faults];
+    const wait = this.#waiting.get(node);
+    const { waits, maxDelay } = this.#faults;
     if (wait === undefined || waits === undefined) return;
     wait.isReturn ||= (this.#cluster.follows.get(peer)?.trueUs ?? forever) + maxDelay < wait.startedAt;
     wait.until = later(at, wait.isReturn ? waits.atReturn : waits.atStart);

@@ -209,7 +209,8 @@ export class Faults {
   get conflicts(): readonly SettingsConflict[] {
     const { settings } = this.#plan;
     if (settings === undefined) return [];
-    const [{ latestSwitch }, hasElect] = [this.#cluster, this.#hasElect];
+    const { latestSwitch } = this.#cluster;
+    const hasElect = this.#hasElect;
     const known = this.#conflicts;
     if (known !== undefined && known.latestSwitch === latestSwitch && known.hasElect === hasElect) return known.found;
     const { clock = settings.clock, mutex: algorithm = settings.mutex?.algorithm } = latestSwitch ?? {};

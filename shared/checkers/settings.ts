@@ -107,7 +107,8 @@ function findElectionConflicts(settings: ClusterSettings): readonly SettingsConf
   const { every, missed } = election.detector;
   const gap = every + slowestOf(delays, jitterOf);
   const first = every + slowestOf(delays, p90DelayOf);
-  const [timeout, firstTimeout] = [detectorTimeout(election.detector), maxDetectorTimeout(election.detector)];
+  const timeout = detectorTimeout(election.detector);
+  const firstTimeout = maxDetectorTimeout(election.detector);
   const interval = `election.detector.every is ${formatTime(every)}`;
   return [
     ...electionDescriptorOf(election.algorithm, election.mode).timeouts.flatMap(({ setting, covers, longerThan }) => {

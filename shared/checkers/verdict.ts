@@ -90,7 +90,8 @@ export interface Verdict extends VerdictFacts {
 export function dataOf(text: Text): SentenceData {
   if (typeof text === 'string') return { nodes: undefined, amountsUs: undefined, parts: undefined };
   const { parts } = text;
-  const [nodes, amountsUs] = [nodesOf(parts), amountsOf(parts)];
+  const nodes = nodesOf(parts);
+  const amountsUs = amountsOf(parts);
   return {
     nodes: nodes.length > 0 ? nodes : undefined,
     amountsUs: amountsUs.length > 0 ? amountsUs : undefined,

@@ -29,6 +29,7 @@ export function toOffset(storedUs: number | null | undefined): Offset | null {
 export function describeClockReason(why: string, formatSigned: (us: Duration) => string = describeSigned): string {
   const reason = decodeReason(why);
   if (reason.kind !== 'contradiction') return why;
-  const [change, limit] = [formatSigned(toOffset(reason.change)), formatSigned(reason.limit).slice(1)];
+  const change = formatSigned(toOffset(reason.change));
+  const limit = formatSigned(reason.limit).slice(1);
   return `a clock jumped, froze or drifts too fast: the offset from the leader changed by ${change}, but only ±${limit} is possible`;
 }

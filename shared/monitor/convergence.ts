@@ -49,7 +49,8 @@ export class ConvergenceRecorder {
 
     const { view } = this;
     const { kind, spreadUs } = judgeClocks(state);
-    const [wasApart, isApart] = [this.#isApart, kind !== 'agree' && kind !== 'too-few'];
+    const wasApart = this.#isApart;
+    const isApart = kind !== 'agree' && kind !== 'too-few';
     this.#isApart = isApart;
     const isSettled = view?.togetherUs != null && atUs - view.togetherUs > settledUs;
     if (view === null || previous === undefined) {

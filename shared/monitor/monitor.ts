@@ -135,7 +135,9 @@ export class Monitor {
 
   /** Each part stays the same object until it changes. */
   get highlights(): Highlights {
-    const [convergence, election, change] = [this.#convergence.view, this.#election, this.#changes.view];
+    const convergence = this.#convergence.view;
+    const election = this.#election;
+    const change = this.#changes.view;
     const { transitions, faults } = this.#stateLog;
     return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue, transitions, faults };
   }

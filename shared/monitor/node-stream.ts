@@ -235,7 +235,8 @@ export class NodeStream {
    * segment is known only if no late event follows, which `isCurrent` says.
    */
   #catchUp(earliest: TrueTime, latest: TrueTime, isCurrent: boolean): void {
-    const [incarnation, segment] = [this.#incarnation, this.#segment];
+    const incarnation = this.#incarnation;
+    const segment = this.#segment;
     if (incarnation === undefined || this.#state === 'stopped') return;
     // The node's first event shows that it runs, but not since when.
     const isFirst = this.#state === 'skipping' && this.#skipsUntilUs === 0;

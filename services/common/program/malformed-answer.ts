@@ -5,8 +5,9 @@
  */
 import { parseJson } from '../../../shared/core/json.ts';
 
-/** These limits bound the time of the search. */
-const [maxLines, maxLineLength] = [200, 8_000];
+/** This limit and the next bound the time of the search. */
+const maxLines = 200;
+const maxLineLength = 8_000;
 
 const hasStep = (text: string): boolean => /\bstep\\?["']?\s*[:=]/i.test(text);
 const hasActions = (text: string): boolean => /\b(?:do|actions)\\?["']?\s*[:=]\s*(?:\[|null|nil|None)/i.test(text);

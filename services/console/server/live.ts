@@ -309,7 +309,8 @@ export function serveLive({
     const now = { wallUs: wallUs(), can: JSON.stringify(can()) };
     if (Math.abs(now.wallUs - lastHello.wallUs) <= clockSetUs && now.can === lastHello.can) return;
     lastHello = now;
-    const [viewerHello, operatorHello] = [helloFrame(false), helloFrame(true)];
+    const viewerHello = helloFrame(false);
+    const operatorHello = helloFrame(true);
     for (const viewer of viewers)
       if (viewer.admitted) viewer.unsent.push(viewer.isOperator ? operatorHello : viewerHello);
   }

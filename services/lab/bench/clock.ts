@@ -204,7 +204,10 @@ export function measureAccuracy(events: readonly HistoryEvent[], from: TrueTime,
       .toSorted((a, b) => a.trueUs - b.trueUs),
     ({ node }) => node,
   );
-  const [errors, bounds, steady, contained] = [[] as number[], [] as number[], [] as number[], [] as boolean[]];
+  const errors = [] as number[];
+  const bounds = [] as number[];
+  const steady = [] as number[];
+  const contained = [] as boolean[];
   for (let at = from; at < to; at = later(at, milliseconds(sampleIntervalMs))) {
     const current = new Map(
       [...segments].map(([node, nodeSegments]) => [node, nodeSegments.findLast(({ trueUs }) => trueUs <= at)]),

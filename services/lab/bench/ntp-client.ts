@@ -60,7 +60,8 @@ export class NtpClient {
         const received = now();
         if (from.port !== port || packet.length < packetBytes) return;
         const isSynchronised = (packet[1] ?? 0) > 0 && (packet[0] ?? 0) >> 6 !== 3;
-        const [arrived, left] = [readTimestampUs(packet, 32), readTimestampUs(packet, 40)];
+        const arrived = readTimestampUs(packet, 32);
+        const left = readTimestampUs(packet, 40);
         const boundUs = readShortUs(packet, 4) / 2 + readShortUs(packet, 8);
         const reading = {
           offsetUs: (arrived - sent + left - received) / 2,

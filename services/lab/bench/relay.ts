@@ -54,7 +54,8 @@ export async function startRelay(server: number, { out, back }: LinkDelays, seed
   const listener = createSocket('udp4');
   /** One upstream socket per client, so that each reply can be routed back. */
   const clients = new Map<number, Socket>();
-  const [outRandom, backRandom] = [stream(seed, 'relay', 'out'), stream(seed, 'relay', 'back')];
+  const outRandom = stream(seed, 'relay', 'out');
+  const backRandom = stream(seed, 'relay', 'back');
 
   listener.on('message', (request, { port }) => {
     const known = clients.get(port);

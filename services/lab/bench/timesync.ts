@@ -51,7 +51,8 @@ export async function startTimesync(
   seed: number,
 ): Promise<Timesync> {
   const alarms = new Alarms();
-  const [outRandom, backRandom] = [stream(seed, 'timesync', 'out'), stream(seed, 'timesync', 'back')];
+  const outRandom = stream(seed, 'timesync', 'out');
+  const backRandom = stream(seed, 'timesync', 'back');
   const runAfter = createPreciseDelay(alarms);
   const now = (): number => performance.now();
   const server = new WebSocketServer({ host: loopback, port: 0 });

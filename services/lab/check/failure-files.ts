@@ -37,7 +37,8 @@ export function writeFailureFiles(
 ): FailureFiles {
   const { trial, scenario, run, inputs, nodes } = failure;
   const stageName = `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`;
-  const [folder, realFolder] = [join(parent, stageName), join(realParent, stageName)];
+  const folder = join(parent, stageName);
+  const realFolder = join(realParent, stageName);
   createRealFolder(realFolder);
   for (const name of readdirSync(realFolder)) if (inputFilePattern.test(name)) rmSync(join(realFolder, name));
   const write = (name: string, text: string): string => {

@@ -75,7 +75,8 @@ export function forwardPort(target: KubectlTarget, resource: string, port: numbe
   // Windows has no shell for the guard.
   process.once('exit', close);
   const deadline = setTimeout(close, timeoutMs);
-  let [stdout, stderr] = ['', ''];
+  let stdout = '';
+  let stderr = '';
   return new Promise((resolve) => {
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       stderr = (stderr + text).slice(-2_000);

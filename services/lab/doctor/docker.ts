@@ -40,7 +40,8 @@ export async function checkDocker(): Promise<readonly DoctorCheck[]> {
   // For Compose too, a variable of the shell overrides the file.
   const env = { ...variables, ...process.env };
   const compose = runDocker(['compose', 'version', '--short']);
-  const [version, composeVersion] = [engine.output.trim(), compose.output.trim()];
+  const version = engine.output.trim();
+  const composeVersion = compose.output.trim();
   return [
     ...(engine.ok && isPodman(version)
       ? [check('Engine', 'ok', `Podman ${version}`), checkProvider(compose)]

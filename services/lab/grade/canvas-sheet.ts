@@ -21,7 +21,8 @@ export function readCanvasSheet(
   const titles = header.cells.map((cell) => cell.trim());
   const missing = ['ID', 'Section'].find((each) => !titles.includes(each));
   if (missing !== undefined) refuse(`line ${header.line} has no title ${missing}. Give the file as Canvas exports it`);
-  const [idColumn, sectionColumn] = [titles.indexOf('ID'), titles.indexOf('Section')];
+  const idColumn = titles.indexOf('ID');
+  const sectionColumn = titles.indexOf('Section');
   const body = rows.filter(({ line }) => line > header.line);
   refuseLongRows(header, body, refuse);
   const points =

@@ -186,7 +186,8 @@ const isLocal = (word: string): boolean =>
 
 /** Returns the file that the lecturer expects in each submission, such as `bully.py`, `src/*.java` or `Makefile`. */
 export function findWantedFile({ command, build }: Commands): string | undefined {
-  const [buildWords, words] = [listWords(build ?? []), listWords(command)];
+  const buildWords = listWords(build ?? []);
+  const words = listWords(command);
   const findSource = (all: readonly string[]): string | undefined =>
     all.find((word) => isLocal(word) && isSourceName(word) && !word.includes('**'));
   const executable = words[0]?.includes('/') && isLocal(words[0]) ? words[0] : undefined;

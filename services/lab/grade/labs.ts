@@ -52,7 +52,8 @@ export function areDifferentTasks(path: string, other: string): boolean {
     const words = spellOut(stemOf(posix.basename(file))).split(' ');
     return new Set(sheetTasks.map(({ exercise }) => exercise).filter((name) => words.includes(name)));
   };
-  const [tasks, otherTasks] = [tasksOf(path), tasksOf(other)];
+  const tasks = tasksOf(path);
+  const otherTasks = tasksOf(other);
   return tasks.size > 0 && otherTasks.size > 0 && tasks.isDisjointFrom(otherTasks);
 }
 

@@ -84,7 +84,8 @@ function findMarks(
   title: string | undefined,
 ): Pick<Sheet, 'column' | 'maximum'> {
   const columns = [...header.cells.keys()];
-  const [grades, [titledMaximum]] = [findTitles(header, 'Grade'), findTitles(header, 'Maximum grade')];
+  const grades = findTitles(header, 'Grade');
+  const [titledMaximum] = findTitles(header, 'Maximum grade');
   const maximumColumnOf = (column: number): number => (grades.includes(column) && titledMaximum) || column + 1;
 
   /** `odd` is the first row without the maximum that most rows have. */

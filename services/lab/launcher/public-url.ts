@@ -4,7 +4,8 @@ import { loopback } from './ports.ts';
 
 /** The URL under which GitHub Codespaces forwards a port. It is `undefined` on other machines. */
 export function codespaceUrl(port: number, env: NodeJS.ProcessEnv): string | undefined {
-  const [name, domain] = [settingOf(env, 'CODESPACE_NAME'), settingOf(env, 'GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN')];
+  const name = settingOf(env, 'CODESPACE_NAME');
+  const domain = settingOf(env, 'GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN');
   return name === undefined || domain === undefined ? undefined : `https://${name}-${port}.${domain}`;
 }
 

@@ -42,7 +42,8 @@ export async function checkStream(
   const withStop = history.survey.incarnations.createStopInserter();
   /** The notes of the current instant. The transcript shows them after its other events. */
   const notes: HistoryEvent[] = [];
-  let [eventCount, now] = [0, outline[0]?.trueUs ?? plan.run.from];
+  let eventCount = 0;
+  let now = outline[0]?.trueUs ?? plan.run.from;
   let interruptedAfter: Duration | undefined;
 
   function check(events: readonly HistoryEvent[]): void {

@@ -74,7 +74,8 @@ function violationChanges(before: StateView | undefined, after: StateView): read
 
 /** Reports clocks that have become stuck, and the spread when all have become synchronised. Before that, it means little. */
 function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
-  const [was, is] = [before && judgeClocks(before), judgeClocks(after)];
+  const was = before && judgeClocks(before);
+  const is = judgeClocks(after);
   if (is.kind === 'stuck')
     return was?.kind === 'stuck' && keyOfObstacle(was) === keyOfObstacle(is) ? [] : [describeInFull(is)];
   if (!areSynchronised(after) || (before !== undefined && areSynchronised(before))) return [];

@@ -30,7 +30,8 @@ interface ListedProblem extends Problem {
 }
 
 function formatAge(foundUs: number, lastUs: number): string {
-  const [found, last] = [describeAge(foundUs), describeAge(lastUs)];
+  const found = describeAge(foundUs);
+  const last = describeAge(lastUs);
   return found === last ? ` (${found} ago)` : ` (${found} ago, last seen ${last} ago)`;
 }
 

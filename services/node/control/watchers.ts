@@ -207,7 +207,8 @@ export class Watchers {
 
   /** Returns the `upto` frame. Its contents count as sent. */
   #takeWatermark(watcher: Watcher, trueUs: TrueTime): string {
-    const [host, awaits] = [this.#node.host(), this.#node.awaits()];
+    const host = this.#node.host();
+    const awaits = this.#node.awaits();
     const isFull = !watcher.acceptsChanges;
     const counts: string[] = [];
     for (const [kind, count] of this.#node.counts()) {

@@ -39,7 +39,8 @@ export function eventLogger(
   isAbsent: LineContext['isAbsent'] = () => false,
 ): (event: HistoryEvent) => void {
   let wasCorrected = false;
-  const [clockStory, conditions] = [new ClockStory(), new LastingConditions()];
+  const clockStory = new ClockStory();
+  const conditions = new LastingConditions();
   const suspects = new Set<number>();
   const explainFirstRound = firstRoundExplainer(nameOf, { showsAdjustments: format === 'text' });
   let pending: Broadcast | undefined;

@@ -130,7 +130,8 @@ export class Link {
 
   /** Pings the peer. Reports true when the pong arrives, or false when the link closes. */
   probe(onResult: (alive: boolean) => void): void {
-    const [onPong, onClose] = [() => finish(true), () => finish(false)];
+    const onPong = () => finish(true);
+    const onClose = () => finish(false);
     const finish = (alive: boolean): void => {
       this.#socket.off('pong', onPong).off('close', onClose);
       onResult(alive);

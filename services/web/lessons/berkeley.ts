@@ -253,7 +253,8 @@ export const jumpLesson: Lesson = {
       stepCount: 1,
       explain(context) {
         const { lowest } = context;
-        const [jumpUs, round] = [jumpUsOf(context), roundAfterJump(context)];
+        const jumpUs = jumpUsOf(context);
+        const round = roundAfterJump(context);
         const spreadUs = Math.abs(trueOffsetAt(context, jumpUs + 5e6));
         const inSync = findState(
           context,

@@ -62,10 +62,8 @@ function findElection(context: Context): Election | undefined {
   const nodesOf = (ids: readonly number[]): readonly LessonNode[] => members.filter(({ id }) => ids.includes(id));
   const [starter = node(win.node), ...followers] = nodesOf(elections.map(({ from }) => from));
   const winner = node(win.node);
-  const [asked, answers] = [
-    elections.filter(({ from }) => from === starter.id),
-    oks.filter(({ to }) => to === starter.id),
-  ];
+  const asked = elections.filter(({ from }) => from === starter.id);
+  const answers = oks.filter(({ to }) => to === starter.id);
   const losers = nodesOf(oks.map(({ to }) => to));
   const firstOkUs = (id: number): number => Math.min(...oks.filter(({ to }) => to === id).map(arrivalOf));
   const wasAsked = ({ id }: LessonNode): boolean =>

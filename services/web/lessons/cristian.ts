@@ -51,9 +51,11 @@ function findExchange(context: Context): Exchange | undefined {
   const [request, reply] = ['cristian.request', 'cristian.reply'].map((wanted) =>
     context.messages.find(({ kind }) => kind === wanted),
   );
-  const [sampled, read] = [findEvent(context, 'cristian.sampled'), findEvent(context, 'cristian.read')];
+  const sampled = findEvent(context, 'cristian.sampled');
+  const read = findEvent(context, 'cristian.read');
   if (request === undefined || reply === undefined || sampled === undefined || read === undefined) return undefined;
-  const [t1, roundTrip] = [rounded(sampled.clockUs), rounded(sampled.roundTrip)];
+  const t1 = rounded(sampled.clockUs);
+  const roundTrip = rounded(sampled.roundTrip);
   return {
     request,
     reply,

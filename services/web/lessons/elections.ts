@@ -146,7 +146,8 @@ function findReunion(
     win === undefined
       ? []
       : announcementsOf(context, win).filter((m) => m.to === loser.node && m.sentUs >= win.trueUs && isDelivered(m));
-  const [winnerLabel, loserLabel] = [node(winner.node).label, node(loser.node).label];
+  const winnerLabel = node(winner.node).label;
+  const loserLabel = node(loser.node).label;
   const isTie = winner.term === loser.term;
   const election = isTie
     ? `${winnerLabel} has not heard of the other term ${loser.term}, so it takes the same number.`
@@ -185,7 +186,8 @@ export const leaderPauseLesson: Lesson = {
       stepCount: 2,
       explain(context) {
         const { leader, members, node } = context;
-        const [suspicion, win] = [suspicionOf(context), findWin(context, leader)];
+        const suspicion = suspicionOf(context);
+        const win = findWin(context, leader);
         if (suspicion === undefined || win === undefined) return undefined;
         const paused = { bars: [barOf('down', leader.id, 'paused', 0)] };
         const announcements = announcementsOf(context, win).filter(({ to }) => to !== leader.id);
@@ -278,7 +280,8 @@ export const worstCaseLesson: Lesson = {
       stepCount: 3,
       explain(context) {
         const { setup, members } = context;
-        const [started, algorithm] = [findEvent(context, 'election.started'), findAlgorithm(setup.election)];
+        const started = findEvent(context, 'election.started');
+        const algorithm = findAlgorithm(setup.election);
         if (started === undefined || algorithm?.worst === undefined) return undefined;
         const { calls, form, messages: worstCounts } = algorithm.worst;
         const all = messagesOf(context, setup.election).filter(
@@ -488,7 +491,8 @@ export const majorityLesson: Lesson = {
       const { leader, node } = context;
       const deposed = findEvent(context, 'election.stepped-down', leader);
       if (deposed === undefined) return undefined;
-      const [votes, majority] = [votesFor(context, win), majorityOf(context)];
+      const votes = votesFor(context, win);
+      const majority = majorityOf(context);
       const stepsDown = {
         marks: [markAt(leader.id, deposed.trueUs, 'lease ends')],
         bars: leadersUntil(context, deposed.trueUs).slice(0, 1),

@@ -129,7 +129,8 @@ export function assignRoles({ nodes, leader, setup }: StateView): Roles | undefi
   const members = all.filter(({ role, up }) => role === 'member' && up);
   if (leader === null || setup === null) return undefined;
   const followers = members.filter(({ name }) => name !== leader);
-  const [lowest, second] = [followers[0] ?? node(leader), followers.at(-1) ?? node(leader)];
+  const lowest = followers[0] ?? node(leader);
+  const second = followers.at(-1) ?? node(leader);
   return {
     leader: node(leader),
     second,

@@ -49,7 +49,8 @@ export function entriesOf(context: Context): readonly Entry[] {
   const entries = requests.flatMap(({ node, seq, trueUs, request, timestamp }): readonly Entry[] => {
     const next = (wanted: 'mutex.entered' | 'mutex.exited') =>
       findEvent(context, wanted, context.node(node), (e) => e.seq > seq && e.request === request);
-    const [entered, exited] = [next('mutex.entered'), next('mutex.exited')];
+    const entered = next('mutex.entered');
+    const exited = next('mutex.exited');
     if (entered === undefined || exited === undefined) return [];
     return [{ node, timestamp, requestedUs: trueUs, enteredUs: entered.trueUs, exitedUs: exited.trueUs }];
   });
@@ -131,7 +132,8 @@ export const contentionLesson: Lesson = {
         const grants = arrowsOf(sentIn(fromUs, first.enteredUs).filter((message) => !isRequest(message)));
         const [requestRule, grantRule, releaseRule] = rulesOf(context);
         const staysMs = served.map(({ enteredUs, exitedUs }) => Math.floor((exitedUs - enteredUs) / 1_000));
-        const [sumMs, totalMs] = [staysMs.reduce((a, b) => a + b), Math.floor((last.exitedUs - fromUs) / 1_000)];
+        const sumMs = staysMs.reduce((a, b) => a + b);
+        const totalMs = Math.floor((last.exitedUs - fromUs) / 1_000);
         const steps = [
           {
             rule: requestRule,
@@ -187,16 +189,17 @@ export const leaseLesson: Lesson = {
       stepCount: 6,
       explain(context) {
         const { node, leader, messages } = context;
-        const [kmc, mit] = [node('kmc'), node('mit')];
+        const kmc = node('kmc');
+        const mit = node('mit');
         const [entered, entersNext] = [kmc, mit].map((holder) => findEvent(context, 'mutex.entered', holder));
-        const [paused, resumed] = [
-          findEvent(context, 'node.silent', kmc),
-          findEvent(context, 'heartbeat.stalled', kmc),
-        ];
-        const [reclaimed, refused] = [findEvent(context, 'mutex.reclaimed'), findEvent(context, 'ledger.refused')];
+        const paused = findEvent(context, 'node.silent', kmc);
+        const resumed = findEvent(context, 'heartbeat.stalled', kmc);
+        const reclaimed = findEvent(context, 'mutex.reclaimed');
+        const refused = findEvent(context, 'ledger.refused');
         if (!entered || !entersNext || !paused || !resumed || !reclaimed || !refused) return undefined;
         const lanes = [...withoutIds([kmc, mit]), { ...leader, label: 'coordinator' }, node('ledger')];
-        const [oldToken, newToken] = [countOf(entered.token), countOf(entersNext.token)];
+        const oldToken = countOf(entered.token);
+        const newToken = countOf(entersNext.token);
         const [grant] = messagesOf(context, 'central-lease', 'grant');
         const acquires = ({ node: holder, trueUs, token }: ConsoleEventOf<'mutex.entered'>): Layer => ({
           arrows: arrowsOf(
@@ -215,10 +218,8 @@ export const leaseLesson: Lesson = {
             marks: write.map((m) => markAt(m.to, arrivalOf(m), outcome)),
           };
         };
-        const [firstWrite, nextWrite] = [
-          writes(entered, oldToken, `highest: ${oldToken}`),
-          writes(entersNext, newToken, `highest: ${newToken}`),
-        ];
+        const firstWrite = writes(entered, oldToken, `highest: ${oldToken}`);
+        const nextWrite = writes(entersNext, newToken, `highest: ${newToken}`);
         const pause = (untilUs?: number): Layer => ({
           bars: [barOf('down', kmc.id, 'paused', paused.trueUs, untilUs)],
         });

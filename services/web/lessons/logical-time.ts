@@ -26,7 +26,8 @@ function describeRun(context: Context, events: readonly StampedEvent[]): readonl
   );
   const state = findState(context, () => true)?.state;
   if (!first || !last || !misleading || !replies || !state) return undefined;
-  const [[x, y], [u, v]] = [misleading, replies];
+  const [x, y] = misleading;
+  const [u, v] = replies;
   const chain = [first.send, first.receipt, last.send, last.receipt];
 
   const name = (event: StampedEvent): string => String.fromCharCode(97 + events.indexOf(event));
@@ -69,11 +70,9 @@ function describeRun(context: Context, events: readonly StampedEvent[]): readonl
   const lamport = (event: StampedEvent): number => event.lamport;
   const vector = (event: StampedEvent): string => entries(event.vector);
   const before = (event: StampedEvent): readonly StampedEvent[] => events.slice(0, events.indexOf(event));
-  const [opening, firstPair, lastPair] = [
-    before(first.receipt),
-    [first.send, first.receipt],
-    [last.send, last.receipt],
-  ];
+  const opening = before(first.receipt);
+  const firstPair = [first.send, first.receipt];
+  const lastPair = [last.send, last.receipt];
   const largerIn = (a: StampedEvent, b: StampedEvent): string =>
     `${V(a)} has the larger entry for ${nodeOf(a)}: ${a.vector[a.node]} > ${b.vector[a.node] ?? 0}`;
 

@@ -54,7 +54,8 @@ function describeEntry(context: Context, entry: Entry): readonly Step[] {
     findEvent(context, 'mutex.exited', node(from), ({ trueUs }) => trueUs > entry.requestedUs && trueUs <= sentUs) !==
     undefined;
   const prompt = replies.filter((reply) => !hasWaited(reply));
-  const [asks, answers] = [{ arrows: requestArrows(context, entry) }, { arrows: arrowsOf(replies) }];
+  const asks = { arrows: requestArrows(context, entry) };
+  const answers = { arrows: arrowsOf(replies) };
   return [
     {
       rule: 'A node that wants to enter sends REQUEST (timestamp, id) to every other node.',
@@ -78,12 +79,14 @@ function describeEntry(context: Context, entry: Entry): readonly Step[] {
 
 /** Returns `undefined` unless `first` had to defer its reply to `next`. */
 function describeConflict(context: Context, first: Entry, next: Entry): readonly Step[] | undefined {
-  const [winner, loser] = [context.node(first.node), context.node(next.node)];
+  const winner = context.node(first.node);
+  const loser = context.node(next.node);
   const between = (entry: Entry, other: Entry): readonly (Message | undefined)[] => {
     const { requests, replies } = exchangeOf(context, entry);
     return [requests.find(({ to }) => to === other.node), replies.find(({ from }) => from === other.node)];
   };
-  const [[winning, prompt], [losing, deferred]] = [between(first, next), between(next, first)];
+  const [winning, prompt] = between(first, next);
+  const [losing, deferred] = between(next, first);
   if (
     !winning ||
     !prompt ||

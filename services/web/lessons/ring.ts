@@ -57,13 +57,14 @@ export const ringLesson: Lesson = {
       explain(context) {
         const { node } = context;
         const elections = messagesOf(context, 'ring', 'request');
-        const [lap, announcements] = [
-          elections.filter(isDelivered),
-          messagesOf(context, 'ring', 'announcement').filter(isDelivered),
-        ];
-        const [win, first, last] = [findWin(context), lap[0], announcements.at(-1)];
+        const lap = elections.filter(isDelivered);
+        const announcements = messagesOf(context, 'ring', 'announcement').filter(isDelivered);
+        const win = findWin(context);
+        const first = lap[0];
+        const last = announcements.at(-1);
         if (win === undefined || first === undefined || last === undefined) return undefined;
-        const [starter, winner] = [node(first.from), node(win.node)];
+        const starter = node(first.from);
+        const winner = node(win.node);
         /** Each node that has passed the message on has added its id. */
         const listIn = (message: Message): string =>
           [...new Set(elections.filter(({ sentUs }) => sentUs <= message.sentUs).map(({ from }) => from))].join(', ');

@@ -64,7 +64,9 @@ export const tokenRingLesson: Lesson = {
         const passes = passesIn(context).filter((pass) => arrivalOf(pass) <= Number(second?.trueUs));
         if (first === undefined || second === undefined || passes[0] === undefined) return undefined;
         const nameOf = (id: number): string => context.node(id).name;
-        const [holder, winner, next] = [nameOf(passes[0].from), nameOf(first.node), nameOf(second.node)];
+        const holder = nameOf(passes[0].from);
+        const winner = nameOf(first.node);
+        const next = nameOf(second.node);
         const count = passes.filter((pass) => arrivalOf(pass) <= first.trueUs).length;
         const steps = [
           {

@@ -16,7 +16,8 @@ export const ledgerHue = 0;
 /** Returns the members, then the devices, each in order of id. Hues repeat if there are more than twelve nodes. */
 export function assignHues<T extends Node>(cluster: readonly T[]): (T & { readonly hue: number })[] {
   const withRole = (role: string): T[] => cluster.filter((node) => node.role === role).sort((a, b) => a.id - b.id);
-  const [members, devices] = [withRole('member'), withRole('device')];
+  const members = withRole('member');
+  const devices = withRole('device');
   const reserved = deviceHues.slice(0, devices.length);
   const free = Array.from({ length: hueCount }, (_, i) => i + 1).filter((hue) => !reserved.includes(hue));
   const freeHue = (i: number): number => free[i % free.length] ?? ledgerHue;

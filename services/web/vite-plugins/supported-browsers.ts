@@ -14,7 +14,9 @@ const features = [
 
 const oldest = (browser: 'chrome' | 'firefox' | 'safari'): number =>
   Math.max(...features.map((feature) => feature[browser]));
-const [chrome, firefox, safari] = [oldest('chrome'), oldest('firefox'), oldest('safari')];
+const chrome = oldest('chrome');
+const firefox = oldest('firefox');
+const safari = oldest('safari');
 
 /** The build rewrites any syntax and CSS that these browsers lack. */
 export const buildTarget = [`chrome${chrome}`, `edge${chrome}`, `firefox${firefox}`, `safari${safari}`, `ios${safari}`];

@@ -112,11 +112,10 @@ export interface Prediction {
  * chance.
  */
 const maxDistanceSquared = 16;
-/**
- * If the measurement contradicts the prediction, the prediction's variance is multiplied by `inflationFactor` until the
- * two agree. After `maxInflations` steps, the prediction is dropped.
- */
-const [inflationFactor, maxInflations] = [4, 12];
+/** If the measurement contradicts the prediction, the prediction's variance is multiplied by this until the two agree. */
+const inflationFactor = 4;
+/** After this many steps, the prediction is dropped. */
+const maxInflations = 12;
 
 /** Moves `line`, the measured line of a remote raw clock, towards the holdover prediction. */
 export function withHoldover(

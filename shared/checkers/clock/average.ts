@@ -223,7 +223,8 @@ export function averageChecker(
 
   /** The other checks take the coordinator's target for the group's time, so its slew must be the round's result. */
   function checkOwnSlew(after: SegmentEvent, node: NodeId, at: TrueTime): void {
-    const [round, before] = [finished.get(node), segments.get(node)];
+    const round = finished.get(node);
+    const before = segments.get(node);
     finished.delete(node);
     if (round?.trueUs !== at || before === undefined || !corrected.has(node)) return;
     const hasStepped = Math.abs(after.errorUs - errorAt(before, at)) > handlingTime / 2;

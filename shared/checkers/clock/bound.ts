@@ -200,7 +200,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
 
   function noteSlew(segment: SegmentEvent, node: NodeId, at: TrueTime): void {
     const basis = bases.get(node);
-    const [before, ends] = [segments.get(node), roundEnds.get(node)];
+    const before = segments.get(node);
+    const ends = roundEnds.get(node);
     // A device's correction may use any reply since the correction before it.
     informedAt.set(node, basis?.at(observer.cluster.members.has(node) ? -1 : 0)?.at ?? at);
     if (before === undefined || ends === undefined || !segment.slewing) return;

@@ -69,10 +69,12 @@ export function convergenceCheckers(
   }
 
   function positionOf(node: NodeId, at: TrueTime): Position | undefined {
-    const [segment, leader] = [segments.get(node), findLeader()];
+    const segment = segments.get(node);
+    const leader = findLeader();
     if (segment === undefined || leader === undefined) return undefined;
     const refused = unapplied.get(leader.node) ?? 0;
-    const [ahead, pending] = [errorAt(segment, at) - errorAt(leader, at) - refused, pendingAt(leader, at)];
+    const ahead = errorAt(segment, at) - errorAt(leader, at) - refused;
+    const pending = pendingAt(leader, at);
     const distance = Math.abs(segment === leader ? pending + refused : ahead - pending);
     // While the leader slews, a follower may be anywhere between the leader's clock and its target.
     const excess = segment === leader ? distance : Math.max(ahead - Math.max(0, pending), Math.min(0, pending) - ahead);
@@ -108,7 +110,8 @@ export function convergenceCheckers(
 
   /** If it is the leader's clock that has left the others, the leader is named first. */
   function describe({ segment, leader, distance }: Position, at: TrueTime): Clause {
-    const [own, leading] = [cluster.name(segment.node), cluster.name(leader.node)];
+    const own = cluster.name(segment.node);
+    const leading = cluster.name(leader.node);
     const agreement = judge(at);
     const isLeaderOff =
       agreement.kind === 'stuck' &&

@@ -48,7 +48,8 @@ export function trackCountedClocks({ cluster }: Observer, { configured, gamma }:
   }
 
   function handleMessage({ node, from, message, sentLamport }: EventOf<'message.received'>): void {
-    const [current, known] = [rounds.get(node), statuses.get(from)];
+    const current = rounds.get(node);
+    const known = statuses.get(from);
     if (message.kind !== 'berkeley.report' || current?.round !== message.round) return;
     const isCurrent = known?.since.incarnation === message.incarnation && known.since.lamport < sentLamport;
     // A peer of an earlier release cannot report that it refuses, or that it has only corrected its rate.

@@ -50,7 +50,8 @@ export function trackMinorityRounds(
     counted,
     rule,
   }: EventOf<'berkeley.round-finished'>): Text | undefined {
-    const [wait, own] = [waits.get(node), segments.get(node)];
+    const wait = waits.get(node);
+    const own = segments.get(node);
     const isMajority = (count: number): boolean => 2 * count > cluster.members.size;
     // Releases that do not record `counted` did not wait.
     if (counted === undefined || (rule === 'gamma' && isMajority(counted.length))) return undefined;

@@ -107,10 +107,8 @@ export function trackRefusals(
     const drift = maxDriftOver(berkeley.period, maxDivergenceRate(berkeley.rho));
     const extremes = [...probed].flatMap(([peer, probes]) => {
       const offsets = [trueOffset(peer, coordinator, at), ...probes.map(({ offset }) => offset)];
-      const [forth, back] = [
-        Math.min(...probes.map((probe) => probe.forth)),
-        Math.min(...probes.map((probe) => probe.back)),
-      ];
+      const forth = Math.min(...probes.map((probe) => probe.forth));
+      const back = Math.min(...probes.map((probe) => probe.back));
       return [Math.min(...offsets) - back - drift, Math.max(...offsets) + forth + drift];
     });
     const spread = Math.max(0, ...extremes) - Math.min(0, ...extremes);

@@ -54,7 +54,8 @@ export function agreement(
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   const backoffs = new Map<NodeId, ElectionBackoff>();
-  let [count, changedAt] = [0, startedAt];
+  let count = 0;
+  let changedAt = startedAt;
   /** When the latest election began, and when a node last joined it. */
   let election = { began: -forever as TrueTime, joined: -forever as TrueTime };
   /** When the latest election began that is no retry: it follows a command, or the start or stop of a node. */

@@ -20,8 +20,10 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
   const leaderships = new Map([...cluster.follows].filter(([node, { leader }]) => node === leader));
   /** The longest time for which two nodes led at once. */
   let maxOverlap = none;
-  /** The number of periods with several leaders that were violations, and whether it includes the present period. */
-  let [occasions, isCounted] = [0, false];
+  /** The number of periods with several leaders that were violations. */
+  let occasions = 0;
+  /** Whether `occasions` includes the present period. */
+  let isCounted = false;
 
   /** Among several leaders, the two oldest have overlapped the longest. */
   function overlapAt(at: TrueTime): { readonly longest: Duration; readonly violations: readonly Violation[] } {

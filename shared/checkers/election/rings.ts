@@ -102,7 +102,8 @@ export function ringInvariants(observer: Observer): InvariantChecker {
         const { node, lamport } = event;
         const message = identify(event.message);
         if (message === undefined) return;
-        const [key, purpose] = [keyOf(message), purposeOf(message)];
+        const key = keyOf(message);
+        const purpose = purposeOf(message);
         if (message.winner !== undefined) checkWinner(event, message, message.winner);
         // The message starts at this node, so its hop count is reset. A request also resets the count of its reply.
         const startsHere = message.origin === node && purpose !== 'reply';

@@ -29,7 +29,8 @@ export function termInvariants(observer: Observer): InvariantChecker {
    * adjustment. A leader that corrects its own clock is not obeying a command.
    */
   const commanded = new Map<NodeId, { readonly term: Term; readonly event: HistoryEvent }>();
-  let [elected, obeyed] = [0, 0];
+  let elected = 0;
+  let obeyed = 0;
 
   /** The evidence for a violation that concerns only the event's node. */
   const evidence = (event: HistoryEvent, ...before: readonly HistoryEvent[]) => ({

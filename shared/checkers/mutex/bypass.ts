@@ -37,7 +37,9 @@ export function checkBypass({ descriptor, observer, cluster, waiting, isCounted,
   const waits = new Map<NodeId, Wait>();
   /** The nodes that the ring's token has visited, each with the number of changes at that time. */
   const visited = new Map<NodeId, number>();
-  let [largest, sum, entered] = [0, 0, 0];
+  let largest = 0;
+  let sum = 0;
+  let entered = 0;
   const limit = (): number =>
     descriptor.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY;
   const waitOf = (node: NodeId): Wait | undefined => (waiting.has(node) ? waits.get(node) : undefined);

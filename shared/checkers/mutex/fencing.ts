@@ -41,7 +41,8 @@ export function checkFencing(observer: Observer, progress: Findings) {
   let refusal: EventOf<'ledger.refused'> | undefined;
   /** The entries that were refused in a row in a calm cluster, and the time of the first refusal. */
   let refusing: { readonly since: TrueTime; count: number; violation?: Violation } | undefined;
-  let [accepted, refused] = [0, 0];
+  let accepted = 0;
+  let refused = 0;
 
   function handleAccepted(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
     accepted += 1;

@@ -28,7 +28,8 @@ export function createLockCheckers(
   const run = createLockRun(lock, observer, isRunBy);
   const { basis, fairness, topology } = run.descriptor;
   const tokens = basis === 'token' ? trackTokens(run) : undefined;
-  const [bypassChecker, costChecker] = [checkBypass(run), checkMessageCost(run, tokens)];
+  const bypassChecker = checkBypass(run);
+  const costChecker = checkMessageCost(run, tokens);
   const specific = [
     fairness === 'request-order' ? checkRequestOrder(run) : undefined,
     topology === 'quorums' ? checkVotes(run) : undefined,

@@ -77,7 +77,9 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
   const unreleased = new Set<NodeId>();
   /** The requests already recorded as bugs. */
   const reported = new Set<Requested>();
-  let [longest, entered, nextCheckAt] = [0, 0, 0];
+  let longest = 0;
+  let entered = 0;
+  let nextCheckAt = 0;
 
   /**
    * The nodes that must be up for `node` to enter. A permission-based lock needs all nodes. The central lock waits for

@@ -38,7 +38,9 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
   let possiblyWritten = new Set<NodeId>();
   let ledger: NodeId | undefined;
   let last: EventOf<'ledger.accepted'> | undefined;
-  let [value, closed, acknowledged] = [0, 0, 0];
+  let value = 0;
+  let closed = 0;
+  let acknowledged = 0;
   const recordLostUpdate = (
     event: EventOf<'ledger.accepted' | 'ledger.recovered' | 'mutex.written'>,
     description: Text,

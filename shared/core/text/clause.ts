@@ -42,7 +42,8 @@ export class Clause {
 
   #appendTo(parts: Part[]): Part[] {
     for (let i = 0; i <= this.#values.length; i += 1) {
-      const [text, value = ''] = [this.#texts[i], this.#values[i]];
+      const text = this.#texts[i];
+      const value = this.#values[i] ?? '';
       if (text) parts.push(text);
       if (value instanceof Clause) value.#appendTo(parts);
       else if (value !== '') parts.push(typeof value === 'number' ? `${value}` : value);

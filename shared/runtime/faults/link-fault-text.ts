@@ -157,7 +157,8 @@ function parseShapingFault(
         : { ok: true, fault: { verb: commandName, ...common, delay } };
     }
     case 'burst': {
-      const [begins, ends] = [parseProbability(value), parseProbability(second)];
+      const begins = parseProbability(value);
+      const ends = parseProbability(second);
       const invalid = begins === undefined ? value : second;
       if (begins === undefined || ends === undefined)
         return parseFailure(`${invalid} is not a probability from 0 to 1: ${usage.burst}`);
@@ -180,7 +181,8 @@ function parseFilter(rawArgs: readonly string[], names: NameResolver): Pick<Fram
   const filterValues = new Map(filters.map((arg) => arg.toLowerCase().split('=') as [string, string]));
   if (filterValues.size < filters.length)
     return `message and nth may each be given only once, found ${filters.join(' ')}`;
-  const [typed, nth] = [filterValues.get('message'), filterValues.get('nth')];
+  const typed = filterValues.get('message');
+  const nth = filterValues.get('nth');
   const message = typed === undefined ? undefined : resolveMessage(typed, names);
   if (typed !== undefined && message === undefined)
     return `there is no message kind ${typed}${didYouMean(typed, names.messages ?? [])}: use a name such as bully.ok`;

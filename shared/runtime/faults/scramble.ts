@@ -20,8 +20,10 @@ const sizesMs = [480, 240, 360, 120, 420, 180, 300, 60];
 const stepAt = (index: number): Duration =>
   milliseconds((index % 2 === 0 ? 1 : -1) * (sizesMs[Math.floor(index / 2) % sizesMs.length] ?? 0));
 
-/** The mean of the members' steps, and the least distance of a step from that mean and from every other step. */
-const [meanMs, gapMs] = [80, 120];
+/** The mean of the members' steps. */
+const meanMs = 80;
+/** The least distance of a step from that mean, and from every other step. */
+const gapMs = 120;
 
 /** `count` different integers, at least three, that add up to 0. None of them is 0. */
 function balancedIntegers(count: number): readonly number[] {

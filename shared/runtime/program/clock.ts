@@ -39,7 +39,8 @@ export function programClock(current: () => Conversation<'clock'>, rho: Ppm): Pr
     for (const action of actions) {
       if (action.type === 'send') effects.push({ kind: 'send', to: action.to, message: action.message });
       if (action.type !== 'adjust') continue;
-      const [by, bound] = [action.by as Duration, (action.bound ?? null) as Duration | null];
+      const by = action.by as Duration;
+      const bound = (action.bound ?? null) as Duration | null;
       sync = afterAdjustment(sync, bound, now);
       effects.push(
         { kind: 'adjust-clock', adjustment: { how: 'step', by } },

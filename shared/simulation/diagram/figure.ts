@@ -27,7 +27,9 @@ export interface FigureStyle extends Omit<DrawingStyle, 'colour'> {
   readonly shortened?: readonly Extent[];
 }
 
-const [margin, rowHeight, sampleWidth] = [12, 20, 28];
+const margin = 12;
+const rowHeight = 20;
+const sampleWidth = 28;
 
 export function drawFigure(layout: Layout, style: FigureStyle): string {
   const { colour = (name) => lightPalette[name] ?? 'none', fontSize, legend, ticks = [], shortened = [] } = style;

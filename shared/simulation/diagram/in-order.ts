@@ -59,7 +59,8 @@ export function layOutInOrder(
   // a crash stands alone.
   const alone = new Set(marks.filter(({ kind }) => kind !== 'step').map(pointOfMark));
   const lastColumns = new Map<number, number>();
-  let [last, isClosed] = [-1, true];
+  let last = -1;
+  let isClosed = true;
   for (const point of [...points.values()].toSorted((a, b) => a.atUs - b.atUs)) {
     const after = Math.max(lastColumns.get(point.node) ?? -1, ...point.causes.map(({ column }) => column));
     if (isClosed || after === last || alone.has(point)) last += 1;

@@ -78,7 +78,8 @@ export function createLabelPlacer(
   });
   return (places, isOptional = false) => {
     const stride = Math.ceil((places.length * lines.length) / maxTests) || 1;
-    let [box, least] = [moveInside(places[0]), Number.POSITIVE_INFINITY];
+    let box = moveInside(places[0]);
+    let least = Number.POSITIVE_INFINITY;
     for (const place of places.filter((_, i) => i % stride === 0).map(moveInside)) {
       const cost = costOf(place, least);
       if (cost < least) [box, least] = [place, cost];

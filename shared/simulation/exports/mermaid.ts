@@ -29,7 +29,8 @@ export function foldMermaid(exported: readonly ExportedNode[], writeLine: (line:
   const heading = ['sequenceDiagram', ...participants];
   for (const line of heading) writeLine(line);
   let remaining = maxMermaidLength - noteLength - heading.join('\n').length;
-  let [shown, total] = [0, 0];
+  let shown = 0;
+  let total = 0;
   return {
     observe(event) {
       for (const arrow of arrowOf(event)) {

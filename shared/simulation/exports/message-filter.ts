@@ -7,7 +7,8 @@ import { familyOfMessage } from '../../runtime/node/catalogue.ts';
  * program (`ok`). Letter case does not matter.
  */
 function selects(word: string, name: string): boolean {
-  const [wanted, full] = [word.toLowerCase(), name.toLowerCase()];
+  const wanted = word.toLowerCase();
+  const full = name.toLowerCase();
   return (
     [familyOfMessage(name), full, displayNameOf(name).toLowerCase()].includes(wanted) || full.startsWith(`${wanted}.`)
   );

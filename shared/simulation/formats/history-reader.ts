@@ -137,7 +137,8 @@ export class HeaderReader {
 
   /** Throws a `LineError` if the header is not valid. */
   header(): HistoryHeader {
-    const [marked, second] = [this.#marked, this.#secondMarked];
+    const marked = this.#marked;
+    const second = this.#secondMarked;
     if (second !== undefined)
       throw new LineError(second.number, 'a second history begins here. A file can hold only one.');
     if (marked === undefined)

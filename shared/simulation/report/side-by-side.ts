@@ -21,10 +21,8 @@ export function comparisonRowsOf(runs: Runs, subject?: Subject): readonly Row[] 
   ];
   const kindRow = (kind: string): Row => row(`  ${kind}`, (f) => `${f.messages[kind] ?? '-'}`);
   const heading = ['', ...runs.map(([name]) => name)];
-  const [delivered, lost] = [
-    row('messages delivered', (f) => `${f.delivered}`),
-    row('messages lost', (f) => `${f.lost}`),
-  ];
+  const delivered = row('messages delivered', (f) => `${f.delivered}`);
+  const lost = row('messages lost', (f) => `${f.lost}`);
   const election = [
     row('leader terms', (f) => `${f.elections}`),
     row('longest time without an agreed leader, ms', (f) => f.leaderless.longestMs.toFixed(0)),

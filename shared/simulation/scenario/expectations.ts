@@ -129,7 +129,8 @@ function expectMessages(group: string, [min, max]: readonly [number, number], ma
   return defineExpectation(says, { messages: { [group]: min === max ? min : `${min}:${max}` } }, () => {
     const countByName = new Map<string, number>();
     const copies = new Copies();
-    let [total, withCopies] = [0, 0];
+    let total = 0;
+    let withCopies = 0;
     const isInRange = (count: number): boolean => count >= min && count <= max;
     return {
       observe: (event) => {

@@ -88,8 +88,10 @@ export function coneOf(
   findSend = createSendFinder(events),
 ): Cone {
   const ordered = events.toSorted((a, b) => a.lamport - b.lamport);
-  const [past, future] = [new Set([first]), new Set([last])];
-  const [pastIncarnations, futureIncarnations] = [new IncarnationSet(), new IncarnationSet()];
+  const past = new Set([first]);
+  const future = new Set([last]);
+  const pastIncarnations = new IncarnationSet();
+  const futureIncarnations = new IncarnationSet();
   // Once an event is in the causal future, so are all later events of its incarnation. The same holds for earlier
   // events and the causal past.
   for (const event of ordered) {

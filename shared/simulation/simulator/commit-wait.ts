@@ -32,7 +32,10 @@ export function* measureCommitWait(
 ): Sliced<CommitWaitFigures> {
   let lastCommit = sim.now();
   let last = Number.NEGATIVE_INFINITY as ClockTime;
-  let [done, inversions, totalWait, totalTwiceBound] = [0, 0, 0, 0];
+  let done = 0;
+  let inversions = 0;
+  let totalWait = 0;
+  let totalTwiceBound = 0;
   for (let attempt = 0; done < transactions && elapsed(lastCommit, sim.now()) < maxTimeWithoutBound; attempt++) {
     if (attempt % attemptsPerSlice === 0 && (yield done / transactions)) break;
     const node = nodes[attempt % nodes.length] as NodeId;

@@ -170,7 +170,8 @@ export function combineMutexBatches(experiment: MutexExperiment, batches: readon
   const alive = Array.from({ length: nodes }, (_, i) => nodeId(i + 1)).filter((id) => !down.includes(id));
   const { messages, delivered } = totalMessagesOf(batches);
   const totalOf = (key: keyof MutexBatch['totals']): number => sumOf(batches, ({ totals }) => totals[key]);
-  const [entries, checkedEntries] = [totalOf('entries'), totalOf('checkedEntries')];
+  const entries = totalOf('entries');
+  const checkedEntries = totalOf('checkedEntries');
   const bypasses = batches.flatMap((batch) => batch.bypasses);
   return {
     seed,

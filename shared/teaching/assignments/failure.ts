@@ -80,7 +80,8 @@ export function createFailure(trial: Trial, played: ProgramRun, violation: Viola
  * JSON changes.
  */
 const warningPrefix = 'Lockstep warning: ';
-const [maxWarnings, maxWarningLength] = [3, 200];
+const maxWarnings = 3;
+const maxWarningLength = 200;
 
 const isWarning = (action: ProgramAction): action is Extract<ProgramAction, { type: 'log' }> =>
   action.type === 'log' && action.text.startsWith(warningPrefix);

@@ -15,7 +15,8 @@ import { selectSteps } from './trace-steps.ts';
 import type { TimedExchange } from './types.ts';
 
 const maxLinesPerStep = 8;
-const [maxInputLength, maxActionLength] = [64, 100];
+const maxInputLength = 64;
+const maxActionLength = 100;
 
 /** Also replaces control characters, so that a program's text cannot move the cursor or break a line. */
 export function shorten(text: string, maxLength: number): string {

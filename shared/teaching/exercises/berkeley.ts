@@ -48,7 +48,8 @@ export const berkeley: Exercise = {
   assignment: 'berkeley',
   prepare(typed, isRealTime) {
     const { question, input, remarks } = readQuestion(readBerkeley, typed, isRealTime);
-    const [{ clocks, limit }, units] = [question, unitsOf(question)];
+    const { clocks, limit } = question;
+    const units = unitsOf(question);
     const roundTrips = clocks.flatMap(({ name, roundTrip }) =>
       roundTrip === undefined ? [] : `${name} ${units.length(roundTrip)}`,
     );
@@ -137,12 +138,11 @@ function decimalsOf(rows: readonly Row[], masterUs: number): number | undefined 
 
 function answerOf(question: BerkeleyQuestion, run: Run): Answer | undefined {
   const { clocks, masterUs, midnightUs, notation, isPlain, limit } = question;
-  const [units, isTimeOfDay] = [unitsOf(question), notation !== 'duration'];
+  const units = unitsOf(question);
+  const isTimeOfDay = notation !== 'duration';
   const history = run.history.slice(run.history.findLastIndex(({ kind }) => kind === 'berkeley.round-started'));
-  const [[started], [finished]] = [
-    eventsOf(history, 'berkeley.round-started'),
-    eventsOf(history, 'berkeley.round-finished'),
-  ];
+  const [started] = eventsOf(history, 'berkeley.round-started');
+  const [finished] = eventsOf(history, 'berkeley.round-finished');
   const rows = clocks.flatMap((clock, i): readonly Row[] => {
     const id = idOf(i, question);
     const measured = i === 0 ? none : eventsOf(history, 'berkeley.sampled').find(({ of }) => of === id)?.offset;

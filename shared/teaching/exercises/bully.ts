@@ -80,9 +80,11 @@ function answerOf(election: Election, run: Run): Answer | undefined {
 }
 
 function answerWithRecoveries(election: Election, run: Run): Answer | undefined {
-  const [{ recovering }, nameOf] = [election, processNamer(election)];
+  const { recovering } = election;
+  const nameOf = processNamer(election);
   const parts = splitRun(run).flatMap((part, i) => {
-    const [outcome, id] = [outcomeOf(part, kinds), recovering[i - 1]];
+    const outcome = outcomeOf(part, kinds);
+    const id = recovering[i - 1];
     if (outcome === undefined) return [];
     return {
       id,
@@ -127,7 +129,8 @@ function answerWithRecoveries(election: Election, run: Run): Answer | undefined 
 }
 
 function linesOf(election: Election, outcome: Outcome, run: Run, wording: SheetWording): readonly string[] {
-  const [{ down, crashing, initiators }, nameOf] = [election, processNamer(election)];
+  const { down, crashing, initiators } = election;
+  const nameOf = processNamer(election);
   if (crashing.length === 0) return formatBullySheet(run, nameOf, wording);
   const crash = outcome.history.findLastIndex(({ kind }) => kind === 'node.stopped');
   const second = outcome.history.slice(crash);
@@ -136,7 +139,8 @@ function linesOf(election: Election, outcome: Outcome, run: Run, wording: SheetW
     event.kind === 'message.sent' && lost.some(({ node, to }) => node === event.to && to === event.node);
   const formatPart = (history: Outcome['history']): readonly string[] =>
     formatAnswers({ ...outcome, history: history.filter((event) => !isLost(event)) }, nameOf);
-  const [answers, before] = [formatPart(outcome.history), formatPart(outcome.history.slice(0, crash)).length];
+  const answers = formatPart(outcome.history);
+  const before = formatPart(outcome.history.slice(0, crash)).length;
   return [
     ...down.map((id) => `Process ${nameOf(id)} is crashed`),
     ...initiators.map((id) => `Process ${nameOf(id)} is initiating the election`),
@@ -163,7 +167,8 @@ const listRestarts = (history: Outcome['history']): readonly number[] =>
 
 function explainCrash(election: Election, { history }: Outcome): readonly string[] {
   const nameOf = processNamer(election);
-  const [crashed, waiting] = [eventsOf(history, 'node.stopped').map(({ node }) => node), listRestarts(history)];
+  const crashed = eventsOf(history, 'node.stopped').map(({ node }) => node);
+  const waiting = listRestarts(history);
   if (crashed.length === 0) return [];
   return [
     ...crashed.map((id) => `Process ${nameOf(id)} answers OK, and then crashes.`),
@@ -192,7 +197,8 @@ function formatCases(election: Election): readonly string[] {
 }
 
 function workingOf(election: Election, outcome: Outcome): readonly WorkingLine[] {
-  const [{ history, counts }, nameOf] = [outcome, processNamer(election)];
+  const { history, counts } = outcome;
+  const nameOf = processNamer(election);
   const winner = nameOf(outcome.winner);
   /** Counts how often each process occurs in `ends`. Returns the counts above zero, in the order of the ids. */
   const perProcess = (ends: readonly number[]): readonly number[] =>

@@ -56,7 +56,8 @@ export interface Limit {
  */
 export function chooseLimit(limit: Duration, clocks: readonly Reading[], isPlain: boolean, isRealTime: boolean): Limit {
   if (isRealTime && limit > maxRealLimit) throw new InputError('limit', { kind: 'real-limit' });
-  const [chosen, rival] = [agreeingClocks(clocks, limit), rivalOf(clocks, limit)];
+  const chosen = agreeingClocks(clocks, limit);
+  const rival = rivalOf(clocks, limit);
   if (rival === undefined) return { between: limit };
   const near = clocksNearMaster(clocks, limit);
   const between = spreadOf(near);
@@ -80,7 +81,8 @@ export function explainLimit(
   reading: (offset: number) => string,
   units: Units,
 ): { readonly before: readonly string[]; readonly after: readonly string[] } {
-  const [kept, near] = [agreeingClocks(clocks, limit), clocksNearMaster(clocks, limit)];
+  const kept = agreeingClocks(clocks, limit);
+  const near = clocksNearMaster(clocks, limit);
   const leftOut = clocks.filter((clock) => !kept.includes(clock));
   const apart = `at most ${units.length(spreadOf(kept))} apart, and the limit is ${units.length(limit)}`;
   const before =

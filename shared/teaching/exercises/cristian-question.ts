@@ -156,7 +156,8 @@ const roundingUs = 1;
 function outcomeOf(question: GivenTimes, { id, name, exchanges }: Client, run: Run): Outcome | undefined {
   const history = run.history.filter(({ node }) => node === id);
   const samples = eventsOf(history, 'cristian.sampled');
-  const [[read], [compared]] = [eventsOf(history, 'cristian.read'), eventsOf(history, 'cristian.compared')];
+  const [read] = eventsOf(history, 'cristian.read');
+  const [compared] = eventsOf(history, 'cristian.compared');
   const rows = exchanges.flatMap(({ sentUs, serverUs, midnightUs }, i): readonly Row[] => {
     const sample = samples[i];
     if (sample === undefined) return [];
@@ -184,7 +185,8 @@ const adjustmentOf = ({ hasServerTime }: GivenTimes, { chosen, newUs }: Outcome)
   hasServerTime && chosen.client !== undefined ? newUs - chosen.client.receivedUs : null;
 
 function summaryOf(question: GivenTimes, outcome: Outcome): readonly string[] {
-  const [units, adjustment] = [unitsOf(question), adjustmentOf(question, outcome)];
+  const units = unitsOf(question);
+  const adjustment = adjustmentOf(question, outcome);
   const bound = `The accuracy is ±${units.operand(outcome.accuracy)}.`;
   if (!question.hasServerTime) return [bound, "The new time is not known without the server's time."];
   return [

@@ -96,7 +96,8 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
   const { history, epoch } = run;
   const exchanges = clients.flatMap((client): readonly Exchange[] => {
     const own = history.filter(({ node }) => node === client.id);
-    const [[sample], [read]] = [eventsOf(own, 'cristian.sampled'), eventsOf(own, 'cristian.read')];
+    const [sample] = eventsOf(own, 'cristian.sampled');
+    const [read] = eventsOf(own, 'cristian.read');
     return sample === undefined || read === undefined ? [] : [{ ...client, sample, read }];
   });
   if (exchanges.length < clients.length) return undefined;

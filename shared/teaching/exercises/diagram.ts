@@ -15,10 +15,13 @@ import { messageName } from './format.ts';
 import { drawSkewChart } from './skew-chart.ts';
 import type { AnyDiagram, Diagram } from './types.ts';
 
-const [pageWidth, fontSize] = [696, 12];
+const pageWidth = 696;
+const fontSize = 12;
 
-/** Up to this many lanes each get the height for the text of a mark and the label of an arrow. */
-const [maxRoomyLanes, roomyLaneHeight] = [12, 50];
+/** Up to this many lanes each get `roomyLaneHeight`. */
+const maxRoomyLanes = 12;
+/** The height for the text of a mark and the label of an arrow. */
+const roomyLaneHeight = 50;
 
 const heightOf = ({ length }: readonly unknown[]): number =>
   46 + (length - 1) * Math.max(17, Math.min(56, 310 / length));
@@ -79,8 +82,10 @@ function toStepDiagram(diagram: Diagram, lanes: readonly Lane[]): StepDiagram {
   };
 }
 
-/** Fewer arrows are easy to follow on a time axis. More cannot be told apart in any layout, and groups take long. */
-const [minGroupedArrows, maxGroupedArrows] = [16, 300];
+/** Fewer arrows are easy to follow on a time axis. */
+const minGroupedArrows = 16;
+/** More arrows cannot be told apart in any layout, and groups take long. */
+const maxGroupedArrows = 300;
 
 /** The page shrinks the figure by a tenth. In return, the groups of the lab sheet's elections need not cross. */
 const extraGroupWidth = 80;
@@ -186,7 +191,8 @@ function ticksOf(spans: readonly Span[], xOf: (atUs: number) => number): readonl
   const unitUs = (times.at(-1) ?? 0) - (times[0] ?? 0) < 10_000 ? 1 : 1_000;
   const ticks: Tick[] = [];
   for (const atUs of times) {
-    const [last, x] = [ticks.at(-1), xOf(atUs)];
+    const last = ticks.at(-1);
+    const x = xOf(atUs);
     const text = last === undefined ? '0 ms' : `${(Math.round((atUs - (times[0] ?? 0)) / unitUs) * unitUs) / 1_000}`;
     if (last === undefined || x - last.x > textWidth(last.text + text, fontSize) / 2 + 4) ticks.push({ x, text });
   }

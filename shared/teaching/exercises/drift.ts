@@ -62,7 +62,8 @@ function solveDrift({ rates, names, nominal, intervalUs, limitUs, residualUs }: 
   const apart = clean(fast - slow);
   const skewUs = intervalUs === undefined ? undefined : clean(residualUs + apart * intervalUs);
   const longestUs = limitUs === undefined || apart === 0 ? undefined : clean((limitUs - residualUs) / apart);
-  const [rate, left] = [formatRate(apart), formatSeconds(residualUs)];
+  const rate = formatRate(apart);
+  const left = formatSeconds(residualUs);
   const rows = [
     ...rates.map((each, i) => [
       `drift of ${names[i] === undefined || isNumber(names[i]) ? 'clock ' : ''}${names[i] ?? i + 1}`,

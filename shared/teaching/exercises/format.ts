@@ -45,7 +45,9 @@ export function toWorking(lines: readonly WorkingLine[]): {
 /** `25 min`, `1 h 5 min 3.25 s`, `350 ms` or `0`, without a sign. */
 export function formatLength(us: number): string {
   const total = Math.abs(us);
-  const [hours, minutes, rest] = [Math.floor(total / 3_600e6), Math.floor(total / 60e6) % 60, total % 60e6];
+  const hours = Math.floor(total / 3_600e6);
+  const minutes = Math.floor(total / 60e6) % 60;
+  const rest = total % 60e6;
   const parts = [
     hours > 0 && `${hours} h`,
     minutes > 0 && `${minutes} min`,

@@ -49,10 +49,12 @@ function createStamper({ processes, senders, starts, rates }: LogicalQuestion): 
     const [previous, sender] = [event.previous, senders.get(event)].map(
       (each) => each && stamp(each, [event, ...later]),
     );
-    const [before, rate] = [previous?.lamport ?? starts[processIndex] ?? 0, rates[processIndex] ?? 1];
+    const before = previous?.lamport ?? starts[processIndex] ?? 0;
+    const rate = rates[processIndex] ?? 1;
     const own = before + ticks * rate;
     const sum = `${before} + ${ticks === 1 ? '' : `${ticks} x `}${rate}`;
-    const [ownVector, id] = [previous?.vector ?? {}, nodeId(processIndex)];
+    const ownVector = previous?.vector ?? {};
+    const id = nodeId(processIndex);
     const vector = sender === undefined ? tick(ownVector, id) : receive(ownVector, sender.vector, id);
     const maximum =
       own === before + 1 ? `max(${before}, ${sender?.lamport}) + 1` : `max(${sum}, ${sender?.lamport} + 1)`;
@@ -103,10 +105,8 @@ export const logical: Calculation = {
       const stamps = own.map((event) => `${event.name} = ${event.lamport} ${formatVector(event.entries)}`);
       return `${name}: ${stamps.join(', ') || 'no events'}`;
     });
-    const [totalOrder, answers] = [
-      `Total order: ${namesOf(order).join(', ')}`,
-      comparisons.map(({ answer }) => answer),
-    ];
+    const totalOrder = `Total order: ${namesOf(order).join(', ')}`;
+    const answers = comparisons.map(({ answer }) => answer);
     return {
       input,
       remarks,
@@ -158,7 +158,8 @@ const rateNote =
   'Here a receipt gives max(own value + rate, received value + 1). Some courses use max(own value, received value) + rate.';
 
 function describeInput(question: LogicalQuestion, input: Input): Solution['given'] {
-  const [{ processes, senders, starts, rates }, lists] = [question, listEvents(question)];
+  const { processes, senders, starts, rates } = question;
+  const lists = listEvents(question);
   const listValues = (values: readonly number[]): string =>
     processes.map((name, i) => `${name} = ${values[i]}`).join(', ');
   const given: (readonly [string, string])[] = processes.map((name, i) => [name, lists[i] || 'no events']);

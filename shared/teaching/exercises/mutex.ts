@@ -44,7 +44,8 @@ export const mutex: Exercise = {
   assignment: 'ricart-agrawala',
   prepare(typed, isRealTime) {
     const { question, input, remarks } = readQuestion(readMutex, typed, isRealTime);
-    const [{ algorithm, ids, requesters, timestamps }, nameOf] = [question, processNamer(question)];
+    const { algorithm, ids, requesters, timestamps } = question;
+    const nameOf = processNamer(question);
     const gapMs = isRealTime && timestamps !== undefined ? realRequestGapMs : 0;
     const holdTime = milliseconds(100 + 2 * gapMs);
     const stampOf = (id: NodeId): number => timestamps?.get(id) ?? 0;
@@ -102,7 +103,8 @@ const gridWidthOf = (ids: readonly NodeId[]): number => Math.ceil(Math.sqrt(ids.
 
 /** What decides the answer, although no field gives it. The highest process is the first leader. */
 function listAssumptions(question: MutexQuestion): readonly RemarkDetail[] {
-  const [{ algorithm, ids, isLine }, nameOf] = [question, processNamer(question)];
+  const { algorithm, ids, isLine } = question;
+  const nameOf = processNamer(question);
   const name = nameOf(Math.max(...ids));
   switch (algorithm) {
     case 'token-ring':
@@ -150,7 +152,8 @@ interface Turn {
 const turnsIn = ({ history }: Run): readonly Turn[] =>
   eventsOf(history, 'mutex.entered').flatMap((entered) => {
     const own = history.filter(({ node }) => node === entered.node);
-    const [[requested], [exited]] = [eventsOf(own, 'mutex.requested'), eventsOf(own, 'mutex.exited')];
+    const [requested] = eventsOf(own, 'mutex.requested');
+    const [exited] = eventsOf(own, 'mutex.exited');
     return requested === undefined || exited === undefined ? [] : [{ requested, entered, exited }];
   });
 
@@ -187,7 +190,8 @@ function explainTimestamps(
 /** Maekawa's grid, and the quorum of each requester in it. Other locks have neither. */
 function explainQuorums({ algorithm, ids, requesters }: MutexQuestion, nameOf: Namer) {
   if (algorithm !== 'maekawa') return { grid: [], quorums: [] };
-  const [all, width] = [quorumsOf('grid', ids), gridWidthOf(ids)];
+  const all = quorumsOf('grid', ids);
+  const width = gridWidthOf(ids);
   const rows = ids.flatMap((_, i) => (i % width === 0 ? [ids.slice(i, i + width).map(nameOf)] : []));
   return {
     grid: ["A process's quorum is its row and its column of this grid:", ...toTable(rows, 1, '  ')],
@@ -211,7 +215,8 @@ function locateToken(
 }
 
 function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
-  const [{ algorithm, ids, requesters, timestamps }, nameOf] = [question, processNamer(question)];
+  const { algorithm, ids, requesters, timestamps } = question;
+  const nameOf = processNamer(question);
   const turns = turnsIn(run);
   if (turns.length < requesters.length) return undefined;
   // The ring's token never stops, so only the passes between the first request and the last entry count.

@@ -38,7 +38,8 @@ interface Estimate {
 
 function estimate(times: Times): Estimate {
   const [t1, t2, t3, t4] = times;
-  const [there, back] = [t2 - t1, t3 - t4];
+  const there = t2 - t1;
+  const back = t3 - t4;
   const accuracy = (there - back + 1n) / 2n;
   return { times, there, back, delay: there - back, adjustment: back + accuracy, accuracy };
 }
@@ -214,7 +215,8 @@ function formatArithmetic(
 
 /** The steps are evenly spaced. A reply that left before its request arrived is drawn so. */
 function diagramOf({ times }: Estimate, { time }: Format): StepDiagram {
-  const [client, server] = [1, 2];
+  const client = 1;
+  const server = 2;
   const [t1, t2, t3, t4] = times;
   const steps: readonly [number, number, number, number] =
     t4 < t1 ? [2, 3, 0, 1] : t3 < t2 ? [0, 2, 1, 3] : [0, 1, 2, 3];

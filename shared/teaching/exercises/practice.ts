@@ -96,7 +96,8 @@ function drawRing(random: Random, { algorithm = 'ring', initiator }: Input): Inp
 }
 
 function drawDrift(random: Random, { nominal, interval, residual }: Input): Input {
-  const [ticks, ppm] = [pick(random, [200, 500, 1_000]), pick(random, [5, 10, 20, 25, 50, 100])];
+  const ticks = pick(random, [200, 500, 1_000]);
+  const ppm = pick(random, [5, 10, 20, 25, 50, 100]);
   const limit = randomInteger(random, 2, 20);
   return {
     ...(nominal === undefined
@@ -123,7 +124,8 @@ function drawMutex(random: Random, { algorithm = 'ricart-agrawala' }: Input): In
 }
 
 function drawNtp(random: Random): Input {
-  const [sent, offset] = [10 * randomInteger(random, 10, 50), 10 * drawSigned(random, 9)];
+  const sent = 10 * randomInteger(random, 10, 50);
+  const offset = 10 * drawSigned(random, 9);
   const [there = 0, inServer = 0, back = 0] = upTo(3).map(() => 2 * randomInteger(random, 1, 9));
   const received = sent + offset + there;
   return { times: [sent, received, received + inServer, sent + there + inServer + back].join(', ') };

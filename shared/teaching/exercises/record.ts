@@ -138,7 +138,8 @@ export interface RecordDocument {
 /** With several tasks, the first page has the student's name and the contents. */
 export function layOutRecord(entries: readonly Entry[], signature?: Signature): RecordDocument {
   const only = entries.length === 1 ? entries[0] : undefined;
-  const [title, blanks] = [only?.title ?? recordTitle, writeBlanks(signature ?? {})];
+  const title = only?.title ?? recordTitle;
+  const blanks = writeBlanks(signature ?? {});
   const parts = only === undefined ? writeParts(entries, blanks) : [writeEntry(only, [blanks])];
   return {
     title: signature === undefined ? title : nameFile(title, signature),

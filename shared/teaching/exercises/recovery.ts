@@ -18,7 +18,8 @@ export function addRecoveries(
   isRealTime: boolean,
 ): Scenario {
   const timeline = [...first.timeline];
-  let [span, leader] = [first.span, Math.max(...ids.filter((id) => ![...down, ...crashing].includes(id)))];
+  let span = first.span;
+  let leader = Math.max(...ids.filter((id) => ![...down, ...crashing].includes(id)));
   for (const id of recovering) {
     const start = sum(span, isRealTime ? seconds(5) : milliseconds(500));
     timeline.push({ at: span, verb: 'restart', node: processName(id) });

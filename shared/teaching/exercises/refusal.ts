@@ -28,7 +28,8 @@ export function withTypedRefusal<T>(read: (input: Input) => T, input: Input): T 
   const outcome = attempt(read, input);
   if (outcome.mistake === undefined) return outcome.value;
   const { mistake } = outcome;
-  const [{ flag, kind }, raw = ''] = [mistake, input[mistake.flag]];
+  const { flag, kind } = mistake;
+  const raw = input[flag] ?? '';
   if (!('found' in mistake) || raw === '') throw new InputError(flag, mistake);
   const isUnit = (each: string): boolean => isTimeUnit(each.trim().slice(1, -1));
   const note = raw.match(notes)?.find((each) => !isUnit(each));

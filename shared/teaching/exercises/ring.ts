@@ -78,7 +78,8 @@ export const ring: Exercise = {
   assignment: 'ring',
   prepare(typed, isRealTime) {
     const { question, input, remarks } = readQuestion(readRing, typed, isRealTime);
-    const [election, nameOf] = [addDelay(question, isRealTime), processNamer(question)];
+    const election = addDelay(question, isRealTime);
+    const nameOf = processNamer(question);
     const { description, kinds, workingOf, casesOf } = variants[question.algorithm];
     const names = election.ids.map(nameOf);
     return {
@@ -132,7 +133,8 @@ function pathRows(name: string, hops: readonly Hop[], nameOf: Namer, ending = ''
 }
 
 function listWorking(election: Election, { history, winner }: Outcome): readonly WorkingLine[] {
-  const [{ initiators }, nameOf] = [election, processNamer(election)];
+  const { initiators } = election;
+  const nameOf = processNamer(election);
   const hopsOf = (kind: string, initiator: NodeId): readonly Hop[] =>
     deliveriesOf(history, kind).filter(({ message }) => 'initiator' in message && message.initiator === initiator);
   const lists = initiators.map((id) => {
@@ -168,7 +170,8 @@ function linesOf(run: Run, outcome: Outcome, nameOf: Namer, wording: SheetWordin
 }
 
 function changRobertsWorking(election: Election, outcome: Outcome): readonly WorkingLine[] {
-  const [{ history, winner }, nameOf] = [outcome, processNamer(election)];
+  const { history, winner } = outcome;
+  const nameOf = processNamer(election);
   const byCandidate = [...Map.groupBy(listElections(outcome), ({ candidate }) => candidate)];
   const rows = [
     ...byCandidate.flatMap(([candidate, hops]) =>

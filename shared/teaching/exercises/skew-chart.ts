@@ -5,15 +5,20 @@ import { lightPalette } from '../../simulation/diagram/palette.ts';
 import type { Palette } from '../../simulation/diagram/shapes.ts';
 import type { SkewChart } from './types.ts';
 
-const [width, height, fontSize] = [360, 180, 12];
-const [top, bottom, right] = [34, 136, width - 44];
+const width = 360;
+const height = 180;
+const fontSize = 12;
+const top = 34;
+const bottom = 136;
+const right = width - 44;
 
 export function drawSkewChart(
   { lowShare, labels }: SkewChart,
   colour: Palette = (name) => lightPalette[name] ?? 'none',
 ): string {
   const left = 14 + Math.max(...[labels.low, labels.high, 'Skew'].map((text) => textWidth(text, fontSize)));
-  const [step, low] = [(right - left) / 3, bottom - Math.min(lowShare, 0.85) * (bottom - top)];
+  const step = (right - left) / 3;
+  const low = bottom - Math.min(lowShare, 0.85) * (bottom - top);
   const xOf = (intervals: number): number => Math.round(left + intervals * step);
   const write = (text: string, x: number, y: number, anchor: string, fill = 'text'): string =>
     element('text', { x, y, 'text-anchor': anchor, 'font-size': fontSize, fill: colour(fill) }, escapeXml(text));

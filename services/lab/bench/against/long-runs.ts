@@ -37,7 +37,8 @@ export const longRuns: Measurement = {
 };
 
 async function runAndReplay({ checkout, show, record }: Turn, seconds: number, folder: string): Promise<void> {
-  const [scenario, history] = [join(folder, 'long.yaml'), join(folder, 'long.jsonl')];
+  const scenario = join(folder, 'long.yaml');
+  const history = join(folder, 'long.jsonl');
   writeFileSync(scenario, scenarioFile(seconds));
   const argsOf = {
     run: ['run', scenario],

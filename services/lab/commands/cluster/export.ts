@@ -235,7 +235,8 @@ const emptySpanFailure = (source: Source): Failure =>
 
 function excerptOf(source: Source, { from, until, messages }: Flags): Excerpt {
   const { events, nodes } = source;
-  const [firstUs, lengthUs] = [events[0]?.trueUs ?? 0, lengthOf(source)];
+  const firstUs = events[0]?.trueUs ?? 0;
+  const lengthUs = lengthOf(source);
   if (from !== undefined && until !== undefined && from >= until)
     throw usageFailure('--from must be earlier than --until');
   return {

@@ -233,7 +233,8 @@ function checkProgramFlags({ clock, election, mutex, program: command }: Flags):
   const names = command !== undefined || programParts(given).length > 0 ? asOptions : undefined;
   const [error] = [...validateProgramPart(values, names), ...validateProgramCommand(values, names)];
   if (error !== undefined) throw names === undefined ? cannotStart(error) : usageFailure(error);
-  const [program, [part]] = [programConfig(values), programParts(values)];
+  const program = programConfig(values);
+  const [part] = programParts(values);
   if (program === undefined || part === undefined) return false;
   requireWorkingProgram(program, part);
   return true;

@@ -186,7 +186,9 @@ export class DiagramCanvas {
 
   /** Hatches a time span that has no data, and writes the reason if it fits. */
   #hatch({ width }: Viewport, fromX: number, toX: number, reason: string): void {
-    const [left, right, height] = [Math.max(0, fromX), Math.min(width, toX), this.#height - axisHeight];
+    const left = Math.max(0, fromX);
+    const right = Math.min(width, toX);
+    const height = this.#height - axisHeight;
     if (right <= left) return;
     const ctx = this.#ctx;
     ctx.save();

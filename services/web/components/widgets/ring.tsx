@@ -27,8 +27,10 @@ export function Ring({ nodes, arrows, shape, label }: Props) {
     <svg class="node-ring" viewBox={viewBox} font-size={fontSize} role="img" aria-label={label}>
       <polygon points={nodes.map(({ id }) => centreOf(id)).join(' ')} />
       {arrows.map(({ from, to, label: text, shortLabel = text, outcome, isFaint }) => {
-        const [[x1, y1], [x2, y2]] = [centreOf(from), centreOf(to)];
-        const [end, angle] = [Math.hypot(x2 - x1, y2 - y1) - nodeRadius - 4, Math.atan2(y2 - y1, x2 - x1)];
+        const [x1, y1] = centreOf(from);
+        const [x2, y2] = centreOf(to);
+        const end = Math.hypot(x2 - x1, y2 - y1) - nodeRadius - 4;
+        const angle = Math.atan2(y2 - y1, x2 - x1);
         const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2];
         // The label of a flat arrow moves up or down, to clear the node at the arrow's right end.
         const shift = Math.abs(Math.cos(angle)) > 0.8 ? 32 * Math.sign(x * y) : 0;

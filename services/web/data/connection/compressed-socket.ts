@@ -36,7 +36,9 @@ export function openCompressedSocket(url: URL): Socket {
  */
 async function decompress(data: ArrayBuffer): Promise<string> {
   const { readable, writable } = new DecompressionStream('deflate-raw');
-  const [writer, reader, decoder] = [writable.getWriter(), readable.getReader(), new TextDecoder()];
+  const writer = writable.getWriter();
+  const reader = readable.getReader();
+  const decoder = new TextDecoder();
   void writer.write(data);
   void writer.close();
   let text = '';

@@ -29,7 +29,8 @@ export function rowsOf(
   let e = events.countUpTo(toUs) - 1;
   let m = (messages?.countUpTo(toUs) ?? 0) - 1;
   while (rows.length < maxRows && (e >= 0 || m >= 0)) {
-    const [event, message] = [events.get(e), messages?.get(m)];
+    const event = events.get(e);
+    const message = messages?.get(m);
     let row: Row;
     if (message === undefined || (event !== undefined && event.trueUs > message.sentUs)) {
       if (event === undefined) break;

@@ -30,7 +30,8 @@ export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedS
   const elected = source.events.between(snapshotUs + 1, atUs).filter((event) => event.kind === 'election.elected');
   const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
   const highest = newestLeaderOf({ nodes });
-  const [leader, term] = [highest?.name ?? null, highest?.term ?? null];
+  const leader = highest?.name ?? null;
+  const term = highest?.term ?? null;
   const faults = faultsAt(source, state.faults, atUs);
   const hasSameNodes = nodes.every((node, i) => node === state.nodes[i]);
   const outdated = state.verdicts.find((verdict) => isOutdated(source, verdict, atUs));

@@ -5,7 +5,8 @@
 export function shareStructure<T>(before: unknown, now: T): T {
   if (Object.is(now, before)) return before as T;
   if (typeof now !== 'object' || now === null || typeof before !== 'object' || before === null) return now;
-  const [old, fresh] = [before as Record<string, unknown>, now as Record<string, unknown>];
+  const old = before as Record<string, unknown>;
+  const fresh = now as Record<string, unknown>;
   const keys = Object.keys(fresh);
   let isSame = keys.length === Object.keys(old).length && Array.isArray(old) === Array.isArray(fresh);
   for (const key of keys) {

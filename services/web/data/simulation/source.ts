@@ -264,7 +264,8 @@ function playRecording(name: string, file: HistoryFile): void {
  */
 function setEdits(edits: Experiment['edits'], provenance?: Provenance): void {
   sharedProvenance.value = provenance;
-  const [now, other] = [experiment.peek(), comparedExperiment.peek()];
+  const now = experiment.peek();
+  const other = comparedExperiment.peek();
   if (other?.edits.join() === now.edits.join()) comparedExperiment.value = { ...other, edits };
   runExperiment({ ...now, edits });
 }

@@ -25,7 +25,8 @@ const listeners: Listener[] = [];
 export const onNavigation = (listener: Listener): void => void listeners.push(listener);
 
 addEventListener('popstate', () => {
-  const [previous, fragment] = [visit, location.hash];
+  const previous = visit;
+  const fragment = location.hash;
   visit = visitOfEntry();
   replaceFragment(fragment);
   for (const listener of listeners) listener(fragment, visit === previous);

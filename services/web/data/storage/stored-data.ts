@@ -125,7 +125,8 @@ function createArea(backend: Backend, isOutdated: (key: string) => boolean) {
 
 export function createStoredData(local: Backend, session: Backend): StoredData {
   const isOutdated = (key: string): boolean => isWork(key) && followRemoval();
-  const [browser, tab] = [createArea(local, isOutdated), createArea(session, isOutdated)];
+  const browser = createArea(local, isOutdated);
+  const tab = createArea(session, isOutdated);
   const removals = signal(0);
   let knownRemoval = browser.load(removalKey);
 

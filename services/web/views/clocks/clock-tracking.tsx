@@ -215,7 +215,8 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
     return <EmptyFigure caption="This node has no estimate of the leader’s clock rate." />;
   const all = [...rates.estimated, ...rates.true];
   const [min, max] = [Math.min(...all.map(([, ppm]) => ppm)), Math.max(...all.map(([, ppm]) => ppm))];
-  const [middle, halfRange] = [(min + max) / 2, Math.max(5, 0.6 * (max - min))];
+  const middle = (min + max) / 2;
+  const halfRange = Math.max(5, 0.6 * (max - min));
   const longest = Math.max(10, ...all.map(([agoS]) => agoS));
   const x = (agoS: number): string => (figureWidth * (1 - agoS / longest)).toFixed(1);
   const y = (ppm: number): string => (figureHeight * (0.5 - (ppm - middle) / (2 * halfRange))).toFixed(1);

@@ -133,8 +133,10 @@ function explainExchange(
   const roundTripUs = 2 * round(sample.roundTrip / 2);
   // Readings count from a whole second, because those of a real cluster have too many digits.
   const originUs = Math.floor(Math.min(Number(sample.clockUs) - roundTripUs, sample.server) / 1e6) * 1e6;
-  const [t1, t] = [round(Number(sample.clockUs) - originUs), round(sample.server - originUs)];
-  const [t0, estimateUs] = [t1 - roundTripUs, t + roundTripUs / 2];
+  const t1 = round(Number(sample.clockUs) - originUs);
+  const t = round(sample.server - originUs);
+  const t0 = t1 - roundTripUs;
+  const estimateUs = t + roundTripUs / 2;
   const arrow = (from: Clock, to: Clock, sentUs: number, label: string) =>
     ({ from: from.id, to: to.id, sentUs, endUs: sentUs + 1, label, outcome: 'received' }) as const;
   const offsetUs = t1 - estimateUs;

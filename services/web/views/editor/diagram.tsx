@@ -47,7 +47,8 @@ function planDiagram(whole: ShownRun, focusUs: number) {
     columns.findIndex((atUs) => atUs >= focusUs),
   );
   const first = Math.max(0, Math.min(focus, columns.length - maxColumns));
-  const [fromUs = 0, nextUs] = [columns[first], columns[first + maxColumns]];
+  const fromUs = columns[first] ?? 0;
+  const nextUs = columns[first + maxColumns];
   const shown = nextUs === undefined ? whole : { ...whole, at: Math.max(fromUs, nextUs - 1) as TrueTime };
   const count = Math.min(maxColumns, columnsOf(shown).columns.length - first);
   return {

@@ -2,7 +2,8 @@
 import { shorten } from '../../../../shared/teaching/assignments/trace.ts';
 import type { TimedExchange } from '../../../../shared/teaching/assignments/types.ts';
 
-const [maxLines, maxLineLength] = [200, 200];
+const maxLines = 200;
+const maxLineLength = 200;
 
 export function formatPrinted(steps: readonly TimedExchange[]): readonly string[] {
   const lines = steps.flatMap(({ at, node, actions }) =>

@@ -127,7 +127,8 @@ export async function writeQuestionEntry(
       ? toWorkedEntry(title, reply.worked, { command: reply.command, runtime: reply.runtime, release })
       : toUnansweredEntry(question, reply, []);
   const { opened, program } = work;
-  const [sources, check] = [[program.main], await checkEveryStage(work, signal)];
+  const sources = [program.main];
+  const check = await checkEveryStage(work, signal);
   if (reply.is !== 'answered') {
     const shared = toSharedProgram({ sources, check });
     return isBrief
@@ -155,7 +156,8 @@ export async function writeAssignmentEntry(work: Work, signal: AbortSignal): Pro
   const check = await checkEveryStage(work, signal);
   const { shows, command } = 'reason' in check ? { shows: { sections: [] }, command: undefined } : check;
   if ('exercise' in shows) return writeQuestionEntry({ exercise: shows.exercise, input: {} }, work, signal);
-  const [{ name, description }, outcome] = [work.opened.assignment, describeCheck(check)];
+  const { name, description } = work.opened.assignment;
+  const outcome = describeCheck(check);
   return {
     title: `The assignment ${name}`,
     outcome,

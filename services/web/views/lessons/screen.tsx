@@ -120,7 +120,8 @@ const rulesIn = (steps: readonly Step[]): readonly string[] => steps.flatMap(({ 
 
 function Progress(progress: LessonProgress) {
   const { lesson, roles, steps, index, partIndex, commands } = progress;
-  const [step, part] = [steps[index], lesson.parts[partIndex]];
+  const step = steps[index];
+  const part = lesson.parts[partIndex];
   const seen = steps.slice(0, index + 1);
   const isEnd = step === undefined && part === undefined;
   const total = lesson.parts.slice(partIndex).reduce((sum, { stepCount }) => sum + stepCount, steps.length + 1);

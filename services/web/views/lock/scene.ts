@@ -37,8 +37,10 @@ export const hasEntered = ({ enterUs }: Entry): boolean => enterUs !== never;
 export const hasEnded = ({ endUs }: Entry): boolean => endUs !== never;
 
 const lookBackUs = 30_000_000;
-/** A busy lock has hundreds of entries a second. These limit the entries read for a node, and those compared. */
-const [maxEntries, maxCandidates] = [40, 20];
+/** The entries that are read for a node. A busy lock has hundreds a second. */
+const maxEntries = 40;
+/** The entries that are compared. */
+const maxCandidates = 20;
 
 /** Whether the node went down at `atUs`, while it was running or silent. */
 function wentDown(lanes: Lanes, node: number, atUs: number): boolean {

@@ -27,7 +27,8 @@ function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: n
   const { cause, nodes, fromUs } = convergence;
   const spreadUs = labelledSpreadOf(curves);
   if (spreadUs <= maxInSyncUs) return '';
-  const [apart, age] = [`${formatTimeSpan(spreadUs)} apart`, formatAge(atUs - fromUs)];
+  const apart = `${formatTimeSpan(spreadUs)} apart`;
+  const age = formatAge(atUs - fromUs);
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
   if (isScramble(convergence)) return `They were scrambled ${age}, to ${apart}.`;
@@ -186,7 +187,8 @@ function Chart({
   const together = togetherUs === undefined ? undefined : positionOf(togetherUs);
   const changePosition = change === undefined || change.kind === 'started' ? undefined : positionOf(change.fromUs);
   const nowUs = samples.at(-1)?.errorsUs.filter((us) => us !== null) ?? [];
-  const [nowX, mergedY] = [xOf(positionOf(atUs) ?? 1), yOf(Math.min(...nowUs))];
+  const nowX = xOf(positionOf(atUs) ?? 1);
+  const mergedY = yOf(Math.min(...nowUs));
   const mergedText = 'all clocks';
   // Lines that lie on each other look like one clock. Their label needs a free place below them.
   const isMerged =

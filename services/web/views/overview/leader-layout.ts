@@ -34,8 +34,10 @@ export function sidesOf({ nodes, faults }: Pick<StateView, 'nodes' | 'faults'>):
 }
 
 const minSlotWidth = 40;
-/** The height of the crown and the name above a leader, and of the texts and the button below a follower. */
-const [aboveLeader, belowFollower] = [52, 54];
+/** The height of the crown and the name. */
+const aboveLeader = 52;
+/** The height of the texts and the button. */
+const belowFollower = 54;
 
 /** The leaders stand above the other members of their side. */
 export function layOutMembers(sides: readonly (readonly NodeView[])[], width: number, height: number): LeaderLayout {

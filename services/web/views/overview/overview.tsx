@@ -93,7 +93,8 @@ function Note() {
 function Summary() {
   const state = store.shown.value;
   if (state === undefined) return null;
-  const [lock, verdicts] = [lockLineOf(state), verdictLineOf(state)];
+  const lock = lockLineOf(state);
+  const verdicts = verdictLineOf(state);
   const Icon = statusIcons[verdicts.tone];
   return (
     <div class="summary-lines">

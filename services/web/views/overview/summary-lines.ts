@@ -33,7 +33,9 @@ export function verdictLineOf(
   if (verdicts.length === 0) return { text: 'No invariant has been checked yet.', tone: 'plain' };
   const problems = problemsOf(verdicts);
   const having = (time: Problem['when']): readonly Problem[] => problems.filter(({ when }) => when === time);
-  const [now, earlier, undecided] = [having('now'), having('earlier'), having('undecided')];
+  const now = having('now');
+  const earlier = having('earlier');
+  const undecided = having('undecided');
   const hold = checkDelayUs > 0 ? `held ${describeDuration(checkDelayUs)} ago` : 'hold';
   const past = earlier.filter(({ verdict, severity }) => verdict === earlier[0]?.verdict && severity !== 'good');
   // The invariant that the clocks meet allows several rounds, but an obstacle is known at once.

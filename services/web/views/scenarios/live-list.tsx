@@ -20,7 +20,8 @@ function RunLink({ experiment, children }: OpenerProps) {
 }
 
 function SameClusterLink() {
-  const [hello, state] = [store.hello.value, store.shown.value];
+  const hello = store.hello.value;
+  const state = store.shown.value;
   if (hello === undefined || state === undefined) return null;
   return <RunLink experiment={experimentFromLiveCluster(hello, state)}>Simulate this cluster</RunLink>;
 }

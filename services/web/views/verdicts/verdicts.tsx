@@ -24,7 +24,8 @@ export function Verdicts() {
   const problems = problemsOf(verdicts);
   const { text, tone } = verdictLineOf({ ...store.shown.value, verdicts, checkDelayUs });
   const Icon = statusIcons[tone];
-  const [risks, doubts] = [atRisk.map(describeCauseOf), undecided.map(describeCauseOf)];
+  const risks = atRisk.map(describeCauseOf);
+  const doubts = undecided.map(describeCauseOf);
   const earlier = problems.filter(({ when }) => when === 'earlier');
   const expected = earlier.filter(({ verdict }) => verdict === 'expected-violation');
   const other = held.length < verdicts.length ? 'other ' : '';

@@ -47,7 +47,8 @@ export const isChapter = (path: string): boolean => /^docs\/\d-.*\.md$/.test(pat
 
 /** The link of each `run` and `compare` command. */
 async function findRuns(markdown: string): Promise<ReadonlyMap<string, RunLink>> {
-  const [commands, files]: [string[], string[]] = [[], []];
+  const commands: string[] = [];
+  const files: string[] = [];
   const marked = new Marked();
   void marked.walkTokens(marked.lexer(markdown), (token) => {
     if (token.type === 'codespan') commands.push(token.text);
@@ -67,11 +68,13 @@ export async function renderMarkdown(path: string, source: string): Promise<Page
   const markdown = withoutSolutions(source);
   const runs = await findRuns(isChapter(path) ? markdown : '');
   const outputs = new Map<string, Page>();
-  const [root, slugger] = [rootOf(path), new GithubSlugger()];
+  const root = rootOf(path);
+  const slugger = new GithubSlugger();
   const targets: string[] = [];
   const exercises: Page['exercises'][number][] = [];
   const lessons: Page['lessons'][number][] = [];
-  let [title, section] = ['', outputOf(path)];
+  let title = '';
+  let section = outputOf(path);
 
   function resolve(href: string): string | undefined {
     if (/^(?:https?:|#)/.test(href)) return href;
@@ -136,7 +139,8 @@ export async function renderMarkdown(path: string, source: string): Promise<Page
         return writeCode(text) + links.join('');
       },
       codespan({ text }) {
-        const [link, code] = [linkCommand(text), element('code', { translate: 'no' }, escapeXml(text))];
+        const link = linkCommand(text);
+        const code = element('code', { translate: 'no' }, escapeXml(text));
         return link === undefined ? code : element('a', { href: link.href }, code);
       },
       em({ text }) {

@@ -91,7 +91,8 @@ function handleReport(
 ): Step<Berkeley> {
   if (state.gathering === undefined) return unchanged(state);
   const { sent, probed, incarnations } = state.gathering;
-  const [forth, back] = [elapsed(sent.target, report.clock), elapsed(report.clock, targetOf(now))];
+  const forth = elapsed(sent.target, report.clock);
+  const back = elapsed(report.clock, targetOf(now));
   const roundTrip = elapsed(sent.raw, now.raw);
   const first = { forth, back, roundTrip, answers: 0, since: report.arrived };
   const before = (incarnations.get(from) === report.incarnation ? probed.get(from) : undefined) ?? first;

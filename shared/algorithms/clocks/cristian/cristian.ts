@@ -149,7 +149,8 @@ function adjustClock(config: ConfigWithMethod, before: State, reading: CurrentRe
   if (conclusion.kind === 'contradiction') return withdrawBound(state, 'contradiction', leader, conclusion);
 
   // Both clocks are given as their distance from the client's raw clock.
-  const [serverClock, ownClock] = [conclusion.sample.correction, (targetOf(now) - now.raw) as Duration];
+  const serverClock = conclusion.sample.correction;
+  const ownClock = (targetOf(now) - now.raw) as Duration;
   const by = minus(serverClock, ownClock);
   const adjustment = planCorrection(state.sync, by, config.policy);
   if (adjustment === undefined)

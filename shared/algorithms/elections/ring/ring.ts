@@ -31,7 +31,8 @@ export interface State {
 /** Step 1. The initiator sends ELECTION to its successor, with a list that has only its own id. */
 function startList({ attempt: last }: State, view: View, reason: Reason, lap: Duration): RingMove<Ring> {
   const { self, incarnation } = view.member;
-  const [attempt, number] = [last + 1, view.highest + 1];
+  const attempt = last + 1;
+  const number = view.highest + 1;
   const list: Message = {
     kind: 'ring.election',
     initiator: self,

@@ -52,7 +52,8 @@ export const timed = {
     const hasLeader = confirmed ?? (!down.includes(top) && first !== top);
     const limitsOf = (n: number): Limits =>
       initiators === 1 ? exactly(n) : { least: hasLeader ? 0 : n, most: Number.POSITIVE_INFINITY };
-    const [others, livePeers] = [ids.length - 1, alive.length - 1];
+    const others = ids.length - 1;
+    const livePeers = alive.length - 1;
     const both = (n: number) => ({ attempted: limitsOf(n), delivered: limitsOf(n) });
     return {
       'timed.election': { attempted: limitsOf(others), delivered: limitsOf(livePeers) },

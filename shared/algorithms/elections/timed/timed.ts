@@ -42,7 +42,8 @@ export function timed({ answerWithin, yieldsFor, candidacyDelay }: TimedTimeouts
       const { term, highest } = view;
       switch (message.kind) {
         case 'timed.election': {
-          const [{ number }, isCandidate] = [message, s.phase === 'candidate'];
+          const { number } = message;
+          const isCandidate = s.phase === 'candidate';
           if (isLeader(view) && term !== undefined && !isCandidate)
             return [s, { to: from, message: { kind: 'timed.quit', term } }];
           // Accept the first candidate, also if it repeats its request, and refuse all others meanwhile.

@@ -34,7 +34,8 @@ const dequeue = (queue: State['queue'], node: NodeId): State['queue'] =>
   new Map([...queue].filter(([id]) => id !== node));
 /** Whether the peer's request precedes this node's request. */
 function isEarlier({ queue, self }: State, id: NodeId): boolean {
-  const [own, theirs] = [queue.get(self), queue.get(id)];
+  const own = queue.get(self);
+  const theirs = queue.get(id);
   return own !== undefined && theirs !== undefined && precedes(theirs, own);
 }
 /**

@@ -32,7 +32,8 @@ function pathToRoot(shape: TreeShape, index: number, size: number): readonly num
 export function pathBetween(shape: TreeShape, members: readonly NodeId[], from: NodeId, to: NodeId): readonly NodeId[] {
   const [start, end] = [members.indexOf(from), members.indexOf(to)];
   if (start < 0 || end < 0) return [];
-  const [up, down] = [pathToRoot(shape, start, members.length), pathToRoot(shape, end, members.length)];
+  const up = pathToRoot(shape, start, members.length);
+  const down = pathToRoot(shape, end, members.length);
   const junction = up.findIndex((index) => down.includes(index));
   const path = [...up.slice(0, junction + 1), ...down.slice(0, down.indexOf(up[junction] ?? 0)).reverse()];
   return path.flatMap((index) => members[index] ?? []);

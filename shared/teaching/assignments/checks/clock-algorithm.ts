@@ -33,7 +33,9 @@ const describe = (step: CausalStep, text: string): Violation => ({
 export const checkRoundTrip: Check = (observed) => {
   const byNode = Map.groupBy(causalStepsOf(observed), ({ node }) => node);
   for (const [node, steps] of byNode) {
-    let [leads, hasRoundTrip, isMeasured] = [false, false, false];
+    let leads = false;
+    let hasRoundTrip = false;
+    let isMeasured = false;
     let violation: Violation | undefined;
     for (const step of steps) {
       const { input, actions, trigger = step } = step;

@@ -34,7 +34,8 @@ function* correctionsOf(observed: Observed): Generator<Correction> {
       moves.set(node, [{ index, source: 'start' }]);
     }
     if (input.type === 'leader') leaders.set(node, input.id ?? undefined);
-    const [leader, cause] = [leaders.get(node), origins.get(trigger)];
+    const leader = leaders.get(node);
+    const cause = origins.get(trigger);
     // A node that is asked as the leader answers as the leader, even if it has just been replaced.
     const source = leader === node || cause?.leader === node ? node : cause?.source;
     origins.set(step, { leader, source });

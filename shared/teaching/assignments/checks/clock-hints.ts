@@ -155,8 +155,10 @@ function explainUnmovedClock(evidence: Evidence): Wording | undefined {
     `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}. Usual causes: it gets no time or correction, or its call of adjust is missing or skipped.`;
 }
 
-/** Fewer adjustments may fall short by chance, and so may one that covers more than this share of the distance. */
-const [minAdjustments, maxShare] = [3, 0.75];
+/** Fewer adjustments may fall short by chance. */
+const minAdjustments = 3;
+/** An adjustment that covers more than this share of the distance may fall short by chance. */
+const maxShare = 0.75;
 
 function explainSmallAdjustments({ steps, leader, ahead, behind, isAveraged }: Evidence): Wording | undefined {
   const offsets = new Map<number | undefined, number>();

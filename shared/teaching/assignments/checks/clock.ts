@@ -59,7 +59,8 @@ export const checkPrecisionFor =
   (observed) => {
     for (const sample of sampleClocks(observed.run)) {
       const sorted = sample.clocks.toSorted((a, b) => a.error - b.error);
-      const [behind, ahead] = [sorted[0], sorted.at(-1)];
+      const behind = sorted[0];
+      const ahead = sorted.at(-1);
       if (behind === undefined || ahead === undefined || ahead.error - behind.error <= precision) continue;
       const gap = ahead.error - behind.error;
       const nodes = [ahead.node, behind.node];

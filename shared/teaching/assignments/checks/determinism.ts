@@ -16,7 +16,8 @@ export function compareRuns(first: readonly TimedExchange[], second: readonly Ti
   for (const [i, step] of first.entries()) {
     const repeated = second[i];
     if (repeated === undefined) break;
-    const [before, after] = [actionsOf(step), actionsOf(repeated)];
+    const before = actionsOf(step);
+    const after = actionsOf(repeated);
     if (JSON.stringify(before) === JSON.stringify(after)) continue;
     const differing = before.findIndex((action, j) => JSON.stringify(action) !== JSON.stringify(after[j]));
     const describe = (actions: readonly ProgramAction[]): string => {

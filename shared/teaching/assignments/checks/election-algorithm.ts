@@ -31,12 +31,14 @@ const leaderNamedIn = ({ actions }: CausalStep): number | null | undefined =>
 
 function electionsOf(observed: Observed, which: Elections): readonly Election[] {
   const all = causalStepsOf(observed);
-  let [since, previous]: [number, number | undefined] = [0, undefined];
+  let since = 0;
+  let previous: number | undefined;
   return electionPeriodsOf(observed).flatMap(({ from, until, running }) => {
     const deadline = from + electionTime;
     const changes = new Map<number, CausalStep>();
     for (const step of all.filter(({ at, node }) => at <= deadline && running.has(node))) {
-      const [named, last] = [leaderNamedIn(step), changes.get(step.node)];
+      const named = leaderNamedIn(step);
+      const last = changes.get(step.node);
       if (step.input.type === 'init' || (named !== undefined && named !== (last && leaderNamedIn(last))))
         changes.set(step.node, step);
     }
@@ -186,8 +188,10 @@ const isBroadcast = (step: CausalStep, ring: readonly number[]): boolean =>
  * such a chain by chance, so only the last message may be one.
  */
 function hasRound(steps: readonly CausalStep[], ring: readonly number[]): boolean {
-  /** The length of the longest such chain that has reached a node, and a step. */
-  const [atNode, atStep] = [new Map<number, number>(), new Map<CausalStep | undefined, number>()];
+  /** The length of the longest such chain that has reached a node. */
+  const atNode = new Map<number, number>();
+  /** The same for a step. */
+  const atStep = new Map<CausalStep | undefined, number>();
   return steps.some((step) => {
     const isHop = senderOf(step) === ring.at(ring.indexOf(step.node) - 1);
     const arriving = isHop ? (atStep.get(step.trigger) ?? -1) + 1 : 0;

@@ -59,7 +59,8 @@ export function findInterruptedElect(
 function continuesElection({ run, steps }: Observed, period: QuietPeriod): boolean {
   const commanded = findInterruptedElect(run.scenario, period);
   if (commanded === undefined) return false;
-  const [candidates, choices] = [runningAt(run, commanded), choicesOf(steps)];
+  const candidates = runningAt(run, commanded);
+  const choices = choicesOf(steps);
   return [...period.running.keys()].every((id) => {
     const leader = choices.findLast(({ node }) => node === id)?.leader ?? id;
     return period.running.has(leader) || !candidates.has(leader);

@@ -30,7 +30,8 @@ export const checkTerms: Check = ({ steps }) => {
           hint: 'Give the term as the second argument of follow. If you do, your library is too old: delete it, and run lockstep new again.',
         };
       const claim = { at, node, leader, term };
-      const [first = claim, previous = claim] = [firstByTerm.get(term), latestByNode.get(node)];
+      const first = firstByTerm.get(term) ?? claim;
+      const previous = latestByNode.get(node) ?? claim;
       if (first.leader !== leader)
         return {
           ...found,

@@ -162,7 +162,8 @@ function readStages(fields: AssignmentFields, folder: Folder): readonly Stage[] 
   return fields.stages.flatMap((stageFields, i) => {
     const stage = readStage(stageFields, fields, ['stages', i], folder);
     if (stage === undefined) return [];
-    const [name, path] = [foldName(stage.name), ['stages', i, 'name']];
+    const name = foldName(stage.name);
+    const path = ['stages', i, 'name'];
     if (names.has(name)) folder.report(path, `found a second stage ${stage.name}, expected each name once`);
     if (reservedName.test(name))
       folder.report(path, `found ${stage.name}, which the reports use for something else: choose another name`);

@@ -151,7 +151,8 @@ function drawRestarts(context: DrawContext, findLeader: FindLeader): Setup {
  */
 function drawSuccessorDies(context: DrawContext): Setup {
   const { random, cycle, rehearse } = context;
-  const [count, isWorstMoment] = [cycle([4, 3, 5]), cycle([false, true])];
+  const count = cycle([4, 3, 5]);
+  const isWorstMoment = cycle([false, true]);
   const successor = context.winner === 'lowest' ? 2 : count - 1;
   const first = drawLeaderDies(context, strongestNode, count, isWorstMoment ? successor : undefined);
   const died = minus(first.span, quietTime);

@@ -101,7 +101,9 @@ function drawBadLinks(random: Random, count: number): Setup {
     (kind, round): readonly TimelineEntry[] => {
       const [holder = 1, ...others] = shuffle(random, ids);
       const from = seconds(1 + 6 * round);
-      const [node, at, lasts] = [nameOf(holder), sum(from, milliseconds(100)), drawTime(random, 3, 4)];
+      const node = nameOf(holder);
+      const at = sum(from, milliseconds(100));
+      const lasts = drawTime(random, 3, 4);
       const faults = {
         pause: { at, verb: 'pause', node, lasts },
         partition: { at, verb: 'partition', sides: [[node], others.map(nameOf)], lasts },

@@ -47,7 +47,8 @@ function substitute(text: string, values: Values, nodes: readonly ScenarioNode[]
     if (!Object.hasOwn(values, name)) return whole;
     const value = values[name] as string;
     if (added === undefined) return value;
-    const [time, more] = [parseDuration(value), parseDuration(added)];
+    const time = parseDuration(value);
+    const more = parseDuration(added);
     return time === undefined || more === undefined ? `${value}+${added}` : formatExact(microseconds(time + more));
   });
   if (!filled.includes('$rest')) return filled;

@@ -32,8 +32,10 @@ export interface Account extends Pick<Outcome, 'isCorrect' | 'result'> {
   readonly summary: readonly string[];
 }
 
-/** These limits keep a report printable if the program never stops sending or printing. */
-const [maxSteps, maxPrintedLines, maxActionLength] = [300, 300, 80];
+/** This limit and the next two keep a report printable if the program never stops sending or printing. */
+const maxSteps = 300;
+const maxPrintedLines = 300;
+const maxActionLength = 80;
 
 const sends = ({ actions }: ProgramStep): boolean => actions.some(({ type }) => type === 'send');
 

@@ -131,7 +131,9 @@ function settleCommas(form: Form, columns: ReadonlyMap<Flag, Values>): void {
 /** `stated` is the round trip, if the student gave it as well. */
 function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duration | undefined, isPlain: boolean) {
   if (t0 === undefined || t1 === undefined) return stated ?? none;
-  const [us, sent, received] = [differenceOf(t1, t0), t0.text, t1.text];
+  const us = differenceOf(t1, t0);
+  const sent = t0.text;
+  const received = t1.text;
   if (us < 0) throw new InputError('t1', { kind: 'early-reply', sent, received, noon: findNoonDoubt(t0, t1) });
   if (stated !== undefined && stated !== us)
     throw new InputError('round-trip', { kind: 'two-round-trips', stated, sent, received, us, isPlain });
@@ -215,7 +217,10 @@ function readTimes(form: Form): Read<GivenTimes> {
   const min = readMinDelays(form, Math.min(...roundTrips), isPlain, names);
   const { shift } = splitMinDelays(min?.delays);
   const exchanges = roundTrips.map((roundTrip, i): Exchange => {
-    const [t0, t1, reply, offset] = [sent[i], received[i] ?? own[i]?.clock, server[i], own[i]?.offset];
+    const t0 = sent[i];
+    const t1 = received[i] ?? own[i]?.clock;
+    const reply = server[i];
+    const offset = own[i]?.offset;
     if (reply === undefined)
       return { sentUs: t0?.us ?? (t1 && t1.us - roundTrip), roundTrip, serverUs: 0, midnightUs: undefined };
     const client = t1 ?? t0;

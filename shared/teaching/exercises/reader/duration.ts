@@ -13,7 +13,8 @@ const lengthOf = (unit: string): number =>
 /** Parses `-350ms`, `0`, `1 min 30 s` or `7.5e-05 s` into microseconds, which need not be whole. Other text is `NaN`. */
 export function parseSpan(text: string): number {
   const unsigned = text.toLowerCase().replace(/^[+-]/, '');
-  let [total, above] = [0, Number.POSITIVE_INFINITY];
+  let total = 0;
+  let above = Number.POSITIVE_INFINITY;
   for (const part of unsigned === '0' ? [] : unsigned.split(/(?<=\p{L})(?<!\de) ?(?=\d)/u)) {
     const [, count, unit = ''] = /^(\d*\.?\d+(?:e[+-]?\d+)?) ?(\p{L}+)$/u.exec(part) ?? [];
     const us = Number(count) * lengthOf(unit);

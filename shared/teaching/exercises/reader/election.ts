@@ -28,7 +28,8 @@ const afterOk = / (?:crashes )?after (?:its |sending )?ok$/i;
 
 /** Whether a process without "after OK" may be meant to crash later: 6 in `7, then 6` and in `8, 6 and 7 after OK`. */
 function mayCrashLater(item: Item, i: number, items: readonly Item[]): boolean {
-  const [next, followsThen] = [items[i + 1], items.slice(1, i + 1).some(({ joiner }) => /then/i.test(joiner))];
+  const next = items[i + 1];
+  const followsThen = items.slice(1, i + 1).some(({ joiner }) => /then/i.test(joiner));
   const closenessOf = (each: Item): number => [',', '&', 'and'].indexOf(kindOf(each).toLowerCase());
   const joinsLate = next !== undefined && afterOk.test(next.text) && closenessOf(next) > closenessOf(item);
   return i > 0 && !afterOk.test(item.text) && (joinsLate || followsThen);
@@ -78,7 +79,8 @@ function readElection<Algorithm extends ElectionQuestion['algorithm']>(
   const [name] = initiators.filter((id) => down.includes(id)).map(nameOf);
   if (name !== undefined)
     throw new InputError('initiator', { kind: 'initiator-down', name, running: running.map(nameOf), isAssumed });
-  const [crashing, recovering] = [ascending(known('down', typed.crashing)), known('recover', typed.recovering)];
+  const crashing = ascending(known('down', typed.crashing));
+  const recovering = known('recover', typed.recovering);
   for (const id of crashing) {
     if (form.isRealTime) throw new InputError('down', { kind: 'real-crash' });
     if (down.includes(id)) throw new InputError('down', { kind: 'repeated', name: nameOf(id) });

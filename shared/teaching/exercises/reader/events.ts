@@ -97,7 +97,8 @@ export function readEvents(form: Form, text: string) {
   requireCount('events', all.length, 'events', 1, maxEvents);
   const events: LogicalEvent[] = [];
   for (const [processIndex, { process, words }] of rows.entries()) {
-    let [ticks, previous]: [number, LogicalEvent | undefined] = [1, undefined];
+    let ticks = 1;
+    let previous: LogicalEvent | undefined;
     for (const word of words.flatMap((_, i) => expandWord(form, words, i, all))) {
       if (/^\.+$/.test(word)) {
         ticks += word.length;

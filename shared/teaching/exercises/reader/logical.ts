@@ -59,7 +59,8 @@ function readMessages(text: string, events: readonly LogicalEvent[]): LogicalQue
   });
   const senders = new Map<LogicalEvent, LogicalEvent>();
   for (const [flag, from, to] of [...named, ...listed]) {
-    const [other = from, names] = [senders.get(to), { from: from.name, to: to.name }];
+    const other = senders.get(to) ?? from;
+    const names = { from: from.name, to: to.name };
     if (from.processIndex === to.processIndex) throw new InputError(flag, { kind: 'own-message', ...names });
     if (other !== from) throw new InputError(flag, { kind: 'two-messages', ...names, other: other.name });
     senders.set(to, from);
@@ -157,7 +158,8 @@ export function readLogical(form: Form): Read<LogicalQuestion> {
   const { processes, events } = readEvents(form, textOr(form, 'events', 'P1: a b c; P2: d e f; P3: g h'));
   const messages = others.events ? (others.messages ?? 'none') : textOr(form, 'messages', 'b>e,f>h');
   const senders = readMessages(messages, events);
-  const [starts, rates] = [readClockValues(form, 'start', processes, 0), readClockValues(form, 'rates', processes, 1)];
+  const starts = readClockValues(form, 'start', processes, 0);
+  const rates = readClockValues(form, 'rates', processes, 1);
   const compared = readCompared(form, events);
   const question = { processes, events, senders, starts: starts.numbers, rates: rates.numbers, compared };
   remarkOnMessages(form, question);

@@ -36,7 +36,8 @@ function splitRequest(form: Form, { label, text }: Entry): readonly [id: string,
 function readRequests(form: Form, typed: string, isOrdered = false): Processes & Pick<MutexQuestion, 'timestamps'> {
   const isOnePair = /^[(<⟨]/.test(typed) && splitList(insideBrackets(typed) ?? '').length === 2;
   const text = isOnePair ? `{${typed}}` : typed;
-  const [entries, items] = [splitEntries(unwrap(text)), splitList(unwrap(text)).map((item) => item.text)];
+  const entries = splitEntries(unwrap(text));
+  const items = splitList(unwrap(text)).map((item) => item.text);
   if (items.some((item) => otherNotation.test(item)) && !/^\w+ - \d+$/.test(text))
     throw new InputError('requests', { kind: 'request', items });
   const hasTimestamps =

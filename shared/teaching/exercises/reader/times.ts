@@ -55,11 +55,13 @@ const couldBeEitherHalf = ({ text, us, notation }: Time): boolean =>
 
 /** Refuses a duration beside a time of day, and a time that could be in either half of the day beside AM or PM. */
 export function notationOf(times: readonly Time[]): Notation {
-  const [first, duration] = [times.find(isTimeOfDay), times.find((time) => !isTimeOfDay(time))];
+  const first = times.find(isTimeOfDay);
+  const duration = times.find((time) => !isTimeOfDay(time));
   if (first === undefined) return 'duration';
   if (duration !== undefined)
     throw new InputError(duration.flag, { kind: 'mixed-times', duration: duration.text, time: first.text });
-  const [marked, unclear] = [times.find(({ notation }) => notation === '12-hour'), times.find(couldBeEitherHalf)];
+  const marked = times.find(({ notation }) => notation === '12-hour');
+  const unclear = times.find(couldBeEitherHalf);
   if (marked !== undefined && unclear !== undefined)
     throw new InputError(unclear.flag, { kind: 'half-of-day', found: withoutSpaces(unclear.text), other: marked.text });
   return marked?.notation ?? '24-hour';

@@ -163,7 +163,8 @@ const onClocks = {
     m: Plain & { limit: number; sets: readonly (readonly string[])[]; next: number },
     { setting }: Voice,
   ) {
-    const [{ length }, [rival = [], chosen = []]] = [unitsOf(m), m.sets];
+    const { length } = unitsOf(m);
+    const [rival = [], chosen = []] = m.sets;
     const within = `within ${length(m.limit)} of each other`;
     const cause =
       chosen.length === 1
@@ -206,7 +207,9 @@ const onProcesses = {
   ) {
     const problem = `there is no process ${processNamer({ areLetters: isLetter })(id)}: the processes are ${describeIds(all)}`;
     if (isLetter !== all.areLetters) return problem;
-    const [nameOf, lowest, highest] = [processNamer(all), Math.min(id, ...all.ids), Math.max(id, ...all.ids)];
+    const nameOf = processNamer(all);
+    const lowest = Math.min(id, ...all.ids);
+    const highest = Math.max(id, ...all.ids);
     const isShort = isRange(all.ids) && highest - lowest < 50;
     return `${problem}. To add it, write ${setting(source, isShort ? `${nameOf(lowest)}-${nameOf(highest)}` : [...all.ids, id].map(nameOf).join())}`;
   },

@@ -52,7 +52,8 @@ export function restateOffsets({ clients }: GivenOffsets): Readings {
 
 export function restateTimes(question: GivenTimes): Readings {
   const { names, labels, exchanges, minDelays: [request, reply] = [none, none] } = question;
-  const [{ length }, time] = [unitsOf(question), (us: number) => formatTime(question, us)];
+  const { length } = unitsOf(question);
+  const time = (us: number) => formatTime(question, us);
   const column = (flag: Flag, noun: string, write: (exchange: Exchange) => string): string =>
     countAndList(
       exchanges.map((each, i) => withName((names ?? labels.get(flag))?.[i], write(each))),
@@ -93,7 +94,8 @@ export function restateDrift({ rates, names }: DriftQuestion, formatNumber: (val
 const countProcesses = (all: Processes): string => `${all.ids.length} processes: ${describeIds(all)}`;
 
 export function restateElection(question: ElectionQuestion): Readings {
-  const [{ algorithm, ids, down, crashing, initiators, recovering }, nameOf] = [question, processNamer(question)];
+  const { algorithm, ids, down, crashing, initiators, recovering } = question;
+  const nameOf = processNamer(question);
   const say = (some: readonly number[], singular: string, plural: string): string =>
     `${formatAll(shorten(some.map(nameOf))) || 'no process'} ${some.length > 1 ? plural : singular}`;
   const ring = `${ids.length} processes: ${shorten([...ids, ...ids.slice(0, 1)].map(nameOf)).join(' → ')}`;
@@ -107,7 +109,8 @@ export function restateElection(question: ElectionQuestion): Readings {
 }
 
 export function restateMutex(question: MutexQuestion): Readings {
-  const [{ requesters, timestamps }, nameOf] = [question, processNamer(question)];
+  const { requesters, timestamps } = question;
+  const nameOf = processNamer(question);
   const requests = requesters.map(
     (id) => `process ${nameOf(id)}${timestamps ? ` with timestamp ${timestamps.get(id)}` : ''}`,
   );

@@ -23,7 +23,8 @@ export function checkProgram(request: CheckRequest, launch: Launch, send: Send):
     send(verdictOf(runTrial(hang.trial, reportSteps(launch, send, hang)).failure));
     return;
   }
-  const [failures, passedRuns]: [Failure[], PassedRun[]] = [[], []];
+  const failures: Failure[] = [];
+  const passedRuns: PassedRun[] = [];
 
   function checkStage(trials: readonly Trial[]): void {
     let first: PassedRun | undefined;

@@ -40,7 +40,8 @@ function describeStages(
 }
 
 /** With more columns in a row, the texts would be too small on paper. */
-const [rowColumns, maxRows] = [8, 3];
+const rowColumns = 8;
+const maxRows = 3;
 
 function drawFirstSteps({ run, steps: all }: PassedRun): readonly string[] {
   const { scenario } = run;

@@ -5,7 +5,8 @@ import { type SheetTask, sheetTasks } from '../../../../../shared/teaching/exerc
 import { flagsOf, type Input } from '../../../../../shared/teaching/exercises/fields.ts';
 import { numbersKey, type StoredData } from '../../../data/storage/stored-data.ts';
 
-const [format, version] = ['lockstep-sheet', 1];
+const format = 'lockstep-sheet';
+const version = 1;
 
 /** By the name of the task. The fields are as they were typed, with their mistakes. */
 export type Numbers = Readonly<Record<string, Input>>;

@@ -10,7 +10,9 @@ export class Refusal extends Error {}
 const zipLimits = { files: 1_000, mebibytes: 16 } as const;
 const maxBytes = zipLimits.mebibytes * 2 ** 20;
 
-const [localSignature, directorySignature, endSignature] = [0x04034b50, 0x02014b50, 0x06054b50];
+const localSignature = 0x04034b50;
+const directorySignature = 0x02014b50;
+const endSignature = 0x06054b50;
 /** DEFLATE expands a piece of this size to 4 MiB at most. */
 const pieceBytes = 4_096;
 /** A block without compression has at most 64 KiB, and gives its output at its end. */
@@ -54,7 +56,8 @@ export type ZipFiles = ReadonlyMap<string, () => Uint8Array>;
 
 function readDirectory(zip: Uint8Array): ZipFiles {
   const view = viewOf(zip);
-  const [short, long] = [(at: number) => view.getUint16(at, true), (at: number) => view.getUint32(at, true)];
+  const short = (at: number) => view.getUint16(at, true);
+  const long = (at: number) => view.getUint32(at, true);
   const textAt = (at: number, length: number): string => strFromU8(zip.subarray(at, at + length));
   let end = zip.length - 22;
   while (long(end) !== endSignature) end -= 1;
@@ -66,10 +69,15 @@ function readDirectory(zip: Uint8Array): ZipFiles {
   if (count > zipLimits.files) throw new Refusal(`it has ${count} files, and the limit is ${zipLimits.files}`);
 
   const files = new Map<string, () => Uint8Array>();
-  let [at, totalBytes] = [field(end + 16), 0];
+  let at = field(end + 16);
+  let totalBytes = 0;
   for (let i = 0; i < count; i += 1) {
-    const [flags, method, checksum] = [short(at + 8), short(at + 10), long(at + 16)];
-    const [packedSize, size, local] = [field(at + 20), field(at + 24), field(at + 42)];
+    const flags = short(at + 8);
+    const method = short(at + 10);
+    const checksum = long(at + 16);
+    const packedSize = field(at + 20);
+    const size = field(at + 24);
+    const local = field(at + 42);
     const path = textAt(at + 46, short(at + 28));
     requireSound(long(at) === directorySignature && long(local) === localSignature);
     requireSound(path === textAt(local + 30, short(local + 26)));

@@ -104,7 +104,8 @@ export function exclusionEvents(
   readings: readonly PeerOffset[],
 ): readonly ExclusionEvent[] {
   return readings.flatMap(({ of, offset }): readonly ExclusionEvent[] => {
-    const [previous, current] = [before.get(of)?.excluded, after.get(of)?.excluded];
+    const previous = before.get(of)?.excluded;
+    const current = after.get(of)?.excluded;
     if (previous === current) return [];
     return [
       current === undefined

@@ -77,7 +77,8 @@ function updateFilter(s: State, before: Exchange, next: Exchange, variance: numb
   const p11 = s.p11 + s.wander * dt;
   const innovation = midpointOf(next) - predicted;
   const total = p00 + variance;
-  const [gain, rateGain] = [p00 / total, p01 / total];
+  const gain = p00 / total;
+  const rateGain = p01 / total;
   return {
     ahead: predicted + gain * innovation,
     rate: s.rate + rateGain * innovation,

@@ -75,8 +75,9 @@ export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
   }
   return { ...centreLine(strip, rate / total), ahead: ahead / total };
 }
-/**
- * The mean ignores rates whose log-likelihood is more than `maxLogDrop` below the best. The search for that range
- * starts at `minDistance` ppm and doubles. The range is then divided into `steps` intervals.
- */
-const [maxLogDrop, minDistance, steps] = [6, 0.05, 32];
+/** The mean ignores rates whose log-likelihood is more than this below the best. */
+const maxLogDrop = 6;
+/** The search for that range starts at this many ppm, and doubles. */
+const minDistance = 0.05;
+/** The range is then divided into this many intervals. */
+const steps = 32;

@@ -26,7 +26,8 @@ const settleTime = seconds(12);
 
 /** The absolute difference between two clocks in microseconds, sampled ten times per second from `from` on. */
 export function clockDifferences(run: Run, one: string, other: string, from = settleTime): readonly number[] {
-  const [firstSegments, secondSegments] = [clockSegmentsOf(run, one), clockSegmentsOf(run, other)];
+  const firstSegments = clockSegmentsOf(run, one);
+  const secondSegments = clockSegmentsOf(run, other);
   const instants: TrueTime[] = [];
   for (let at = later(run.from, from); elapsed(run.from, at) < run.scenario.span; at = later(at, milliseconds(100)))
     instants.push(at);
