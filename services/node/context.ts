@@ -1,6 +1,6 @@
 import { MessageCounter } from '../../shared/runtime/driver/counts.ts';
 import { wallNow } from '../common/clock.ts';
-import { consoleId, fingerprint, needsConnection } from '../common/cluster.ts';
+import { consoleId, fingerprint, needsConnection, type Peer } from '../common/cluster.ts';
 import type { Config } from '../common/config/node-config.ts';
 import type { Logger } from '../common/log.ts';
 import { startProcessMetrics } from '../common/metrics.ts';
@@ -14,6 +14,8 @@ import type { RestoredState } from './state.ts';
 export interface NodeContext {
   readonly config: Config;
   readonly identity: Identity;
+  /** The nodes that this node keeps a connection to. */
+  readonly peers: readonly Peer[];
   readonly log: Logger;
   readonly metrics: NodeMetrics;
   readonly counts: MessageCounter;
@@ -41,6 +43,7 @@ export function createContext(
   return {
     config,
     identity: { key, cluster: fingerprint(cluster), id: self.id, incarnation },
+    peers,
     log,
     metrics,
     counts: new MessageCounter(metrics.kinds, metrics.countMessage),

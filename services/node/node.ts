@@ -99,6 +99,7 @@ export function startNode(
   const handlers = createTransportHandlers(node, firstSamples, superseded.resolve);
   const transport = new Transport(
     self,
+    node.peers,
     cluster,
     node.identity,
     stream(seed, 'redial', self.id),

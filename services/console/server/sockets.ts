@@ -3,8 +3,8 @@
  * has its own admission rule. Other requests are rejected before the upgrade.
  */
 import type { IncomingHttpHeaders, IncomingMessage, Server } from 'node:http';
-import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { rejectUpgrade } from '../../common/net/http.ts';
 import { payloadLimits, socketLimits } from '../../common/net/socket-limits.ts';
 import { type Access, isAllowedHost, pathOf } from './access.ts';
 
@@ -30,8 +30,4 @@ export function routeWebSockets(
       return rejectUpgrade(socket, '403 Forbidden');
     sockets.handleUpgrade(request, socket, head, (opened) => endpoint.handleOpen(opened, request));
   });
-}
-
-function rejectUpgrade(socket: Duplex, status: string): void {
-  socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`, () => socket.destroy());
 }

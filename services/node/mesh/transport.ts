@@ -15,7 +15,7 @@ import type { Random } from '../../../shared/core/random.ts';
 import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
 import { encode, type Frame, findImplausibility, type Roles } from '../../../shared/runtime/wire/wire.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
-import { type Cluster, consoleId, needsConnection, type Peer, rolesOf } from '../../common/cluster.ts';
+import { type Cluster, consoleId, type Peer, rolesOf } from '../../common/cluster.ts';
 import { type Caller, hasName, requestAddresses, sendAddresses } from '../../common/net/addresses.ts';
 import { dial } from '../../common/net/dial.ts';
 import {
@@ -83,6 +83,7 @@ export class Transport {
 
   constructor(
     self: Peer,
+    peers: readonly Peer[],
     cluster: Cluster,
     identity: Identity,
     random: Random,
@@ -90,7 +91,7 @@ export class Transport {
     handlers: TransportHandlers,
   ) {
     this.#self = self;
-    this.peers = cluster.filter((peer) => needsConnection(self, peer));
+    this.peers = peers;
     this.#identity = identity;
     this.#cluster = rolesOf(cluster);
     this.#random = random;
