@@ -33,7 +33,7 @@ import { keepPersistingFrequency, restoreOrExit } from './persistence.ts';
 import { startLiveProgram } from './program/live-program.ts';
 import { serveNode } from './routes.ts';
 import { NodeRuntime } from './runtime.ts';
-import { configForFirstStart, configForRestart } from './start-settings.ts';
+import { configForStart } from './start-settings.ts';
 
 export interface RunningNode {
   readonly server: Server;
@@ -84,7 +84,7 @@ export function startNode(
   );
 
   // The algorithms, one of which may be the user's program.
-  const nodeConfig = restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node);
+  const nodeConfig = configForStart(config.node, restored.found);
   const program = config.program && startLiveProgram(nodeConfig, config.program, log);
 
   // The history, the log and the metrics.
