@@ -51,3 +51,6 @@ it('doubts a program that was saved for another assignment, unless it has the na
   expect(grade(['lab.py'], { listed: { 'lab.py': 'lab' } }).doubt).toContain('another task');
   expect(grade(['ring.py'], { listed: { 'ring.py': 'lab' } })).toEqual({ used: 'ring.py', note: '', doubt: undefined });
 });
+
+it('advises no other language if that file is only the skeleton', () =>
+  expect(grade(['ring.mjs'], { skeletons: ['ring.mjs\n'] }).note).not.toContain('another command'));

@@ -110,3 +110,9 @@ it('keeps the installed packages if npm reports success, but has installed nothi
   expect(install({ script: 'test' })).toMatchObject(printed(78, /npm reported no error.*npm config list/));
   expect(has('a/package.json')).toBe(true);
 });
+
+it('removes what a killed installation has downloaded', () => {
+  write('node_modules/.staging-lockstep/package.json', {});
+  install();
+  expect([has('a-here'), has('.staging-lockstep/package.json')]).toEqual([true, false]);
+});

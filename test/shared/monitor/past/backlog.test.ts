@@ -64,3 +64,20 @@ it('ends the bars of a process that no snapshot has shown as running', () => {
   tick(2, [], [{ id: 1, state: 'down', connected: false, segments: [] }]);
   expect([backlog.revision, barsOf('up'), barsOf('leads')]).toMatchObject([1, [{ toUs: 1.05e6 }], [{ toUs: 1.05e6 }]]);
 });
+
+it('keeps the newest events if there are too many', () => {
+  for (let i = 1; i <= 150; i += 1) add(i, 'mutex.fenced');
+  tick(150);
+  expect(backlog.view().events.map(({ trueUs }) => trueUs / 1e6)).toEqual(
+    Array.from({ length: 100 }, (_, i) => 51 + i),
+  );
+});
+
+it.each([
+  [1, 1],
+  [2, 0],
+])('draws a bar for node 1, whose election it has missed, only if that node leads: leader %i', (leader, bars) => {
+  add(1, 'node.started');
+  add(2, 'clock.line', { leader, term: '3.1.1' });
+  expect(barsOf('leads')).toHaveLength(bars);
+});

@@ -85,3 +85,9 @@ it.each([
   expect(describeRepair({ ...clusterOf('berkeley'), nodes }, 'kmc', 1_200e6)).toMatch(text);
   expect(segmentBefore(scenario.nodes[1].id, scenario.span).pendingUs > 60e6).toBe(movesOthers);
 });
+
+it('foresees no refusal if exactly half of the clocks agree', () => {
+  const cluster = clusterOf('berkeley');
+  const sols = { ...cluster.nodes[1], name: 'sols', clock: { ...cluster.nodes[1].clock, errorUs: 500_000 } };
+  expect(describeRepair({ ...cluster, nodes: [...cluster.nodes, sols] }, 'kmc', 1_200e6)).toMatch(/may move the other/);
+});
