@@ -14,7 +14,8 @@ const countInvariants = (page: Page) =>
     return {
       all: sumOf('#verdicts-title'),
       stated:
-        sumOf('.invariants > summary') + textsOf('[aria-label="Violated after these faults"] summary code').length,
+        sumOf('.invariants > summary') +
+        textsOf('[aria-label="Earlier violations, after these faults"] summary code').length,
       listed: new Set(textsOf('summary code')).size,
     };
   });
@@ -77,7 +78,7 @@ export async function followChapterOne(url: string, name: string): Promise<void>
     .poll(() => countInvariants(page))
     .toSatisfy(({ all, stated, listed }) => all === stated && all === listed);
   const over = await page
-    .getByRole('region', { name: 'Violated after these faults' })
+    .getByRole('region', { name: 'Earlier violations, after these faults' })
     .locator('code')
     .allTextContents();
   expect(over).toEqual(expect.arrayContaining(['election.one-leader', 'mutex.exclusion']));

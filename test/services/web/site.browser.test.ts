@@ -208,7 +208,7 @@ describe('the site', () => {
     await page.goto(`${site.url}#run=${run}&view=verdicts&at=10000000`);
     await page.getByRole('button', { name: 'Resume', exact: true }).click();
     await page.getByRole('toolbar', { name: 'Playback' }).waitFor({ state: 'detached' });
-    const earlier = page.getByRole('region', { name: 'Violated after these faults' });
+    const earlier = page.getByRole('region', { name: 'Earlier violations, after these faults' });
     await earlier
       .locator('> details', { hasText: 'More than one leader' })
       .getByText(/^The network was partitioned/)

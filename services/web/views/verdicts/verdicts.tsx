@@ -79,8 +79,8 @@ const Violations = ({ title, problems }: { readonly title: string; readonly prob
  */
 const EarlierEffects = ({ groups }: { readonly groups: readonly Effects[] }) =>
   groups.length === 0 ? null : (
-    <section aria-label="Violated after these faults">
-      <h3>Violated after these faults</h3>
+    <section aria-label="Earlier violations, after these faults">
+      <h3>Earlier violations, after these faults</h3>
       {groups.map(({ cause, atUs, problems }) => (
         <details key={`${atUs} ${cause}`} class="violation warn">
           <summary>
