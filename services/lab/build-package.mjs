@@ -28,7 +28,7 @@ const isDependency = realpathSync(process.env.npm_config_local_prefix ?? root) !
 
 if (isDependency || !process.argv.includes('--if-dependency')) {
   rmSync(join(root, 'dist', 'docker'), { recursive: true, force: true });
-  run('npm run -s build:page -- --logLevel warn');
+  run('vite build services/web --logLevel warn');
   run('npm run -s build:programs');
   for (const path of dockerFiles) cpSync(join(root, path), join(root, 'dist', 'docker', path), { recursive: true });
   run('node services/lab/build-docs.ts dist/docker/docs');

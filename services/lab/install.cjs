@@ -4,6 +4,7 @@
  *
  * - `--build-only`, as in `npm start` and the Dockerfile, does not add the tools for development.
  * - `--prepare` ends a user's own `npm ci`. It adds only Node, and the native packages that npm has left out.
+ *   It removes nothing, because `npm pack` runs it too.
  *
  * A shell remembers where it first found `node`. So a script runs this file in parentheses, and then finds the new Node.
  *
@@ -57,7 +58,7 @@ function isComplete(projects, node) {
 
 /** Another installation may have done the work while this one waited, so this looks again. Returns the Node. */
 function install(projects, staging) {
-  const node = prepareNode();
+  const node = prepareNode(isPrepare);
   if (isPrepare && node.isNew)
     console.error(`You can ignore any warning EBADENGINE: Lockstep has installed Node ${node.version}.`);
   const system = describeSystem(node.cpu);
@@ -94,7 +95,7 @@ function main() {
   const all = readProject(root);
   const build = selectBuildPackages(all);
   const projects = { all, build, used: isBuildOnly ? build : all };
-  let node = findReadyNode();
+  let node = findReadyNode(isPrepare);
   if (node === undefined || !isComplete(projects, node)) {
     try {
       node = withLock(claims, (staging) => install(projects, staging));

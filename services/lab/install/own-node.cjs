@@ -93,17 +93,20 @@ function installNode(usersNode) {
   return { ...inspectOwnNode(), isNew: true };
 }
 
-/** Returns the Node that will run Lockstep, or `undefined` if `prepareNode` must first change something. */
-function findReadyNode() {
+/**
+ * Returns the Node that will run Lockstep, or `undefined` if `prepareNode` must first change something. With `keepsOwn`,
+ * Lockstep's own Node stays although the user's is suitable.
+ */
+function findReadyNode(keepsOwn) {
   const usersNode = inspectUsersNode();
-  if (isSuitable(usersNode)) return [ownNode, shellScript].some(fs.existsSync) ? undefined : usersNode;
+  if (isSuitable(usersNode)) return keepsOwn || ![ownNode, shellScript].some(fs.existsSync) ? usersNode : undefined;
   const own = inspectOwnNode();
   return own.version === nodeVersion ? own : undefined;
 }
 
 /** Installs, updates or removes Lockstep's own Node, and returns the Node that will run Lockstep. */
-function prepareNode() {
-  const ready = findReadyNode();
+function prepareNode(keepsOwn) {
+  const ready = findReadyNode(keepsOwn);
   if (ready !== undefined) return ready;
   const usersNode = inspectUsersNode();
   if (!isSuitable(usersNode)) return installNode(usersNode);

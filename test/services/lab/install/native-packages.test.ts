@@ -11,6 +11,8 @@ import {
   install,
   lastNpmCall,
   ownNode,
+  pinned,
+  readOwnNode,
   remove,
   removeClone,
   write,
@@ -109,6 +111,11 @@ it('keeps the installed packages if npm reports success, but has installed nothi
   write('npm-cli.js', '');
   expect(install({ script: 'test' })).toMatchObject(printed(78, /npm reported no error.*npm config list/));
   expect(has('a/package.json')).toBe(true);
+});
+
+it('leaves its own Node in place when npm pack runs on a newer one', () => {
+  install({ node: '24.16.0', script: 'prepare', args: ['--prepare'] });
+  expect([has('a-here'), readOwnNode()]).toEqual([true, pinned]);
 });
 
 it('removes what a killed installation has downloaded', () => {
