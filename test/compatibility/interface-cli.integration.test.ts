@@ -14,10 +14,22 @@ import { lockstep } from '../helpers/run-command.ts';
 /** Without a user's program, these commands read no file and no variable, so they need no process of their own. */
 const isSelfContained = (line) => /^(?:simulate|exercise|scenarios)\b/.test(line) && !line.includes(' -- ');
 
-it.each(quickCommandLines.filter(isSelfContained))('lockstep %s prints every recorded key', async (line) => {
+async function readKeys(line) {
   const { code, out, err } = await lockstep(...line.split(' '));
   expect(out, `It exited with ${code} and printed: ${err}`).not.toBe('');
-  assertHasRecordedKeys(line, keyPaths(JSON.parse(out)), []);
+  return keyPaths(JSON.parse(out));
+}
+
+/** 0.8.0 wrongly gave the start of this run as a cause. The keys of a cause must still appear if there is a real one. */
+const withRealCause = {
+  'simulate --election ring --nodes 5 --for 25ms --json':
+    'simulate --election ring --nodes 5 --for 25ms --loss 0.9 --json',
+};
+const isOfCause = (key) => /^verdicts\[]\.(?:cause|evidence)/.test(key);
+
+it.each(quickCommandLines.filter(isSelfContained))('lockstep %s prints every recorded key', async (line) => {
+  const ofCause = line in withRealCause ? (await readKeys(withRealCause[line])).filter(isOfCause) : [];
+  assertHasRecordedKeys(line, [...(await readKeys(line)), ...ofCause], []);
 });
 
 // Five processes run at once, so each needs a longer limit than the suite's.
