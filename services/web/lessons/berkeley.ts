@@ -2,7 +2,7 @@
 
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { type RecordedRound, roundsIn } from '../data/analysis/rounds.ts';
-import { freezeCommand, stepCommand } from '../data/control/commands.ts';
+import { freezeCommand, stepCommand, thawCommand } from '../data/control/commands.ts';
 import { averageNameOf, formatterFor } from '../text/arithmetic.ts';
 import { berkeleyCluster } from './clusters.ts';
 import {
@@ -316,7 +316,7 @@ export const frozenClockLesson: Lesson = {
     },
     {
       preview: ({ lowest }) => `The clock of ${lowest.name} runs again. This takes several rounds.`,
-      commands: ({ lowest: { name } }) => [{ verb: 'thaw', args: [name], summary: `The clock of ${name} runs again` }],
+      commands: ({ lowest }) => [thawCommand(lowest.name)],
       stepCount: 1,
       explain(context) {
         const { lowest } = context;
