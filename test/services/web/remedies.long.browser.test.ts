@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { showView } from '../../helpers/browser/navigation.ts';
-import { heading, visit } from '../../helpers/browser/overview.ts';
+import { heading, press, visit } from '../../helpers/browser/overview.ts';
 
 async function stickClocks(commands) {
   const { lab, page } = await visit({}, 20);
@@ -17,6 +17,22 @@ async function stickClocks(commands) {
 
 const photograph = (page, name) =>
   process.env.SCREENSHOTS && page.screenshot({ path: join(process.env.SCREENSHOTS, `remedy-${name}.png`) });
+
+async function waitUntilRepaired(lab, page) {
+  await showView(page, 'Overview');
+  // A clock that was frozen needs twenty seconds for each second that it has lost.
+  const agree = page.getByRole('heading', { name: /^The clocks agree/ });
+  await expect
+    .poll(
+      () => {
+        lab.fastForward(10);
+        return agree.count();
+      },
+      { interval: 500 },
+    )
+    .toBe(1);
+  await heading(page, 'master is the leader');
+}
 
 const others = ['kmc', 'mit', 'tapmi', 'sols'];
 
@@ -39,19 +55,26 @@ it.each([
   expect(await page.locator('main').textContent()).not.toMatch(/All \d+ invariants|All is well|and over|raw clock/);
   await button.click();
   await button.waitFor({ state: 'detached' });
-  await showView(page, 'Overview');
-  // A clock that was frozen needs twenty seconds for each second that it has lost.
-  const agree = page.getByRole('heading', { name: /^The clocks agree/ });
-  await expect
-    .poll(
-      () => {
-        lab.fastForward(10);
-        return agree.count();
-      },
-      { interval: 500 },
-    )
-    .toBe(1);
-  await heading(page, 'master is the leader');
+  await waitUntilRepaired(lab, page);
+});
+
+it.each(['kmc', 'master'])('follows the advice to kill and restart %s after a jump of ten minutes', async (name) => {
+  const { lab, page } = await stickClocks([]);
+  await showView(page, 'Clocks');
+  await page.getByRole('switch', { name: 'Operate' }).setChecked(true);
+  await page.locator('.picture-round').getByText(name, { exact: true }).click();
+  const commands = page.getByRole('group', { name: `Commands for ${name}` });
+  await commands.getByRole('button', { name: 'Clock' }).click();
+  await page.getByLabel('Amount').fill('600000');
+  await press(page, 'Inject');
+  await page.getByText(`It is quicker to kill ${name}, and then restart it.`).waitFor();
+  await photograph(page, `notice-${name}`);
+  await commands.getByRole('button', { name: 'Kill' }).click();
+  await commands.getByRole('button', { name: 'Restart' }).click();
+  await commands.getByRole('button', { name: 'Kill' }).waitFor();
+  await waitUntilRepaired(lab, page);
+  // Without the restart, the slew would take hours.
+  expect(lab.nowUs()).toBeLessThan(600e6);
 });
 
 it('selects a clock by its name in either picture, and says that a frozen clock cannot move', async () => {
