@@ -193,7 +193,7 @@ async function crowd(browser: Browser): Promise<void> {
         await page.mouse.move(strip.x + x, middle[1]);
       await page.mouse.down();
       await page.mouse.up();
-      await page.locator('.caused .past').waitFor();
+      await page.locator('.caused', { hasText: 'happened before it' }).waitFor();
       cones.push(await page.evaluate<number>('cone_'));
       await page.keyboard.press('Escape');
     }
