@@ -2,13 +2,13 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
 import { HistoryRing } from '../../../shared/monitor/history-ring.ts';
 import { Monitor } from '../../../shared/monitor/monitor.ts';
+import { decodeEvents } from '../../helpers/unit/decode-events.ts';
 import { createMonitor, fakeNodeOf } from '../../helpers/unit/fake-nodes.ts';
 
 setFlagsFromString('--expose-gc');
@@ -93,15 +93,7 @@ function createCluster(members: number) {
         }
         now += 100_000;
         for (const [n, node] of monitor.nodes.entries()) {
-          const frame = decodeNodeFrame(JSON.stringify({ type: 'events', events: batch[n] }), {
-            node: node.id,
-            cluster: roles,
-            wallUs,
-            nowUs: now,
-            aheadUs: 0,
-            isNewer: false,
-          });
-          if (frame?.type !== 'events') throw new Error('no events');
+          const frame = decodeEvents(batch[n], { node: node.id, cluster: roles, wallUs, nowUs: now });
           monitor.handleFrame(node, frame, now);
           monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
         }

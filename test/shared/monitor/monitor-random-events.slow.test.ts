@@ -1,7 +1,6 @@
 /** The monitor does not throw for any sequence of well-formed events, whatever the verdicts are. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
@@ -9,6 +8,7 @@ import { ppm } from '../../../shared/core/time.ts';
 import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { events } from '../../../shared/runtime/wire/events.ts';
 import { arbitrary } from '../../helpers/fuzz/arbitrary.ts';
+import { decodeEvents } from '../../helpers/unit/decode-events.ts';
 import { cluster as others } from '../../helpers/unit/fake-nodes.ts';
 
 const cluster = [...others, { id: nodeId(103), name: 'ledger', role: 'ledger' as const }];
@@ -68,15 +68,7 @@ it('the monitor survives random events in random order', () => {
             vector: {},
             hybrid: { l: now, c: 0 },
           };
-          const frame = decodeNodeFrame(JSON.stringify({ type: 'events', events: [{ ...event, ...header }] }), {
-            node: by,
-            cluster: roles,
-            wallUs,
-            nowUs: now,
-            aheadUs: 0,
-            isNewer: false,
-          });
-          if (frame?.type !== 'events') throw new Error('no events');
+          const frame = decodeEvents([{ ...event, ...header }], { node: by, cluster: roles, wallUs, nowUs: now });
           for (const node of monitor.nodes) {
             if (node.id === by) monitor.handleFrame(node, frame, now);
             monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
