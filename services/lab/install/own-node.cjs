@@ -97,8 +97,7 @@ function installNode(usersNode) {
  * Returns the Node that will run Lockstep, or `undefined` if `prepareNode` must first change something. With `keepsOwn`,
  * Lockstep's own Node stays although the user's is suitable.
  */
-function findReadyNode(keepsOwn) {
-  const usersNode = inspectUsersNode();
+function findReadyNode(keepsOwn, usersNode = inspectUsersNode()) {
   if (isSuitable(usersNode)) return keepsOwn || ![ownNode, shellScript].some(fs.existsSync) ? usersNode : undefined;
   const own = inspectOwnNode();
   return own.version === nodeVersion ? own : undefined;
@@ -106,9 +105,9 @@ function findReadyNode(keepsOwn) {
 
 /** Installs, updates or removes Lockstep's own Node, and returns the Node that will run Lockstep. */
 function prepareNode(keepsOwn) {
-  const ready = findReadyNode(keepsOwn);
-  if (ready !== undefined) return ready;
   const usersNode = inspectUsersNode();
+  const ready = findReadyNode(keepsOwn, usersNode);
+  if (ready !== undefined) return ready;
   if (!isSuitable(usersNode)) return installNode(usersNode);
   // A Node that an earlier start installed would hide the user's.
   removeOwnNode();
