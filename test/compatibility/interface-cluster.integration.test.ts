@@ -13,6 +13,7 @@ import {
   recordedCommandLines,
   recordsOf,
 } from '../helpers/interface/records.ts';
+import { readReleased } from '../programs/released.ts';
 
 let seen: Awaited<ReturnType<typeof tourCluster>>;
 // The limit leaves time for several waits to reach their deadlines, so that a removed key is reported by name.
@@ -54,6 +55,12 @@ describe.each(Object.keys(checks))('%s', (section) => {
   it.each(recordsOf(section))('has everything in $file', ({ file, recorded }) =>
     assertNothingMissing(file, checks[section](recorded), seen.timeouts),
   );
+});
+
+it('sends a viewer every recorded key of the frames that it asks for', () => {
+  const file = '87fdd1d8/live-frames-on-request.json';
+  const { keys } = JSON.parse(readReleased(file));
+  assertNothingMissing(file, missingFromEach(seen.requestedFrameKeys, keys), seen.timeouts);
 });
 
 /** Every recorded command line that no other test runs. */

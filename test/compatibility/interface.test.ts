@@ -113,6 +113,7 @@ describe('the records', () => {
       'd0694a04',
       '729c4230',
       'afb936a7',
+      '87fdd1d8',
     ].map((commit) => join(commit, 'surface.json'));
     expect(records.map(({ file }) => file)).toEqual(expect.arrayContaining(files));
   });

@@ -85,9 +85,11 @@ describe('the editor', () => {
     ['d0694a04', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
     ['729c4230', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
     ['afb936a7', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
+    ['87fdd1d8', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
   ])('finds the last assignment and every draft that %s stored', async (commit, last, languages) => {
     const stored = new Map<string, string>(Object.entries(JSON.parse(textOf(`${commit}/editor-local-storage.json`))));
-    const texts = new Set([...stored.values()].filter((text) => text.includes('\n')));
+    const ownValues = [...stored].filter(([key]) => !key.includes('.skeleton.')).map(([, value]) => value);
+    const texts = new Set(ownValues.filter((text) => text.includes('\n')));
     const drafts = createDrafts(pageOn(storageOf(stored)).browser);
     const choice = createChoice(drafts, signal(undefined), openPackaged);
     await choice.show(undefined);

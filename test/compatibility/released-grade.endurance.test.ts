@@ -30,6 +30,7 @@ async function checkOut(commit) {
 it.for([
   ['0.7.0', '729c4230'],
   ['0.8.0', 'afb936a7'],
+  ['0.9.0', '87fdd1d8'],
   ['this build', undefined],
 ])('the grade of %s gives full marks in each language', { timeout: 600_000 }, async ([, commit]) => {
   const main = join(commit === undefined ? root : await checkOut(commit), 'services/lab/main.ts');

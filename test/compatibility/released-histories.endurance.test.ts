@@ -40,6 +40,7 @@ const releases = [
   { commit: 'd0694a04', scenarios: 57, hasTodaysEvents: true, corrected: {} },
   { commit: '729c4230', scenarios: 57, hasTodaysEvents: true, corrected: {} },
   { commit: 'afb936a7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
+  { commit: '87fdd1d8', scenarios: 57, hasTodaysEvents: true, corrected: {} },
 ];
 
 it.for(releases)(

@@ -72,11 +72,13 @@ describe('an assignment folder', () => {
     ['d0694a04/assignments/copy-of-vector-clock', 'd0694a04', 'javascript', 'node vector-clock.mjs', 5],
     ['729c4230/assignments/copy-of-vector-clock', '729c4230', 'javascript', 'node vector-clock.mjs', 5],
     ['afb936a7/assignments/copy-of-vector-clock', 'afb936a7', 'javascript', 'node vector-clock.mjs', 5],
+    ['87fdd1d8/assignments/copy-of-vector-clock', '87fdd1d8', 'javascript', 'node vector-clock.mjs', 5],
     ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
     ['8d7ef3b7/assignments/time-lab', '8d7ef3b7', 'python', 'python3 lamport_clock.py', 4.5],
     ['d0694a04/assignments/time-lab', 'd0694a04', 'python', 'python3 lamport_clock.py', 4.5],
     ['729c4230/assignments/time-lab', '729c4230', 'python', 'python3 lamport_clock.py', 4.5],
     ['afb936a7/assignments/time-lab', 'afb936a7', 'python', 'python3 lamport_clock.py', 4.5],
+    ['87fdd1d8/assignments/time-lab', '87fdd1d8', 'python', 'python3 lamport_clock.py', 4.5],
     ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
@@ -104,6 +106,7 @@ it.each([
   ['d0694a04', 'time-lab', 2.5, 4.5],
   ['729c4230', 'time-lab', 2.5, 4.5],
   ['afb936a7', 'time-lab', 2.5, 4.5],
+  ['87fdd1d8', 'time-lab', 2.5, 4.5],
 ])(
   "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
   async (commit, lab, shown, all) => {
@@ -138,7 +141,7 @@ const following = (leader: number) => ({
 const faultyPrograms = [
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
-  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].map((commit) => ({
+  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'lamport_clock.py',
@@ -222,7 +225,7 @@ function scoresIn(csv: string): readonly (readonly string[])[] {
 it.for([
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
-  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].map((commit) => ({
+  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'time_lab.py',
@@ -242,7 +245,7 @@ it.for([
 
 const splitWords = (line) => line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
 
-const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].flatMap((commit) =>
+const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].flatMap((commit) =>
   readReleased(`${commit}/gradebook/commands.txt`)
     .match(/.+/g)
     .map((line) => [commit, line]),
@@ -285,7 +288,7 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
   });
 });
 
-const labCommands = ['729c4230', 'afb936a7'].flatMap((commit) => {
+const labCommands = ['729c4230', 'afb936a7', '87fdd1d8'].flatMap((commit) => {
   const grades = readReleased(`${commit}/lab-record/grades.jsonl`).match(/.+/g);
   return readReleased(`${commit}/lab-record/commands.txt`)
     .match(/.+/g)

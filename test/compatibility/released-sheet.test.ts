@@ -7,7 +7,7 @@ import { lockstep } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
 const read = (commit, name) => readFileSync(releasedPath(`${commit}/${name}`), 'utf8');
-const tasks = ['729c4230', 'afb936a7'].flatMap((commit) =>
+const tasks = ['729c4230', 'afb936a7', '87fdd1d8'].flatMap((commit) =>
   read(commit, 'lab-record/tasks.jsonl')
     .match(/.+/g)
     .map((line) => ({ commit, ...JSON.parse(line) })),

@@ -46,6 +46,7 @@ const releases = [
   { version: '0.6.0', commit: 'd0694a04', stateVersion: 3 },
   { version: '0.7.0', commit: '729c4230', stateVersion: 3 },
   { version: '0.8.0', commit: 'afb936a7', stateVersion: 3 },
+  { version: '0.9.0', commit: '87fdd1d8', stateVersion: 3 },
 ].map((release) => ({
   ...release,
   folder: join(scratch, release.commit),

@@ -121,6 +121,7 @@ test.each([
   ['0.6.0', 'd0694a04'],
   ['0.7.0', '729c4230'],
   ['0.8.0', 'afb936a7'],
+  ['0.9.0', '87fdd1d8'],
 ])('runs the Compose file of %s with the image of this checkout', async (_, commit) => {
   const compose = composeWithFile(execFileSync('git', ['show', `${commit}:docker-compose.yml`]), []);
   const { having } = await watchStart(() => compose('up', '--detach', '--no-build'));

@@ -12,10 +12,11 @@ interface Released {
   readonly panels: Readonly<Record<string, string>>;
 }
 
-const released = ['9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'].flatMap((commit) =>
-  Object.entries<Released>(JSON.parse(readFileSync(new URL(`released-${commit}.json`, import.meta.url), 'utf8'))).map(
-    ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
-  ),
+const released = ['9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].flatMap(
+  (commit) =>
+    Object.entries<Released>(JSON.parse(readFileSync(new URL(`released-${commit}.json`, import.meta.url), 'utf8'))).map(
+      ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
+    ),
 );
 
 const verdicts = 'Invariants';

@@ -60,6 +60,11 @@ export const releasedSolutions: readonly ReleasedSolution[] = [
     ['javascript', 'vector-clock', 'node vector-clock.mjs'],
     ['typescript', 'vector-clock', 'node vector-clock.mts'],
   ]),
+  ...solutionsOf('0.9.0', '87fdd1d8', [
+    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
+    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
+    ['typescript', 'vector-clock', 'node vector-clock.mts'],
+  ]),
 ];
 
 /** `name` starts with the commit, as in `6ff4177/check/failed.json`. */

@@ -3,7 +3,7 @@
  * record.
  */
 import { withCluster } from './cluster.ts';
-import { probeCommandApi, probeLiveFrames, probeRoutes, scrape } from './http.ts';
+import { probeCommandApi, probeLiveFrames, probeRequestedFrames, probeRoutes, scrape } from './http.ts';
 
 /** The members that the tour never kills. */
 const survivors = ['kmc', 'tapmi', 'sols', 'master'];
@@ -110,6 +110,7 @@ export const tourCluster = (newRoutes = {}) =>
       return scrapedSeries.nodejs_gc_duration_seconds_count !== undefined;
     });
     const logKeys = await provokeLogLines(cluster);
+    const requestedFrameKeys = await probeRequestedFrames(cluster);
     const launcher = [
       ...(new URL(cluster.up.consoleUrl).port === '8080' ? [] : ['CONSOLE_PORT']),
       ...(cluster.portBase === 4100 ? [] : ['LOCKSTEP_PORT_BASE']),
@@ -130,7 +131,7 @@ export const tourCluster = (newRoutes = {}) =>
       liveFrameKeys,
       logKeys,
     };
-    return { ...sections, launcher, outputs, timeouts };
+    return { ...sections, requestedFrameKeys, launcher, outputs, timeouts };
   });
 
 /**

@@ -88,6 +88,18 @@ export async function probeLiveFrames(cluster) {
   );
 }
 
+/** Returns the key paths of the frames that a viewer gets only if it asks for them. */
+export async function probeRequestedFrames(cluster) {
+  const types = ['backlog', 'highlights'];
+  const viewer = openViewer(Number(new URL(cluster.up.consoleUrl).port));
+  viewer.send({ type: 'auth', token: cluster.up.token, backlog: true, highlights: true });
+  const find = (type) => viewer.frames.find((frame) => frame.type === type);
+  await cluster.waitUntil('the requested frames', () => types.every(find));
+  viewer.socket.close();
+  await viewer.closed;
+  return Object.fromEntries(types.map((type) => [type, keyPaths(find(type))]));
+}
+
 /**
  * A command without arguments is refused or harmless. It exists if its answer differs from the answer to an unknown
  * command.

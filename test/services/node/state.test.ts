@@ -185,6 +185,7 @@ describe('the state file', () => {
     ['d0694a04', ['member', 'member-program', 'device', 'ledger']],
     ['729c4230', ['member', 'member-program', 'device', 'ledger']],
     ['afb936a7', ['member', 'member-program', 'device', 'ledger']],
+    ['87fdd1d8', ['member', 'member-program', 'device', 'ledger']],
   ])('written by %s', (commit, roles) => {
     it.each(roles)('for a %s is stored as version 3 with all its content', (role) => {
       const text = released(`${commit}/state-${role}.json`);

@@ -95,6 +95,7 @@ it.each([
   ['0.6.0', 'd0694a04'],
   ['0.7.0', '729c4230'],
   ['0.8.0', 'afb936a7'],
+  ['0.9.0', '87fdd1d8'],
 ])('opens a URL of %s with its changes', async (version, commit) => {
   const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
@@ -143,6 +144,7 @@ it.each([
   ['0.6.0', 'd0694a04', 'time-lab'],
   ['0.7.0', '729c4230', 'time-lab'],
   ['0.8.0', 'afb936a7', 'time-lab'],
+  ['0.9.0', '87fdd1d8', 'time-lab'],
 ])(
   'opens the URL of an assignment of %s with the text that its editor saved, which still passes',
   async (_, commit, name) => {

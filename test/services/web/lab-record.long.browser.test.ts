@@ -133,7 +133,7 @@ async function expectLecturersProgram(page) {
   await codeViewOf(page).editor.getByText('Every receipt is an event').waitFor();
 }
 
-it.each(['729c4230', 'afb936a7'])(
+it.each(['729c4230', 'afb936a7', '87fdd1d8'])(
   'shows what %s left in the browser, and a refused file changes nothing',
   async (commit) => {
     const stored = JSON.parse(readReleased(`${commit}/sheet-local-storage.json`));
@@ -154,10 +154,10 @@ it.each(['729c4230', 'afb936a7'])(
   },
 );
 
-it('opens the zip file of 0.8.0 whole', async () => {
+it.each(['afb936a7', '87fdd1d8'])('opens the zip file of %s whole', async (commit) => {
   const page = await openSheet();
-  await openZip(page, releasedPath('afb936a7/lab-record/Lab programs - 007 - Amal Gil.zip'));
-  const unchecked = shownBy('afb936a7').map((text) => text.replace(/(.*) passes/, 'Check $1'));
+  await openZip(page, releasedPath(`${commit}/lab-record/Lab programs - 007 - Amal Gil.zip`));
+  const unchecked = shownBy(commit).map((text) => text.replace(/(.*) passes/, 'Check $1'));
   await expect.poll(() => shownOn(page)).toEqual(unchecked);
   await expectLecturersProgram(page);
   await codeViewOf(page).choose('ring', 'JavaScript');
@@ -165,8 +165,8 @@ it('opens the zip file of 0.8.0 whole', async () => {
   await codeViewOf(page).editor.getByText('Zoë’s text from another tab').waitFor();
 });
 
-it('shows the programs that the editor of 0.8.0 left in the browser', async () => {
-  const page = await openSheet(JSON.parse(readReleased('afb936a7/editor-local-storage.json')));
+it.each(['afb936a7', '87fdd1d8'])('shows the programs that the editor of %s stored', async (commit) => {
+  const page = await openSheet(JSON.parse(readReleased(`${commit}/editor-local-storage.json`)));
   await expectLecturersProgram(page);
   await codeViewOf(page).choose('vector-clock', 'JavaScript');
   await codeViewOf(page).editor.getByText('A vector clock as a list').waitFor();

@@ -39,7 +39,7 @@ it('still sends every recorded input, and accepts every recorded action', () => 
   expect(missingFromProtocol(record)).toEqual([]);
 });
 
-it.each(['8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'])(
+it.each(['8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'])(
   "serves the conversation of %s, in which only the program's own message differs from the probe's",
   (commit) => {
     const recorded = parseConversations(read(`../../../fixtures/released/${commit}/program-protocol-1.txt`));

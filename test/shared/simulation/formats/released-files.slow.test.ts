@@ -48,6 +48,7 @@ describe('a released history', () => {
     expect(found('d0694a04/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 5, 5]);
     expect(found('729c4230/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 6]);
     expect(found('afb936a7/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 5, 6]);
+    expect(found('87fdd1d8/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 5, 6]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -70,7 +71,7 @@ describe('a released history', () => {
     expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
-  it.each(found('{690dceca,8d7ef3b7,d0694a04,729c4230,afb936a7}/check/failures/*/history.jsonl'))(
+  it.each(found('{690dceca,8d7ef3b7,d0694a04,729c4230,afb936a7,87fdd1d8}/check/failures/*/history.jsonl'))(
     'of a logical clock opens completely: %s',
     (name) => expectFullyReadable(join(folder, name)),
   );
@@ -153,6 +154,7 @@ describe.each([
   ['0.6.0', 'd0694a04'],
   ['0.7.0', '729c4230'],
   ['0.8.0', 'afb936a7'],
+  ['0.9.0', '87fdd1d8'],
 ])('a run shared by %s', (release, commit) => {
   const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
 
@@ -177,7 +179,7 @@ describe.each([
   });
 });
 
-it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'])(
+it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'])(
   'a run that %s saved opens from its file',
   (commit) => {
     const text = textOf(`${commit}/saved-run.json`);
@@ -188,7 +190,7 @@ it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'])(
   },
 );
 
-it.each(['729c4230', 'afb936a7'])(
+it.each(['729c4230', 'afb936a7', '87fdd1d8'])(
   'a run of version 3 of %s opens from its URL and from its file, with all commands',
   async (commit) => {
     const text = textOf(`${commit}/saved-run-version-3.json`);
@@ -224,7 +226,7 @@ describe('an export of 0.2.0', () => {
   });
 });
 
-describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7'])(
+describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'])(
   'an exercise of %s',
   (commit) => {
     const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);

@@ -149,6 +149,18 @@ describe('a file of a release has the programs that its browser had', () => {
 
   const browserOf = (name) => browserOn(storageOf(new Map(Object.entries(JSON.parse(bytesOf(name))))));
 
+  it('version 3 has all the work', async () => {
+    const expected = await read(await zipWork(browserOf('87fdd1d8/sheet-local-storage.json')));
+    expect([expected.programs.length, Object.keys(expected.numbers).length]).toEqual([10, 8]);
+    const home = browserOn(storageOf());
+    storeWork(home, await read(bytesOf('87fdd1d8/lab-record/Lab programs - 007 - Amal Gil.zip')), 'keep');
+    const opened = await read(await zipWork(home));
+    expect({ ...opened, programs: new Set(opened.programs) }).toEqual({
+      ...expected,
+      programs: new Set(expected.programs),
+    });
+  });
+
   it('version 2 has all the work, also when it is packed again', async () => {
     const zip = bytesOf('afb936a7/lab-record/Lab programs - 007 - Amal Gil.zip');
     const expected = await read(await zipWork(browserOf('afb936a7/sheet-local-storage.json')));
