@@ -31,8 +31,9 @@ const hasVersion = (root, folder, version) =>
 function findProblem(root, { packages }, { os, cpu }) {
   if (listFolder(path.join(root, 'node_modules')).every((name) => name.startsWith('.')))
     return 'they are not installed yet';
-  const installed = readJson(root, record).packages;
-  if (installed === undefined) return 'the last installation did not finish';
+  const listed = readJson(root, record).packages;
+  if (listed === undefined) return 'the last installation did not finish';
+  const installed = Object.fromEntries(Object.entries(listed).filter(([, entry]) => !entry.ideallyInert));
   if (!Object.values(installed).every((entry) => fitsSystem(entry, { os, cpu })))
     return 'they were installed for another system';
   const stale = Object.keys(packages).find((folder) => {

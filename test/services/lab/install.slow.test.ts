@@ -109,6 +109,20 @@ it('installs again if it was interrupted while it moved the packages', () => {
   expect(install()).toMatchObject({ status: 0, stderr: expect.stringContaining('did not finish') });
 });
 
+it.each([
+  [
+    'lists a package that npm has skipped',
+    { packages: { 'node_modules/a': {}, 'node_modules/b': { os: ['sunos'], ideallyInert: true } } },
+  ],
+])("installs once if npm's own record %s", (_, record) => {
+  const file = "'node_modules/.package-lock.json'";
+  const change = record === undefined ? `rmSync(${file})` : `writeFileSync(${file}, '${JSON.stringify(record)}')`;
+  appendFileSync(join(clone, 'npm-cli.js'), `require('fs').${change};`);
+  remove('node_modules/a');
+  expect([install(), install()]).toMatchObject([{ status: 0 }, didNothing]);
+  expect(has('a/package.json')).toBe(true);
+});
+
 it('names a lockfile that it cannot read', () => {
   write('package-lock.json', '<<<<<<< HEAD');
   expect(install()).toMatchObject({ status: 78, stderr: expect.stringMatching(/^.*package-lock.json.*JSON\n$/) });
