@@ -81,8 +81,8 @@ async function askDoctor({ run }) {
   return JSON.parse(stdout).checks.find(({ what }) => what === 'page');
 }
 
-/** 20.1 is the oldest Node 20 of conda-forge. */
-describe.each(['20.1', '20.12', '22.11', '22', '24', '26'])('on Node %s', (version) => {
+/** 20.1 is the oldest Node 20 of conda-forge. The npm of 24.8 also records the packages that it skips. */
+describe.each(['20.1', '20.12', '22.11', '22', '24.8', '24', '26'])('on Node %s', (version) => {
   let clone;
   beforeAll(async () => {
     clone = await cloneOn(version);
@@ -98,11 +98,18 @@ describe.each(['20.1', '20.12', '22.11', '22', '24', '26'])('on Node %s', (versi
     expect(await expectWebUi(clone)).not.toMatch(installing);
   });
 
-  if (['20.12', '22.11'].includes(version))
+  if (['20.12', '22.11', '24.8'].includes(version))
     it('npm test passes', async () => {
       const result = await clone.run('npm', 'test', '--', '--reporter=dot').catch((failed) => failed);
       expect(result.code, result.stderr).toBeUndefined();
     });
+});
+
+it.each(['10.0.0', '11.3.0', '12'])('npm %s installs the packages, and only once', async (version) => {
+  const { run } = await cloneOn('24');
+  const install = () => run('npx', '--yes', `npm@${version}`, 'start', '--', '--help');
+  expect((await install()).stderr).toContain('they are not installed yet');
+  expect((await install()).stderr).not.toMatch(installing);
 });
 
 describe('on Node 22.11, whose npm leaves out native packages', () => {

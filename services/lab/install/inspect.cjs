@@ -6,7 +6,10 @@ const { listFolder, readJson } = require('./files.cjs');
 const { describeSystem, fitsSystem, isNative, listNativeTools, nameOf } = require('./native-packages.cjs');
 const { selectBuildPackages } = require('./select-packages.cjs');
 
-/** npm's list of the installed packages. It arrives last, so an installation without it did not finish. */
+/**
+ * npm's list of the installed packages. It arrives last, so an installation without it did not finish. Its content is
+ * private to npm, and differs between versions.
+ */
 const record = path.join('node_modules', '.package-lock.json');
 
 function readProjectFile(root, name) {
@@ -27,21 +30,26 @@ const readProject = (root) => ({
 const hasVersion = (root, folder, version) =>
   String(readJson(root, folder, 'package.json').version).replace(/^[v=]+/, '') === version;
 
-/** Returns why the packages must be installed, or `undefined`. A missing native package is no reason: it can be added. */
-function findProblem(root, { packages }, { os, cpu }) {
-  if (listFolder(path.join(root, 'node_modules')).every((name) => name.startsWith('.')))
-    return 'they are not installed yet';
-  const listed = readJson(root, record).packages;
-  if (listed === undefined) return 'the last installation did not finish';
-  const installed = Object.fromEntries(Object.entries(listed).filter(([, entry]) => !entry.ideallyInert));
-  if (!Object.values(installed).every((entry) => fitsSystem(entry, { os, cpu })))
-    return 'they were installed for another system';
-  const stale = Object.keys(packages).find((folder) => {
+const hasPackage = (root, folder) => fs.existsSync(path.join(root, folder, 'package.json'));
+
+/** Returns a clause that names a missing package, or `undefined`. A native package does not count: it can be added. */
+function findMissingPackage(root, { packages }) {
+  const missing = Object.keys(packages).find((folder) => {
     const entry = packages[folder];
     if (folder === '' || isNative(entry)) return false;
-    return folder in installed ? !hasVersion(root, folder, entry.version) : !entry.optional;
+    return hasPackage(root, folder) ? !hasVersion(root, folder, entry.version) : !entry.optional;
   });
-  return stale === undefined ? undefined : `${stale} is missing or has another version`;
+  return missing === undefined ? undefined : `${missing} is missing or has another version`;
+}
+
+/** Returns why the packages must be installed, or `undefined`. */
+function findProblem(root, lockfile, { os, cpu }) {
+  if (listFolder(path.join(root, 'node_modules')).every((name) => name.startsWith('.')))
+    return 'they are not installed yet';
+  if (!fs.existsSync(path.join(root, record))) return 'the last installation did not finish';
+  const isForeign = ([folder, entry]) => isNative(entry) && !fitsSystem(entry, { os, cpu }) && hasPackage(root, folder);
+  if (Object.entries(lockfile.packages).some(isForeign)) return 'they were installed for another system';
+  return findMissingPackage(root, lockfile);
 }
 
 /** A virus scanner may remove only the machine code, which is the package's main file. */
@@ -79,4 +87,12 @@ function findBuildToolProblem(root) {
   return `the build tools lack ${missing.join(' and ')}: the next npm start downloads what is missing`;
 }
 
-module.exports = { findBuildToolProblem, findProblem, findUnsupportedTools, listMissingNatives, readProject, record };
+module.exports = {
+  findBuildToolProblem,
+  findMissingPackage,
+  findProblem,
+  findUnsupportedTools,
+  listMissingNatives,
+  readProject,
+  record,
+};

@@ -8,8 +8,8 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { runNpm } = require('../download-node.cjs');
-const { listFolder, mergeFolder, moveFile, remove } = require('./files.cjs');
-const { findProblem, record } = require('./inspect.cjs');
+const { listFolder, mergeFolder, readJson, remove } = require('./files.cjs');
+const { findMissingPackage, record } = require('./inspect.cjs');
 const { nameOf, selectNativePackage, withoutOtherSystems } = require('./native-packages.cjs');
 const { listOwnFiles, removeEarlierNode } = require('./own-node.cjs');
 
@@ -47,19 +47,19 @@ function removeAllBut(folder, kept) {
 
 /** With `isAddition`, the installed packages stay in place. `claims` is the folder in node_modules that contains `staging`. */
 function installPackages({ project, reason, isAddition }, target, claims) {
-  const { root, staging, node, system } = target;
+  const { root, staging, node } = target;
   console.error(`Installing the packages that Lockstep needs, because ${reason}. This can take a few minutes.`);
   if (!stage(project, target))
     throw new Error(
       "The installation failed. npm's message above gives the cause. If a download broke, type the same command again; see also docs/troubleshooting.md.",
     );
-  const problem = findProblem(staging, project.lockfile, system);
+  const problem = findMissingPackage(staging, project.lockfile);
   if (problem !== undefined)
     throw new Error(
       `The installation failed. npm reported no error, but its packages cannot be used, because ${problem}. If this happens again, check your settings with npm config list.`,
     );
-  const newRecord = path.join(staging, 'record.json');
-  moveFile(path.join(staging, record), newRecord);
+  const newRecord = readJson(staging, record);
+  remove(path.join(staging, record));
   remove(path.join(root, record));
   const modules = path.join(root, 'node_modules');
   if (!isAddition) {
@@ -67,7 +67,7 @@ function installPackages({ project, reason, isAddition }, target, claims) {
     removeAllBut(modules, [claims, ...listOwnFiles(node)]);
   }
   mergeFolder(path.join(staging, 'node_modules'), modules);
-  fs.copyFileSync(newRecord, path.join(root, record));
+  fs.writeFileSync(path.join(root, record), JSON.stringify(newRecord));
 }
 
 /** Changes nothing if npm fails, which prints the cause. */

@@ -47,7 +47,15 @@ it.skipIf(isWindows)('runs the first npm test on the Node that it has just insta
 it.each<[string, () => void]>([
   ['they are not installed yet', () => remove('node_modules')],
   ['the last installation did not finish', () => remove('node_modules/.package-lock.json')],
-  ['they were installed for another system', () => write('node_modules/.package-lock.json', { packages: foreign })],
+  [
+    'they were installed for another system',
+    () => {
+      const b = { ...foreign['node_modules/b'], cpu: ['x64'] };
+      const a = { version: '1.0.0', optionalDependencies: { b: '1.0.0' } };
+      write('package-lock.json', { packages: { '': {}, 'node_modules/a': a, 'node_modules/b': b } });
+      write('node_modules/b/package.json', b);
+    },
+  ],
   [
     'node_modules/a is missing or has another version',
     () => write('node_modules/a/package.json', { version: '0.9.0' }),
@@ -114,6 +122,9 @@ it.each([
     'lists a package that npm has skipped',
     { packages: { 'node_modules/a': {}, 'node_modules/b': { os: ['sunos'], ideallyInert: true } } },
   ],
+  ['lists nothing', { packages: {} }],
+  ['has another format', { version: 4 }],
+  ['is missing', undefined],
 ])("installs once if npm's own record %s", (_, record) => {
   const file = "'node_modules/.package-lock.json'";
   const change = record === undefined ? `rmSync(${file})` : `writeFileSync(${file}, '${JSON.stringify(record)}')`;
