@@ -2,9 +2,10 @@
  * Bundles the programs and their dependencies into dist/program, for the Docker image and for the npm package. A bundle
  * starts with much less CPU time and memory than its hundreds of modules. A checkout runs the sources.
  */
-import { globSync, rmSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build, normalizePath, type Plugin } from 'vite';
+import { removePath } from '../common/held-files.ts';
 import { packageFolder as root } from '../common/package.ts';
 
 /**
@@ -46,7 +47,7 @@ const lazyHttp: Plugin = {
 };
 
 const outDir = join(process.argv[2] ?? root, 'dist', 'program');
-rmSync(outDir, { recursive: true, force: true });
+removePath(outDir);
 for (const [name, patterns] of Object.entries(bundles)) {
   const entries = globSync(patterns, { cwd: root }).map((path) => [withoutExtension(path), join(root, path)]);
   await build({

@@ -18,14 +18,13 @@ import {
   ftruncateSync,
   openSync,
   realpathSync,
-  renameSync,
-  rmSync,
   statSync,
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isFolder } from '../common/files.ts';
+import { removeFile, renamePath } from '../common/held-files.ts';
 import { exitCodes, Failure, isSystemError, lackOf, reasonOf, usageFailure } from './failure.ts';
 import type { LongTask } from './long-task.ts';
 import type { Spool } from './spool.ts';
@@ -86,7 +85,7 @@ export function openOutput(path: string): Output {
   if (replaceable !== undefined) {
     closeSync(file);
     // A command that fails or is killed must not leave an empty file.
-    if (isNew) rmSync(replaceable, { force: true });
+    if (isNew) removeFile(replaceable);
   }
   return {
     path,
@@ -141,9 +140,9 @@ export function replaceFile(path: string, parts: readonly Part[]): void {
     } finally {
       closeSync(file);
     }
-    renameSync(temporary, path);
+    renamePath(temporary, path);
   } catch (error) {
-    if (existsSync(temporary)) rmSync(temporary);
+    if (existsSync(temporary)) removeFile(temporary);
     if (!isSystemError(error) || !refusalCodes.includes(error.code ?? '')) throw error;
     overwriteAndClose(openSync(path, 'w'), parts);
   }

@@ -6,10 +6,11 @@
  * memory, up to a limit.
  */
 import { randomUUID } from 'node:crypto';
-import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { decodeLines } from '../../shared/simulation/formats/text.ts';
+import { removeFile } from '../common/held-files.ts';
 import { Failure, reasonOf } from './failure.ts';
 
 const blockBytes = 1024 * 1024;
@@ -96,7 +97,7 @@ export class Spool {
       if (this.#file === undefined) {
         const path = join(this.#folder, `.lockstep-${randomUUID()}`);
         this.#file = openSync(path, 'wx+', 0o600);
-        unlinkSync(path);
+        removeFile(path);
       }
       for (let written = 0; written < blockBytes; ) written += writeSync(this.#file, this.#block, written);
       this.#blocksInFile += 1;

@@ -1,9 +1,10 @@
 /** A folder for the files of a benchmark, or for the copy of a submission. */
 
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { printable } from '../../shared/core/text/printable.ts';
+import { removePath } from '../common/held-files.ts';
 import { temporaryFolderVariable } from '../common/platform.ts';
 import { reasonOf } from './failure.ts';
 
@@ -20,13 +21,7 @@ export async function withTemporaryFolder<Result>(
       `no folder can be created in ${tmpdir()}: ${reasonOf(error)}. Set ${temporaryFolderVariable} to a writable folder`,
     );
   }
-  function remove(): void {
-    try {
-      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-    } catch (error) {
-      console.error(printable(`${folder} cannot be removed: ${reasonOf(error)}`));
-    }
-  }
+  const remove = (): void => removeTemporaryFolder(folder);
   // A second Ctrl-C exits at once.
   process.on('exit', remove);
   try {
@@ -34,5 +29,14 @@ export async function withTemporaryFolder<Result>(
   } finally {
     process.off('exit', remove);
     remove();
+  }
+}
+
+/** A failure is only reported, because the work in the folder is done. */
+export function removeTemporaryFolder(folder: string): void {
+  try {
+    removePath(folder);
+  } catch (error) {
+    console.error(printable(`${folder} cannot be removed: ${reasonOf(error)}`));
   }
 }

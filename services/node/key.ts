@@ -6,8 +6,9 @@
  * temporary file is renamed.
  */
 import { randomBytes } from 'node:crypto';
-import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import { describeFileError } from '../common/files.ts';
+import { removeFile, renamePath } from '../common/held-files.ts';
 import { createLog, sanitise } from '../common/log.ts';
 
 const KEY_BYTES = 32;
@@ -29,11 +30,11 @@ const keyExists = statSync(file, { throwIfNoEntry: false })?.size === KEY_BYTES;
 
 if (!keyExists) {
   try {
-    rmSync(temporaryFile, { force: true });
+    removeFile(temporaryFile);
     writeFileSync(temporaryFile, randomBytes(KEY_BYTES), { mode: 0o400, flag: 'wx', flush: true });
     // Windows does not replace a read-only file.
-    rmSync(file, { force: true });
-    renameSync(temporaryFile, file);
+    removeFile(file);
+    renamePath(temporaryFile, file);
   } catch (error) {
     exitWithError(
       `KEY_FILE=${file} ${describeFileError(error)}; set it to a path in a writable directory with free space`,

@@ -11,7 +11,7 @@
  * exits, and leaves the file unchanged, if the file has a later version or the system refuses to read it: such a file
  * may hold a valid term and fencing token.
  */
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createOscillator, wander } from '../../shared/algorithms/clocks/oscillator.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/core/protocol.ts';
@@ -20,6 +20,7 @@ import { none, type Ppm, ppm, type TrueTime } from '../../shared/core/time.ts';
 import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
 import { describeFileError, describeStateDirError } from '../common/files.ts';
+import { renamePath } from '../common/held-files.ts';
 import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';
 
 export interface StartContext {
@@ -155,7 +156,7 @@ function readText(file: string): string | undefined {
 function setAside(file: string): string {
   let path = `${file}.unreadable`;
   for (let number = 2; existsSync(path); number += 1) path = `${file}.unreadable.${number}`;
-  runFileOperation(dirname(file), () => renameSync(file, path));
+  runFileOperation(dirname(file), () => renamePath(file, path));
   return path;
 }
 
@@ -166,7 +167,7 @@ function writeState(file: string, saved: NodeState): void {
     // its whole state in memory.
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeFileSync(temporaryFile, serializeState(saved), { mode: 0o600, flush: true });
-    renameSync(temporaryFile, file);
+    renamePath(temporaryFile, file);
   });
 }
 

@@ -4,9 +4,10 @@
  * This program runs before Prometheus, which therefore needs no other container to start. Prometheus reads the file
  * again whenever it changes, so the write is atomic: a temporary file is renamed.
  */
-import { renameSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { parseCluster } from '../common/cluster.ts';
 import { describeFileError } from '../common/files.ts';
+import { renamePath } from '../common/held-files.ts';
 import { sanitise } from '../common/log-text.ts';
 import { targetsOf } from '../common/scrape-targets.ts';
 
@@ -21,7 +22,7 @@ if (!parsed.ok) exitWithErrors(parsed.errors.map((error) => `CLUSTER ${error}`))
 
 try {
   writeFileSync(`${file}.new`, `${JSON.stringify(targetsOf(parsed.cluster))}\n`);
-  renameSync(`${file}.new`, file);
+  renamePath(`${file}.new`, file);
 } catch (error) {
   exitWithErrors([`cannot write the scrape targets: ${file} ${describeFileError(error)}`]);
 }

@@ -6,8 +6,9 @@
  * server's offset. The host's clock and the error of the reading itself cancel out in this subtraction.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { removePath } from '../../common/held-files.ts';
 import { privateFolder } from '../client/run-file.ts';
 import { Failure } from '../failure.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
@@ -48,7 +49,7 @@ export async function startChrony(delays: LinkDelays | undefined, seed: number):
   let failure: string | undefined;
   const cleanUp = (): void => {
     for (const daemon of daemons) daemon.kill('SIGKILL');
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    removePath(folder);
   };
   process.once('exit', cleanUp);
 

@@ -3,10 +3,11 @@
  * project name.
  */
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootId } from '../../common/clock.ts';
+import { removePath } from '../../common/held-files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { fetchState } from '../client/console-client.ts';
 import { controlContainer, listContainers } from '../client/containers.ts';
@@ -46,7 +47,7 @@ export async function startContainers(
     options: ['-f', override],
     env: composeEnv,
   });
-  const removeFolder = (): void => rmSync(folder, { recursive: true, force: true });
+  const removeFolder = (): void => removePath(folder);
   process.once('exit', removeFolder);
 
   await compose('up', '--detach', '--build', ...Object.keys(services));

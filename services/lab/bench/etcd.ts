@@ -7,9 +7,10 @@
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync, rmSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { removePath } from '../../common/held-files.ts';
 import { privateFolder } from '../client/run-file.ts';
 import { Failure } from '../failure.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
@@ -53,7 +54,7 @@ export async function startEtcd(version: string): Promise<Etcd> {
   const token = `lockstep-${process.pid}`;
   const cleanUp = (): void => {
     for (const { child } of members) child?.kill('SIGKILL');
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    removePath(folder);
   };
   process.once('exit', cleanUp);
   let maxPollGapUs = 0;

@@ -1,11 +1,12 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeHistory } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
 import { writeScenario } from '../../../shared/simulation/scenario/file/writer.ts';
 import { failureDiagramSvg } from '../../../shared/teaching/assignments/diagram.ts';
 import type { Failure, ProcessInput } from '../../../shared/teaching/assignments/types.ts';
+import { removeFile } from '../../common/held-files.ts';
 import { version } from '../../common/package.ts';
 import { quoteArgument } from '../../common/program/command.ts';
 import { adaptCommands } from '../invocation.ts';
@@ -40,9 +41,9 @@ export function writeFailureFiles(
   const folder = join(parent, stageName);
   const realFolder = join(realParent, stageName);
   createRealFolder(realFolder);
-  for (const name of readdirSync(realFolder)) if (inputFilePattern.test(name)) rmSync(join(realFolder, name));
+  for (const name of readdirSync(realFolder)) if (inputFilePattern.test(name)) removeFile(join(realFolder, name));
   const write = (name: string, text: string): string => {
-    rmSync(join(realFolder, name), { force: true });
+    removeFile(join(realFolder, name));
     writeFileSync(join(realFolder, name), text.endsWith('\n') ? text : `${text}\n`, { flag: 'wx' });
     return join(folder, name);
   };

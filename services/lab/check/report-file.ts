@@ -5,8 +5,9 @@
  * The user's own symbolic links are followed, but not those of a submission. So the real path of a report is found
  * once, before any program runs, and a link that appears later is not followed.
  */
-import { existsSync, lstatSync, realpathSync, unlinkSync } from 'node:fs';
+import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { removeFile } from '../../common/held-files.ts';
 import { lackOf, reasonOf, usageFailure } from '../failure.ts';
 import { replaceFile } from '../output.ts';
 import { createFolder, isInside } from './folders.ts';
@@ -59,7 +60,7 @@ export function createRealFolder(path: string): void {
 export function writeReportFile(path: string, content: string | Uint8Array): void {
   orFail(path, () => {
     createRealFolder(dirname(path));
-    if (isLink(path)) unlinkSync(path);
+    if (isLink(path)) removeFile(path);
     // `replaceFile` would replace a device file.
     if (existsSync(path) && !lstatSync(path).isFile()) throw new Error('it is not a regular file');
     replaceFile(path, [content]);

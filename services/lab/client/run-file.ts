@@ -7,10 +7,11 @@
  * removed. After a reboot, another process may have the launcher's process id, so the boot id is compared too.
  */
 
-import { lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootId } from '../../common/clock.ts';
+import { removeUnlessHeld, renamePath } from '../../common/held-files.ts';
 import { temporaryFolderVariable } from '../../common/platform.ts';
 import { cannotStart, reasonOf } from '../failure.ts';
 
@@ -55,7 +56,7 @@ export const runFileIn = (clusterFolder: string): string => join(clusterFolder, 
 export function writeRunFile(clusterFolder: string, run: RunFile): void {
   const file = runFileIn(clusterFolder);
   writeFileSync(`${file}.new`, `${JSON.stringify(run)}\n`, { mode: 0o600 });
-  renameSync(`${file}.new`, file);
+  renamePath(`${file}.new`, file);
 }
 
 /** Returns this user's running clusters, newest first. */
@@ -91,8 +92,7 @@ export function isAlive(pid: number): boolean {
 
 /** Removes the folders of clusters whose launcher was killed before it could clean up. */
 export function removeStaleClusters(folder: string): void {
-  for (const { name, pid } of listClusterFolders(folder))
-    if (!isAlive(pid)) rmSync(join(folder, name), { recursive: true, force: true });
+  for (const { name, pid } of listClusterFolders(folder)) if (!isAlive(pid)) removeUnlessHeld(join(folder, name));
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Stores the pending undo of each node in a file, so that concurrent commands see each other's faults. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeFile } from '../../common/held-files.ts';
 import { privateFolder } from './run-file.ts';
 import type { PendingUndo, UndoStore } from './timed-faults.ts';
 
@@ -16,6 +17,6 @@ export function createFileUndoStore(idOf: (node: string) => string): UndoStore {
       }
     },
     set: (node, pending) => writeFileSync(pathOf(node), JSON.stringify(pending)),
-    delete: (node) => rmSync(pathOf(node), { force: true }),
+    delete: (node) => removeFile(pathOf(node)),
   };
 }

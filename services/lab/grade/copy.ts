@@ -2,9 +2,10 @@
  * Copies a submission into an empty folder, and unpacks its zip files there. What cannot be copied is left out, with a
  * remark.
  */
-import { createWriteStream, lstatSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { createWriteStream, lstatSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, extname, join, posix, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { removeFile, renamePath } from '../../common/held-files.ts';
 import { isInside } from '../check/folders.ts';
 import { reasonOf } from '../failure.ts';
 import { type Entry, type FileEntry, findFreeName, openZip, type Zip } from './entries.ts';
@@ -81,7 +82,7 @@ export async function copySubmission(
         createWriteStream(join(root, path), { flags: 'wx', mode: entry.isExecutable ? 0o755 : 0o644 }),
       );
     } catch (error) {
-      rmSync(join(root, path), { force: true });
+      removeFile(join(root, path));
       throw error;
     }
   }
@@ -129,7 +130,7 @@ export async function copySubmission(
       if (zipDepth > limits.zipDepth) throw new Error(`it is inside ${limits.zipDepth} other zip files`);
       const zip = await openZip(join(root, path));
       opened.push(zip);
-      renameSync(join(root, path), join(root, findFreePath(posix.dirname(path), '.unpacked')));
+      renamePath(join(root, path), join(root, findFreePath(posix.dirname(path), '.unpacked')));
       mkdirSync(join(root, path));
       own.push({ path, zipDepth, isOwn: true, list: () => zip.entries });
       files.splice(files.indexOf(path), 1);

@@ -7,7 +7,6 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
-  renameSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -15,6 +14,7 @@ import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
 import { savedWorkNames } from '../../../shared/simulation/formats/version.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { isFolder } from '../../common/files.ts';
+import { renamePath } from '../../common/held-files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { withForwardSlashes } from '../../common/platform.ts';
 import { type ProgramCommand, quoteArgument } from '../../common/program/command.ts';
@@ -143,7 +143,7 @@ export function findProgram(
   if (!isPattern) {
     const program = join(root, folder, posix.basename(wanted));
     if (isFolder(program)) return { problem: `${wanted} is a folder`, remarks };
-    renameSync(join(root, found), program);
+    renamePath(join(root, found), program);
     // Zip files from Windows have no permissions.
     chmodSync(program, 0o755);
   }
@@ -212,7 +212,7 @@ function removeDownloadNumbers(root: string, paths: readonly string[]): readonly
   const versions = Map.groupBy(paths.filter(isSourceName), (path) => path.replace(/ ?\(\d+\)(?=\.\w+$)/, ''));
   return [...versions].flatMap(([original, [path, other]]) => {
     if (path === undefined || other !== undefined || existsSync(join(root, original))) return [];
-    renameSync(join(root, path), join(root, original));
+    renamePath(join(root, path), join(root, original));
     return [`${path} was renamed to ${posix.basename(original)}`];
   });
 }
@@ -320,7 +320,7 @@ function placeFolder(root: string, folder: string, wanted: string): string {
   if (`/${folder}`.endsWith(`/${wanted}`)) return join(root, folder.slice(0, -wanted.length));
   const cwd = `${root}-moved`;
   mkdirSync(dirname(join(cwd, wanted)), { recursive: true });
-  renameSync(join(root, folder), join(cwd, wanted));
+  renamePath(join(root, folder), join(cwd, wanted));
   return cwd;
 }
 

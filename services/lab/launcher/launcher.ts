@@ -10,7 +10,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Duration } from '../../../shared/core/time.ts';
@@ -19,6 +19,7 @@ import { processErrorsOf, type Result } from '../../../shared/monitor/commands/r
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import { bootId } from '../../common/clock.ts';
 import { readConfig as readNodeConfig } from '../../common/config/node-config.ts';
+import { removePath } from '../../common/held-files.ts';
 import { packageFolder } from '../../common/package.ts';
 import { hasSignals } from '../../common/platform.ts';
 import { readConfig as readConsoleConfig } from '../../console/config.ts';
@@ -27,6 +28,7 @@ import type { ActedMessage, ActMessage } from '../../console/control/process-cha
 import { findRuns, privateFolder, removeStaleClusters, runFileIn, writeRunFile } from '../client/run-file.ts';
 import { createTimedFaults, type ExpiryResult } from '../client/timed-faults.ts';
 import { cannotStart, exitCodes, Failure, isSystemError, reasonOf } from '../failure.ts';
+import { removeTemporaryFolder } from '../temporary-folder.ts';
 import { type Child, type ExitStatus, startChild } from './child.ts';
 import type { LabNode } from './cluster.ts';
 import { type ControlServer, type LauncherRequest, openControlServer } from './control-server.ts';
@@ -255,7 +257,12 @@ export class Launcher {
     if (command === 'wipe' && name === consoleName) return refusal('the console has no persisted state to wipe');
     program.isExitExpected = true;
     await child.stop(command === 'stop' ? graceMs : 0);
-    if (command === 'wipe') rmSync(stateDirIn(this.workspace.folder, name), { recursive: true, force: true });
+    const stateDir = stateDirIn(this.workspace.folder, name);
+    try {
+      if (command === 'wipe') removePath(stateDir);
+    } catch (error) {
+      return refusal(`${stateDir} cannot be removed: ${reasonOf(error)}`);
+    }
     return { ok: true };
   }
 
@@ -352,7 +359,7 @@ export class Launcher {
   readonly #cleanUp = (): void => {
     clearInterval(this.#rotation);
     for (const { child } of this.#programs?.values() ?? []) child.signal('SIGKILL');
-    rmSync(this.workspace.folder, { recursive: true, force: true, maxRetries: 5 });
+    removeTemporaryFolder(this.workspace.folder);
   };
 }
 

@@ -4,7 +4,8 @@
  * The process holds the file open and only appends. So the file is copied and then truncated in place; a line that is
  * printed between the two steps may be lost.
  */
-import { copyFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { copyFileSync, readFileSync, statSync, truncateSync } from 'node:fs';
+import { removeUnlessHeld } from '../../common/held-files.ts';
 
 const maxLogBytes = 5 * 1024 * 1024;
 
@@ -20,7 +21,7 @@ export function rotateLog(file: string, maxBytes = maxLogBytes): void {
     }
   };
   // On a full disk, discard the old log instead of filling the disk further. A failure here must not stop the cluster.
-  if (!attempt(() => copyFileSync(file, `${file}.1`))) attempt(() => rmSync(`${file}.1`, { force: true }));
+  if (!attempt(() => copyFileSync(file, `${file}.1`))) removeUnlessHeld(`${file}.1`);
   attempt(() => truncateSync(file));
 }
 

@@ -1,13 +1,14 @@
 /** Starts a scenario's cluster in a real runtime: as processes on loopback, or in containers. */
 
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Duration } from '../../../shared/core/time.ts';
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { removePath } from '../../common/held-files.ts';
 import type { ConsoleEndpoint } from '../client/console-client.ts';
 import { controlContainer, listContainers } from '../client/containers.ts';
 import { composeProject } from '../client/docker.ts';
@@ -116,7 +117,7 @@ async function startAsContainers(
   });
   const cleanUp = (): void => {
     compose('down', '--volumes');
-    rmSync(folder, { recursive: true, force: true });
+    removePath(folder);
   };
   process.once('exit', cleanUp);
   const stop = async (): Promise<void> => {

@@ -6,13 +6,14 @@
  * console, which can restart the node. The marker expires after at most ten minutes. It also expires when the host
  * reboots, because its deadline is on the host's monotonic clock.
  */
-import { closeSync, fsyncSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/core/time.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import { bootId, trueNow } from '../../common/clock.ts';
 import type { Config } from '../../common/config/node-config.ts';
+import { removeFile } from '../../common/held-files.ts';
 import type { Logger } from '../../common/log.ts';
 import { serveWhileDown } from './down-server.ts';
 
@@ -45,7 +46,7 @@ function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime
   }
 }
 
-const removeMarker = (stateDir: string): void => rmSync(markerPath(stateDir), { force: true });
+const removeMarker = (stateDir: string): void => removeFile(markerPath(stateDir));
 
 /** Resolves when the node may start: at once, unless a valid marker exists. */
 export async function waitWhileKilled(config: Config, log: Logger): Promise<void> {

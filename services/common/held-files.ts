@@ -1,0 +1,63 @@
+/**
+ * Renames and removes files that another program may hold. Windows refuses both while a virus scanner or the search
+ * indexer has the file open, and so does a shared folder on any system. Such a refusal is tried again for some seconds.
+ * The last error is thrown unchanged.
+ */
+import { renameSync, rmSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+
+/** A folder is not empty as long as a removed file in it is still open. */
+const refusalCodes: readonly unknown[] = ['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'];
+
+export const isRefusal = (error: unknown): boolean => refusalCodes.includes((error as NodeJS.ErrnoException).code);
+
+/** About five seconds in all. Attempts are counted, so that a process that was paused meanwhile does not give up. */
+const maxAttempts = 220;
+const maxWaitMs = 25;
+
+/** Returns the time until the next attempt, or throws the error if there is none. */
+function waitMsAfter(error: unknown, attempt: number): number {
+  if (!isRefusal(error) || attempt >= maxAttempts) throw error;
+  return Math.min(attempt, maxWaitMs);
+}
+
+/** Blocks the thread between the attempts. */
+export function retryWhileHeld<Result>(operation: () => Result): Result {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return operation();
+    } catch (error) {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, waitMsAfter(error, attempt));
+    }
+  }
+}
+
+export async function retryInBackground(operation: () => Promise<void>): Promise<void> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await operation();
+    } catch (error) {
+      await setTimeout(waitMsAfter(error, attempt));
+    }
+  }
+}
+
+/** Replaces a file at `to`. */
+export const renamePath = (from: string, to: string): void => retryWhileHeld(() => renameSync(from, to));
+
+const removeOnce = (path: string): void => rmSync(path, { recursive: true, force: true });
+
+/** Removes a file, a link, or a folder with its contents, if it exists. */
+export const removePath = (path: string): void => retryWhileHeld(() => removeOnce(path));
+
+/** Like `removePath` for a file or a link. It fails for a folder, which may have a user's work. */
+export const removeFile = (path: string): void => retryWhileHeld(() => rmSync(path, { force: true }));
+
+/** For a clean-up that a later one repeats. It tries once, and never fails. */
+export function removeUnlessHeld(path: string): void {
+  try {
+    removeOnce(path);
+  } catch {
+    // The path stays.
+  }
+}
