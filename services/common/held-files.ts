@@ -3,7 +3,7 @@
  * indexer has the file open, and so does a shared folder on any system. Such a refusal is tried again for some seconds.
  * The last error is thrown unchanged.
  */
-import { renameSync, rmSync } from 'node:fs';
+import { renameSync, rmSync, unlinkSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 
 /** A folder is not empty as long as a removed file in it is still open. */
@@ -51,7 +51,13 @@ const removeOnce = (path: string): void => rmSync(path, { recursive: true, force
 export const removePath = (path: string): void => retryWhileHeld(() => removeOnce(path));
 
 /** Like `removePath` for a file or a link. It fails for a folder, which may have a user's work. */
-export const removeFile = (path: string): void => retryWhileHeld(() => rmSync(path, { force: true }));
+export function removeFile(path: string): void {
+  try {
+    retryWhileHeld(() => unlinkSync(path));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+  }
+}
 
 /** For a clean-up that a later one repeats. It tries once, and never fails. */
 export function removeUnlessHeld(path: string): void {

@@ -24,12 +24,13 @@ import { History } from './control/history.ts';
 import { watchStalls } from './control/stalls.ts';
 import { toWatchedNode } from './control/watched-node.ts';
 import { Watchers } from './control/watchers.ts';
+import { DiskWatch } from './log/disk-watch.ts';
 import { eventLogger } from './log/event-log.ts';
 import { reportStall, warnOfMissingMembers } from './log/warnings.ts';
 import { createTransportHandlers } from './mesh/handlers.ts';
 import { Transport } from './mesh/transport.ts';
 import { NtpServer } from './ntp/ntp.ts';
-import { keepPersistingFrequency, restoreOrExit } from './persistence.ts';
+import { createPersist, keepPersistingFrequency, restoreOrExit } from './persistence.ts';
 import { startLiveProgram } from './program/live-program.ts';
 import { serveNode } from './routes.ts';
 import { NodeRuntime } from './runtime.ts';
@@ -79,6 +80,7 @@ export function startNode(
 
   // The state and the clock, which survive a restart.
   const restored = restoreOrExit(config, log, exit);
+  const disk = new DiskWatch(log, config.logFormat);
   const stopPersisting = keepPersistingFrequency(restored, log, () =>
     isStarted ? runtime.snapshot().reading.frequency : undefined,
   );
@@ -131,7 +133,7 @@ export function startNode(
         mesh: transport,
         counts: node.counts,
         stored: restored.stored,
-        persist: restored.persist,
+        persist: createPersist(restored, disk, exit),
         record,
       });
     } catch (error) {
@@ -142,7 +144,7 @@ export function startNode(
     isStarted = true;
     transport.start();
     if (isWaiting()) warnOfMissingMembers(node, ticker);
-    watchStalls(ticker, (forUs) => reportStall(node, forUs));
+    watchStalls(ticker, (forUs) => reportStall(node, forUs, disk.explainsStall(forUs)));
     started.resolve();
   }
 

@@ -1,8 +1,10 @@
 /** When a node reads and writes its state (`state.ts`), and what it does if that fails. */
 import type { Ppm } from '../../shared/core/time.ts';
+import type { Ports } from '../../shared/runtime/driver/ports.ts';
 import { bootId, trueNow, wallNow } from '../common/clock.ts';
 import type { Config } from '../common/config/node-config.ts';
 import { createLogThrottle, type Logger } from '../common/log.ts';
+import type { DiskWatch } from './log/disk-watch.ts';
 import { type RestoredState, restoreState, StateError } from './state.ts';
 
 /**
@@ -19,18 +21,25 @@ const stateFound: Readonly<Record<RestoredState['found'], string>> = {
   'an unreadable file': 'found a damaged state file',
 };
 
-/** Calls `exit` if the state cannot be read now, or persisted later. */
-export function restoreOrExit(config: Config, log: Logger, exit: (reason: string) => never): RestoredState {
+type Exit = (reason: string) => never;
+
+function exitBecause(error: unknown, exit: Exit): never {
+  throw error instanceof StateError ? exit(error.message) : error;
+}
+
+function runOrExit<Result>(operation: () => Result, exit: Exit): Result {
+  try {
+    return operation();
+  } catch (error) {
+    exitBecause(error, exit);
+  }
+}
+
+/** Calls `exit` if the state cannot be read. */
+export function restoreOrExit(config: Config, log: Logger, exit: Exit): RestoredState {
   const { self, seed } = config;
-  const persistOrExit = <T>(write: () => T): T => {
-    try {
-      return write();
-    } catch (error) {
-      throw error instanceof StateError ? exit(error.message) : error;
-    }
-  };
   const startup = { bootId: bootId(), now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
-  const restored = persistOrExit(() => restoreState(config.stateDir, startup));
+  const restored = runOrExit(() => restoreState(config.stateDir, startup), exit);
   log.info(
     { seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock },
     `${stateFound[restored.found]} (SEED=${seed})`,
@@ -42,7 +51,15 @@ export function restoreOrExit(config: Config, log: Logger, exit: (reason: string
       `moved the damaged state file to ${restored.unreadable}, and starts without its saved ${lost}`,
     );
   }
-  return { ...restored, persist: (stored) => persistOrExit(() => restored.persist(stored)) };
+  return restored;
+}
+
+/** Returns the runtime's `persist`, which calls `exit` if a write fails. */
+export function createPersist(restored: RestoredState, disk: DiskWatch, exit: Exit): Ports['persist'] {
+  return (stored, inBackground) => {
+    if (inBackground) restored.persistInBackground(stored).catch((error) => exitBecause(error, exit));
+    else runOrExit(() => disk.measure(() => restored.persist(stored)), exit);
+  };
 }
 
 /**
@@ -51,20 +68,24 @@ export function restoreOrExit(config: Config, log: Logger, exit: (reason: string
  */
 export function keepPersistingFrequency(restored: RestoredState, log: Logger, read: () => Ppm | undefined): () => void {
   const throttle = createLogThrottle();
+  function warn(error: unknown): void {
+    if (!(error instanceof StateError)) throw error;
+    throttle('drift file', (repeats) =>
+      log.warn(repeats, `could not save the clock's drift estimate: ${error.message}`),
+    );
+  }
   function persist(): void {
     const frequency = read();
-    try {
-      if (frequency !== undefined) restored.persistFrequency(frequency);
-    } catch (error) {
-      if (!(error instanceof StateError)) throw error;
-      throttle('drift file', (repeats) =>
-        log.warn(repeats, `could not save the clock's drift estimate: ${error.message}`),
-      );
-    }
+    if (frequency !== undefined) restored.persistFrequency(frequency).catch(warn);
   }
   const timer = setInterval(persist, persistFrequencyEveryMs);
   return () => {
     clearInterval(timer);
     persist();
+    try {
+      restored.finishWrites();
+    } catch (error) {
+      warn(error);
+    }
   };
 }

@@ -47,7 +47,7 @@ export interface RuntimeSetup {
   readonly counts: MessageCounter;
   /** The state that an earlier incarnation persisted. */
   readonly stored: PersistentState | undefined;
-  readonly persist: (state: PersistentState) => void;
+  readonly persist: Ports['persist'];
   readonly record: (event: HistoryEvent) => void;
 }
 
@@ -152,8 +152,8 @@ export class NodeRuntime implements Ports {
     } else mesh.send(to, frame);
   }
 
-  persist(state: PersistentState): void {
-    this.#setup.persist(state);
+  persist(state: PersistentState, inBackground: boolean): void {
+    this.#setup.persist(state, inBackground);
   }
 
   publish(event: HistoryEvent): void {

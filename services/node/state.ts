@@ -11,7 +11,7 @@
  * exits, and leaves the file unchanged, if the file has a later version or the system refuses to read it: such a file
  * may hold a valid term and fencing token.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createOscillator, wander } from '../../shared/algorithms/clocks/oscillator.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/core/protocol.ts';
@@ -20,8 +20,9 @@ import { none, type Ppm, ppm, type TrueTime } from '../../shared/core/time.ts';
 import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
 import { describeFileError, describeStateDirError } from '../common/files.ts';
-import { renamePath } from '../common/held-files.ts';
+import { isRefusal, renamePath, retryWhileHeld } from '../common/held-files.ts';
 import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';
+import { StateWriter } from './state-writer.ts';
 
 export interface StartContext {
   readonly bootId: string;
@@ -39,8 +40,11 @@ export interface RestoredState {
   readonly stored: PersistentState | undefined;
   /** Persists the state before returning. Throws a `StateError` if the write fails. */
   readonly persist: (stored: PersistentState) => void;
-  /** Persists the frequency correction, like an NTP drift file. Writes only if the value has changed noticeably. */
-  readonly persistFrequency: (frequency: Ppm) => void;
+  readonly persistInBackground: (stored: PersistentState) => Promise<void>;
+  /** Persists the frequency correction in the background, like an NTP drift file, if it has changed noticeably. */
+  readonly persistFrequency: (frequency: Ppm) => Promise<void>;
+  /** Returns when the writes in the background are on disk. */
+  readonly finishWrites: () => void;
   /** What the node found at the start, for the log. */
   readonly found: 'nothing' | 'the same oscillator' | 'another oscillator' | 'an unreadable file';
   /** The path to which a damaged file was moved. */
@@ -67,12 +71,17 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
     frequency: isSame ? previous.frequency : 0,
   };
   const unreadable = saved === 'unreadable' ? setAside(file) : undefined;
-  writeState(file, next);
+  const writer = new StateWriter(file);
   let latest = next;
   const update = (change: Partial<NodeState>): void => {
     latest = { ...latest, ...change };
-    writeState(file, latest);
+    runFileOperation(file, () => writer.write(serializeState(latest)));
   };
+  const updateInBackground = (change: Partial<NodeState>): Promise<void> => {
+    latest = { ...latest, ...change };
+    return writer.writeInBackground(serializeState(latest)).catch((error) => throwStateError(file, error));
+  };
+  update(next);
   const found =
     saved === 'unreadable'
       ? 'an unreadable file'
@@ -86,8 +95,11 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
     clock: restoreClock(next, start),
     stored: previous === undefined ? undefined : (pickProtocolFields(previous) as PersistentState),
     persist: (stored) => update(pickProtocolFields(stored as ProtocolFields)),
-    persistFrequency: (frequency) =>
-      Math.abs(frequency - latest.frequency) > minFrequencyChange && update({ frequency }),
+    persistInBackground: (stored) => updateInBackground(pickProtocolFields(stored as ProtocolFields)),
+    async persistFrequency(frequency) {
+      if (Math.abs(frequency - latest.frequency) > minFrequencyChange) await updateInBackground({ frequency });
+    },
+    finishWrites: () => runFileOperation(file, () => writer.finish()),
     found,
     ...(unreadable === undefined ? {} : { unreadable }),
   };
@@ -140,7 +152,7 @@ const startEmpty = 'set STATE_DIR to an empty directory to start without the sto
 
 function readText(file: string): string | undefined {
   try {
-    return readFileSync(file, 'utf8');
+    return retryWhileHeld(() => readFileSync(file, 'utf8'));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw new StateError(
@@ -156,26 +168,22 @@ function readText(file: string): string | undefined {
 function setAside(file: string): string {
   let path = `${file}.unreadable`;
   for (let number = 2; existsSync(path); number += 1) path = `${file}.unreadable.${number}`;
-  runFileOperation(dirname(file), () => renamePath(file, path));
+  runFileOperation(file, () => renamePath(file, path));
   return path;
 }
 
-function writeState(file: string, saved: NodeState): void {
-  const temporaryFile = `${file}.new`;
-  runFileOperation(dirname(file), () => {
-    // The user may have deleted the folder while the node runs. Creating it again loses nothing, because the node has
-    // its whole state in memory.
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(temporaryFile, serializeState(saved), { mode: 0o600, flush: true });
-    renamePath(temporaryFile, file);
-  });
-}
-
-/** Runs a file operation, and converts its failure into a `StateError` that tells the user what to do. */
-function runFileOperation(directory: string, change: () => void): void {
+function runFileOperation(file: string, change: () => void): void {
   try {
     change();
   } catch (error) {
-    throw new StateError(`STATE_DIR=${directory} ${describeStateDirError(error)}`);
+    throwStateError(file, error);
   }
+}
+
+/** Tells the user what to do about a failed write. */
+function throwStateError(file: string, error: unknown): never {
+  const message = `STATE_DIR=${dirname(file)} ${describeStateDirError(error)}`;
+  const cause = `The system did not replace ${file} (${(error as NodeJS.ErrnoException).code}).`;
+  const advice = isRefusal(error) ? ' If another program has this file open, close that program.' : '';
+  throw new StateError(`${message}. ${cause}${advice}`);
 }

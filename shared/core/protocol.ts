@@ -175,8 +175,11 @@ export type Effect<P extends ProtocolTypes> =
   | { readonly kind: 'adjust-clock'; readonly adjustment: Adjustment }
   /** A correction that is not finite, and is not made. It does nothing, but lets the simulator fail the run. */
   | { readonly kind: 'drop-correction'; readonly by: Duration }
-  /** Persists `keep` before any later effect in the same list is executed. */
-  | { readonly kind: 'persist'; readonly keep: PersistentState }
+  /**
+   * Persists `keep` before any later effect in the same list is executed. With `inBackground`, the state promises
+   * nothing to another node: no effect waits for it, and a crash may lose it.
+   */
+  | { readonly kind: 'persist'; readonly keep: PersistentState; readonly inBackground?: true }
   | { readonly kind: 'emit'; readonly event: P['event'] };
 
 export interface Step<P extends ProtocolTypes> {

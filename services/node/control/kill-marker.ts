@@ -6,7 +6,7 @@
  * console, which can restart the node. The marker expires after at most ten minutes. It also expires when the host
  * reboots, because its deadline is on the host's monotonic clock.
  */
-import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/core/time.ts';
@@ -21,18 +21,10 @@ const markerSchema = z.strictObject({ bootId: z.string(), untilUs: z.int().min(0
 
 const markerPath = (stateDir: string): string => join(stateDir, 'down.json');
 
-/** Writes the marker and flushes it to disk. Throws the system's error if the write fails. */
+/** Throws the system's error if the write fails. The marker needs no flush, because it expires at a reboot. */
 export function writeKillMarker(stateDir: string, duration: Duration): void {
-  const file = openSync(markerPath(stateDir), 'w', 0o600);
-  try {
-    writeSync(
-      file,
-      JSON.stringify({ bootId: bootId(), untilUs: later(trueNow(), shortest(duration, maxFaultDuration)) }),
-    );
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
+  const untilUs = later(trueNow(), shortest(duration, maxFaultDuration));
+  writeFileSync(markerPath(stateDir), JSON.stringify({ bootId: bootId(), untilUs }), { mode: 0o600 });
 }
 
 /** Returns the time until which the node must stay down, or `undefined` if it may start. */

@@ -23,13 +23,14 @@ export function warnOfMissingMembers({ log, nameOf, runtime }: NodeContext, tick
   });
 }
 
-export function reportStall({ config, log, metrics, runtime }: NodeContext, forUs: number): void {
+/** `isExplained` means that the log has already named the cause. */
+export function reportStall({ config, log, metrics, runtime }: NodeContext, forUs: number, isExplained: boolean): void {
   // Peers tolerate a shorter stall, and any stall while the members wait for each other.
   const isNoticed =
     forUs > detectorTimeout(config.node.election?.detector ?? detectorDefaults) &&
     !isWaitingForMembers(runtime().state);
   const text = `was paused or too busy to run for ${formatForLog(config.logFormat, forUs)}`;
-  log[isNoticed ? 'warn' : routineLevel(config.logFormat, 'warn')]({ forUs }, text);
+  log[isNoticed && !isExplained ? 'warn' : routineLevel(config.logFormat, 'warn')]({ forUs }, text);
   metrics.meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
 }
 

@@ -31,9 +31,12 @@ export interface Leadership {
   readonly suspects: ReadonlySet<NodeId>;
 }
 
-/** An effect of a leadership change. A new term is persisted before any other node can learn of it. */
+/**
+ * An effect of a leadership change. No message waits until an accepted term is on disk. A term contains its leader's
+ * incarnation, so a node that has forgotten a term cannot create it again.
+ */
 export type LeadershipEffect =
-  | { readonly kind: 'persist'; readonly keep: PersistentState }
+  | { readonly kind: 'persist'; readonly keep: PersistentState; readonly inBackground: true }
   | { readonly kind: 'emit'; readonly event: ElectionEvent };
 export interface LeadershipStep {
   readonly leadership: Leadership;
@@ -97,7 +100,7 @@ export function acceptLeader(leadership: Leadership, term: Term): LeadershipStep
   return {
     leadership: { ...observeTerm(leadership, term), leader: term.node, term },
     effects: [
-      { kind: 'persist', keep: { term } },
+      { kind: 'persist', keep: { term }, inBackground: true },
       ...steppedDown,
       { kind: 'emit', event: { kind: 'election.elected', leader: term.node, term } },
     ],

@@ -33,8 +33,7 @@ export interface DriverContext<P extends ProtocolTypes> {
   setTimer(timer: P['timer'], after: Duration): void;
   clearTimer(timer: P['timer']): void;
   adjustClock(adjustment: Adjustment): void;
-  /** Persists the state before returning, so that no later effect is visible before the state is stored. */
-  persist(state: PersistentState): void;
+  persist(state: PersistentState, inBackground: boolean): void;
   observe(event: P['event'], stamp: Stamp): void;
 }
 
@@ -132,7 +131,7 @@ export class Driver<P extends ProtocolTypes> {
       case 'drop-correction':
         break;
       case 'persist':
-        this.#context.persist(effect.keep);
+        this.#context.persist(effect.keep, effect.inBackground === true);
         break;
       case 'emit':
         this.#context.observe(effect.event, this.stamp(clock));

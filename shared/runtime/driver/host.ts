@@ -141,8 +141,8 @@ export class Host implements DriverContext<Node>, Sender {
     this.#adjusted = true;
   }
 
-  persist(state: PersistentState): void {
-    this.#ports.persist(state);
+  persist(state: PersistentState, inBackground: boolean): void {
+    this.#ports.persist(state, inBackground);
   }
 
   observe(event: Node['event'], stamp: Stamp): void {

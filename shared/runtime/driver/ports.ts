@@ -30,9 +30,9 @@ export interface Ports {
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void;
   /**
    * Persists the state before returning, so that no later effect is visible before the state is stored. Throws if the
-   * write fails.
+   * write fails. With `inBackground` it may return sooner, but a later state is never replaced by this one.
    */
-  persist(state: PersistentState): void;
+  persist(state: PersistentState, inBackground: boolean): void;
   /** Receives every event, in order. It must not call back into the host. */
   publish(event: HistoryEvent): void;
 }

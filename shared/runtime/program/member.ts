@@ -82,16 +82,18 @@ export function programMember(config: NodeConfig, launch: Launch, options: Conve
    * A `persist` effect replaces everything on disk, so each one must contain both the program's stored value and the
    * term.
    */
-  function persist(change: Partial<PersistentState>): Effect<Node> {
+  function keepWith(change: Partial<PersistentState>): PersistentState {
     persisted = { ...persisted, ...change };
-    return { kind: 'persist', keep: persisted };
+    return persisted;
   }
 
   /** Persists the stored value before any message leaves, and sets the node's timer for whatever is due first. */
   function finishStep({ state, effects }: Step<Node>): Step<Node> {
     const { stored, nextDue, now } = current();
-    const all: Effect<Node>[] = stored === (persisted.program ?? null) ? [] : [persist({ program: stored })];
-    for (const effect of effects) all.push(effect.kind === 'persist' ? persist(effect.keep) : effect);
+    const all: Effect<Node>[] = [];
+    if (stored !== (persisted.program ?? null)) all.push({ kind: 'persist', keep: keepWith({ program: stored }) });
+    for (const effect of effects)
+      all.push(effect.kind === 'persist' ? { ...effect, keep: keepWith(effect.keep) } : effect);
     if (nextDue !== armed)
       all.push(
         nextDue === undefined

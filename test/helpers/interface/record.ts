@@ -106,7 +106,7 @@ async function record(commit, additions) {
   const newRoutes = {};
   for (const [, server, route] of routes) newRoutes[server] = [...(newRoutes[server] ?? []), route];
   const newLines = additions.filter((addition) => !routes.some(([whole]) => whole === addition));
-  const { launcher, outputs: _, timeouts, ...live } = await tourCluster(newRoutes);
+  const { launcher, outputs: _, requestedFrameKeys: __, timeouts, ...live } = await tourCluster(newRoutes);
   for (const timeout of timeouts) console.error(timeout);
   const jsonKeys = { ...live.jsonKeys, ...(await injectFaults()).jsonKeys };
   for (const line of new Set([...quickCommandLines, ...slowCommandLines, ...newLines]))

@@ -75,7 +75,9 @@ describe('a node', () => {
     const child = cluster.fork(env);
     await child.ready;
     await until('node 1 leads', async () => (await cluster.state(1)).leader === 'n1');
-    symlinkSync('/dev/full', join(env.STATE_DIR ?? '', 'node.json.new'));
+    const file = join(env.STATE_DIR ?? '', 'node.json');
+    await until('its term is on disk', () => JSON.parse(readFileSync(file, 'utf8')).term !== null);
+    for (const ending of ['new', 'next']) symlinkSync('/dev/full', `${file}.${ending}`);
     const expectedExit = {
       code: 78,
       signal: null,

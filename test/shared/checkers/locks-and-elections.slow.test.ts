@@ -163,6 +163,34 @@ it('a ledger that persists nothing is not explained by its lost state', () => {
   expect(bugsOf(fields, mutate).map(({ rule }) => rule)).toEqual(['ledger.value']);
 });
 
+it.each(['classic', 'safe'])(
+  'a crash of all members that loses every write in the background is no bug: %s',
+  (mode) => {
+    const members = ['a', 'b', 'c'];
+    const timeline = [
+      '4s kill c',
+      '7s restart c',
+      ...members.map((name) => `11s kill ${name}`),
+      '12s restart a',
+      '12s restart b',
+      '20s restart c',
+    ];
+    const fields = {
+      nodes: withLedger,
+      mutex: 'central-lease',
+      election: { algorithm: 'bully', mode },
+      timeline,
+      span: '40s',
+    };
+    expect(
+      bugsOf(
+        fields,
+        mutateEffects((effect) => (effect.inBackground ? undefined : effect)),
+      ),
+    ).toEqual([]);
+  },
+);
+
 it('a lock that never opens after a switch violates mutex.progress', () => {
   const fields = { nodes: ['a', 'b'], mutex: 'central', timeline: ['3s switch --mutex lamport'], span: '20s' };
   const mutate = mutateInputs((input) =>

@@ -22,12 +22,14 @@ it.each(['classic', 'safe'] satisfies Mode[])(
   'a node persists its state before it sends a message that depends on it, in %s mode',
   (mode) => {
     const persisted = new Set<string>();
+    const waiting = new Set<string>();
     const early: string[] = [];
     const voted = new Set<string>();
     const withOrderCheck = (protocol: Protocol<Node>, role: Role): Protocol<Node> => {
       const checkOrder = (effects: readonly Effect<Node>[]): void => {
-        const last = effects.findLastIndex(({ kind }) => kind === 'persist');
-        if (last >= 0) persisted.add(role);
+        const last = effects.findLastIndex(({ kind, inBackground }) => kind === 'persist' && !inBackground);
+        if (last >= 0) waiting.add(role);
+        if (effects.some(({ kind }) => kind === 'persist')) persisted.add(role);
         for (const effect of effects)
           if (effect.kind === 'send' && votes.includes(effect.message.kind)) {
             voted.add(effect.message.kind);
@@ -76,6 +78,7 @@ it.each(['classic', 'safe'] satisfies Mode[])(
     sim.run(seconds(4));
     expect([...new Set(early)]).toEqual([]);
     expect([...persisted].sort()).toEqual(['ledger', 'member']);
+    expect([...waiting].sort()).toEqual(mode === 'safe' ? ['ledger', 'member'] : ['ledger']);
     expect([...voted].sort()).toEqual(mode === 'safe' ? votes.toSorted() : []);
   },
 );

@@ -1,0 +1,58 @@
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
+import { removeStaleClusters } from '../../../services/lab/client/run-file.ts';
+import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
+
+function holdFile(code, refusesUntilMs) {
+  const disk = Object.assign(controlDisk(), { code, refusesUntilMs });
+  const file = join(disk.folder, 'a');
+  writeFileSync(file, '');
+  return { disk, file };
+}
+
+describe.each([
+  ['renamePath', (file) => renamePath(file, `${file}.moved`)],
+  ['removePath', removePath],
+  ['removeFile', removeFile],
+])('%s', (_, change) => {
+  it.each(['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'])('outlasts %s for four seconds', (code) => {
+    const { file } = holdFile(code, 4_000);
+    change(file);
+    expect(existsSync(file)).toBe(false);
+  });
+
+  it.each([
+    ['EPERM', 6_000],
+    ['ENOSPC', 1],
+  ])('throws %s if it lasts %i ms', (code, ms) => {
+    const { file } = holdFile(code, ms);
+    expect(() => change(file)).toThrow(code);
+  });
+});
+
+it('removeFile accepts a missing file, and leaves a folder alone', () => {
+  const { disk, file } = holdFile('EPERM', 0);
+  removeFile(`${file}.missing`);
+  expect(() => removeFile(disk.folder)).toThrow();
+  expect(existsSync(file)).toBe(true);
+});
+
+it('the folder of an old cluster that is held stops no start, and a later start removes it', () => {
+  const { disk } = holdFile('EBUSY', 60_000);
+  const stale = join(disk.folder, 'cluster-99999996-a');
+  mkdirSync(stale);
+  removeStaleClusters(disk.folder);
+  expect([existsSync(stale), disk.waitedMs]).toEqual([true, 0]);
+  disk.refusesUntilMs = 0;
+  removeStaleClusters(disk.folder);
+  expect(existsSync(stale)).toBe(false);
+});
+
+it('no other module renames or removes a file only once', () => {
+  const callers = globSync('services/{common,console,lab,node}/**/*.ts').filter((path) =>
+    /\b(?:rename|rm|rmdir|unlink)Sync\b/.test(readFileSync(path, 'utf8')),
+  );
+  expect(callers.map((path) => basename(path))).toEqual(['held-files.ts']);
+});

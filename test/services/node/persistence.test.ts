@@ -1,0 +1,88 @@
+/** The order of flush and message, from the effects of the algorithms down to the files. */
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { DiskWatch } from '../../../services/node/log/disk-watch.ts';
+import { createPersist, keepPersistingFrequency } from '../../../services/node/persistence.ts';
+import { restoreState } from '../../../services/node/state.ts';
+import { acceptLeader, initialLeadership } from '../../../shared/algorithms/failure-detector/leadership.ts';
+import { ledger } from '../../../shared/algorithms/ledger/ledger.ts';
+import { Driver } from '../../../shared/runtime/driver/driver.ts';
+import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
+
+const start = { bootId: 'a', now: 0, wallUs: 5_000, oscillator: { offset: 0, drift: 0, wander: 0 }, seed: 1 };
+const member = { self: 1, incarnation: 1, members: [1, 2] };
+const term = { number: 2, node: 1, incarnation: 1 };
+const write = { kind: 'ledger.write', incarnation: 1, request: 1, part: 'close', value: 7, generation: 0, token: null };
+const winner = {
+  start: () => ({ state: initialLeadership(member, undefined), effects: [] }),
+  step: (state) => ({ state, effects: [...acceptLeader(state, term).effects, { kind: 'send', to: 2, message: {} }] }),
+};
+
+function startOnDisk(protocol) {
+  const disk = controlDisk();
+  const restored = restoreState(disk.folder, start);
+  const log = { warn: vi.fn() };
+  const exit = (reason) => {
+    throw new Error(`exit: ${reason}`);
+  };
+  const context = {
+    now: () => ({ clock: 0 }),
+    persist: createPersist(restored, new DiskWatch(log, 'text'), exit),
+    send: () => disk.calls.push('send'),
+    observe: () => undefined,
+  };
+  const driver = new Driver(protocol, member, context, false);
+  driver.start();
+  disk.calls.length = 0;
+  const deliver = () => driver.deliver({ kind: 'message', from: 2, message: write });
+  return { disk, restored, log, deliver, restart: () => restoreState(disk.folder, start).stored };
+}
+
+it.each([0, 2_000])('the ledger answers after its flush, with renames refused for %i ms', (ms) => {
+  const { disk, deliver, restart } = startOnDisk(ledger({ fencing: true }));
+  disk.refusesUntilMs = ms;
+  deliver();
+  expect(disk.calls).toEqual(['flush', 'rename', 'send']);
+  expect(restart().register.value).toBe(7);
+});
+
+it.each([0, 2_000])('a winner announces itself before its flush, with renames refused for %i ms', async (ms) => {
+  const { disk, deliver, restart } = startOnDisk(winner);
+  disk.refusesUntilMs = ms;
+  deliver();
+  await disk.drain();
+  expect(disk.calls).toEqual(['send', 'flush', 'rename']);
+  expect(restart()).toEqual({ term });
+});
+
+it('exits without an answer if the refusal lasts, and names the file and the cause', () => {
+  const { disk, deliver } = startOnDisk(ledger({ fencing: true }));
+  disk.refusesUntilMs = Number.POSITIVE_INFINITY;
+  expect(deliver).toThrow(`${join(disk.folder, 'node.json')} (EPERM)`);
+  expect(disk.calls).toEqual(['flush']);
+});
+
+it('does not wait for the drift estimate until the node stops', () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => vi.useRealTimers());
+  const { disk, restored, log } = startOnDisk(winner);
+  const stop = keepPersistingFrequency(restored, log, () => 50);
+  vi.advanceTimersByTime(60_000);
+  expect(disk.calls).toEqual([]);
+  stop();
+  expect(disk.calls).toEqual(['flush', 'rename']);
+});
+
+it('says once that the disk is slow, and not after one slow write', () => {
+  let nowUs = 0;
+  const log = { warn: vi.fn() };
+  const watch = new DiskWatch(log, 'text', () => nowUs);
+  const seen = [1_500, 5, 1_500, 1_500, 5, 1_500, 1_500].map((ms) => {
+    watch.measure(() => (nowUs += ms * 1_000));
+    return log.warn.mock.calls.length;
+  });
+  expect(seen).toEqual([0, 0, 0, 1, 1, 1, 1]);
+  expect(watch.explainsStall(1_400_000)).toBe(true);
+  nowUs += 5_000_000;
+  expect(watch.explainsStall(1_400_000)).toBe(false);
+});
