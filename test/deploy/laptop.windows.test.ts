@@ -85,6 +85,17 @@ describe('a cluster', () => {
     await expect.poll(async () => (await status()).leaders, polling).toEqual(['tapmi']);
   });
 
+  it('runs for two minutes, with an election, while another program keeps opening its state files', async () => {
+    write('scanner.cjs', readFileSync(join(project, 'test/helpers/windows/scanner.cjs')));
+    const scanning = run(work, `node scanner.cjs "${cluster.folder}" 120`);
+    const { term } = await status();
+    expect(await lockstep('elect')).toMatchObject({ code: 0 });
+    const { opened, changes } = JSON.parse((await scanning).out);
+    expect(Math.min(opened, changes)).toBeGreaterThan(0);
+    await expect.poll(async () => (await status()).nodes.filter((node) => !node.up), polling).toEqual([]);
+    expect((await status()).term).not.toBe(term);
+  });
+
   it('stops a node gracefully', async () => {
     expect(await lockstep('stop kmc')).toMatchObject({ code: 0 });
     await expect.poll(() => isUp('kmc'), polling).toBe(false);
