@@ -2,6 +2,7 @@
 
 import io
 import linecache
+import logging
 import sys
 import traceback
 import types
@@ -17,6 +18,20 @@ def compile_file(name, text):
     return compile(text, name, "exec")
 
 
+def explain_limit(error):
+    """Returns a sentence if the error comes from something that Python lacks in a browser."""
+    is_missing = isinstance(error, ModuleNotFoundError)
+    if type(error).__name__ == "ZoneInfoNotFoundError" or (is_missing and error.name == "tzdata"):
+        return "In the browser, Python has no named time zones, only fixed ones such as timezone(timedelta(hours=2))."
+    if is_missing:
+        return (
+            f"ModuleNotFoundError: No module named {error.name!r}\n"
+            "In the browser, Python has only its standard library. "
+            "A program needs no sockets or threads: Lockstep calls its handlers, as in the skeleton."
+        )
+    return None
+
+
 class Process:
     """One start of a node."""
 
@@ -24,10 +39,18 @@ class Process:
         self.load = load
         self.modules = {name: types.ModuleType(name) for name in ("lockstep", "__main__")}
         self.program = None
+        # A logger keeps the stream that it was given, so all steps use the same one.
+        self.output = io.StringIO()
+        # With shared loggers, each start of a node would add its handlers to those of all earlier starts.
+        self.loggers = logging.Manager(logging.RootLogger(logging.WARNING))
 
     def ask(self, line):
         """Returns the outcome ("answer", "crashed" or "never ran"), the answer, and the other output."""
-        output = io.StringIO()
+        output = self.output
+        output.seek(0)
+        output.truncate()
+        logging.root = logging.Logger.root = self.loggers.root
+        logging.Logger.manager = self.loggers
         originals = sys.stdin, sys.stdout, sys.stderr
         sys.stdin, sys.stdout, sys.stderr = io.StringIO(), output, output
         sys.modules.update(self.modules)
@@ -59,6 +82,11 @@ class Process:
         raise Started
 
     def describe(self, error):
+        limit = explain_limit(error)
+        if limit:
+            _, main = self.load()
+            frames = [frame for frame in traceback.extract_tb(error.__traceback__) if frame.filename == main.co_filename]
+            return "".join(traceback.format_list(frames[-1:])) + limit
         while error.__traceback__ and error.__traceback__.tb_frame.f_globals is globals():
             error.__traceback__ = error.__traceback__.tb_next
         return self.program.describe(error) if self.program else "".join(traceback.format_exception(error))
