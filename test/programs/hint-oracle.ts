@@ -1,7 +1,8 @@
 /**
- * Checks each statement of a hint about clocks or elections against the steps of its run. It reads only the hint's text
- * and the recorded run, and uses no code of the checks. A sentence that it does not know counts as false.
+ * Checks each statement of a hint about clocks, elections or locks against the steps of its run. It reads only the
+ * hint's text and the recorded run, and uses no code of the checks. A sentence that it does not know counts as false.
  */
+import { hintRules } from './hint-rules.ts';
 
 const idOf = (name) => Number(name.slice(1));
 const toUs = (text) => Number.parseFloat(text) * (text.endsWith('ms') ? 1e3 : 1e6);
@@ -9,6 +10,7 @@ const isAbout = (us, text) => Math.abs(Math.abs(us) - toUs(text)) <= Math.max(60
 const actionsOf = (step, type) => step.actions.filter((action) => action.type === type);
 const sendsTo = (step, to) => actionsOf(step, 'send').some((send) => send.to === to);
 const sendsOut = (step) => actionsOf(step, 'send').some(({ to }) => to !== step.node);
+const isOn = (step, name) => step?.node === idOf(name);
 const isIdle = (step) => step.actions.length === actionsOf(step, 'log').length;
 const adjusts = (step) => actionsOf(step, 'adjust').length > 0;
 const names = (step, id) => actionsOf(step, 'leader').some((action) => action.id === id);
@@ -56,15 +58,21 @@ function readRun({ at, steps: all, run, nodes, message }) {
   };
 }
 
-function isOccasion({ input }, text) {
-  const [, timer] = /^its timer "(.*)" expired$/.exec(text) ?? [];
+function isOccasion({ node, input }, occasion) {
+  const text = occasion.replace(new RegExp(`^n${node} `), 'it ');
+  const [, timer] = /^(?:its|the) timer "(.*)" expired$/.exec(text) ?? [];
   if (timer !== undefined) return input.type === 'timer' && input.name === timer;
   const [, lost, receiver] = /^it learned that "(.*)" had not reached (n\d+)$/.exec(text) ?? [];
   if (lost !== undefined)
     return input.type === 'undelivered' && input.message.type === lost && input.peer === idOf(receiver);
   const [, shown, sender] = /^it handled (.*) from (n\d+)$/.exec(text) ?? [];
   if (shown === undefined) {
-    const inputs = { init: 'it started', elect: 'it was asked to start an election' };
+    const inputs = {
+      init: 'it started',
+      elect: 'it was asked to start an election',
+      want: 'it wanted to enter',
+      release: 'it left',
+    };
     return text === (inputs[input.type] ?? `it got the input ${input.type} n${input.peer}`);
   }
   if (input.type !== 'message' || input.peer !== idOf(sender)) return false;
@@ -90,41 +98,34 @@ function chainOf(run, step) {
   return before === undefined ? [step] : [step, ...chainOf(run, before)];
 }
 
-/** Each statement is the text of one or more sentences, and a test that gets the run and the text's variable parts. */
+/**
+ * Each statement is the text of one or more sentences, and a test that gets the run and the text's variable parts.
+ * `run.cited` has the steps of the letters in the text.
+ */
 const onElections = [
-  ['No node follows a leader', (run) => run.running.every((id) => run.leaderOf(id) === null)],
+  ['No node has sent a message to another', ({ steps }) => !steps.some(sendsOut)],
   [
-    'Messages were sent, but no node has called follow with an id',
-    ({ steps }) =>
-      steps.some(sendsOut) && steps.flatMap((step) => actionsOf(step, 'leader')).every(({ id }) => id === null),
+    'No node has called follow with an id',
+    ({ steps }) => steps.flatMap((step) => actionsOf(step, 'leader')).every(({ id }) => id === null),
   ],
   ['No node follows a running node', (run) => run.running.every((id) => !run.isUp(run.leaderOf(id)))],
   [
-    'NODE received ("[^.]*") from NODE, which now follows (itself|n\\d+)\\. But \\1 has not followed (itself|n\\d+) since then',
-    (run, node, types, sender, leader, missed) => {
-      const winner = idOf(leader === 'itself' ? sender : leader);
-      const receipts = types
+    'NODE received ("[^.]*") from NODE, but has not followed NODE since then',
+    (run, node, types, sender, missed) =>
+      types
         .match(/"[^"]*"/g)
-        .map((type) => run.of(node).findLast((step) => isFrom(step, sender, JSON.parse(type))));
-      if (receipts.includes(undefined)) return false;
-      const later = run.of(node).filter((step) => receipts.some(({ at }) => step.at >= at));
-      const isSame = winner === idOf(missed === 'itself' ? node : missed);
-      return isSame && run.leaderOf(idOf(sender)) === winner && !later.some((step) => names(step, winner));
-    },
+        .every((type, i) => isOn(run.cited[i], node) && isFrom(run.cited[i], sender, JSON.parse(type))) &&
+      !run.after(run.cited[0]).some((step) => isOn(step, node) && names(step, idOf(missed))),
   ],
   [
-    'NODE (?:gave up its leader|chose (itself|n\\d+)) when (.*?)\\. Since then, it has had no message from a node that follows NODE',
-    (run, node, choice, occasion, winner) => {
+    'NODE (?:gave up its leader|chose (itself|n\\d+)) when (.*?)(?:\\. Since then, \\1 has had no message from a node that follows NODE)?',
+    ({ cited: [step], ...run }, node, choice, occasion, winner) => {
       const id = choice === undefined ? null : idOf(choice === 'itself' ? node : choice);
-      const step = run
-        .of(node)
-        .find(
-          (each, i, own) =>
-            names(each, id) &&
-            isOccasion(each, occasion) &&
-            !own.slice(i + 1).some((later) => run.hasLeaderAsSender(later, winner)),
-        );
-      return step !== undefined && run.leaderOf(idOf(node)) === id;
+      const isTold =
+        winner && run.after(step).some((later) => isOn(later, node) && run.hasLeaderAsSender(later, winner));
+      return (
+        isOn(step, node) && names(step, id) && isOccasion(step, occasion) && run.leaderOf(idOf(node)) === id && !isTold
+      );
     },
   ],
   [
@@ -134,13 +135,20 @@ const onElections = [
   ],
   ['After [^,]*, no message has arrived', (run) => !run.period().some(isArrival)],
   [
-    'A node follows NODE, although NODE is running',
-    (run, leader, node) => run.running.some((id) => run.leaderOf(id) === idOf(leader)) && run.isUp(idOf(node)),
+    'NODE follows (itself|n\\d+)',
+    (run, node, leader) => run.leaderOf(idOf(node)) === idOf(leader === 'itself' ? node : leader),
   ],
   [
-    'Another node follows NODE, but \\1 does not follow itself',
-    (run, node) => run.running.some((id) => run.leaderOf(id) === idOf(node)) && run.leaderOf(idOf(node)) !== idOf(node),
+    'NODE called follow with NODE when (.*?)',
+    ({ cited: [step] }, node, leader, occasion) =>
+      isOn(step, node) && names(step, idOf(leader)) && isOccasion(step, occasion),
   ],
+  [
+    'NODE sent the last message when (.*?)',
+    ({ cited: [step], at }, node, occasion) =>
+      isOn(step, node) && step.at === at && sendsOut(step) && isOccasion(step, occasion),
+  ],
+  ['NODE does not follow itself', (run, node) => run.leaderOf(idOf(node)) !== idOf(node)],
   ['NODE has sent nothing since it started', (run, node) => !run.sinceInit(node).some(sendsOut)],
   [
     'NODE did nothing when it (?:was asked to start an election|began to suspect NODE), and no node has acted since',
@@ -188,7 +196,11 @@ const onElections = [
         (id) => id <= idOf(node) || waitOf(run, node).every((step) => !sendsTo(step, id) || isFrom(step, `n${id}`)),
       ),
   ],
-  ['NODE won when (.*?)', (run, node, occasion) => isOccasion(run.victoryOf(node), occasion)],
+  [
+    'NODE won when (.*?)',
+    ({ cited: [step], ...run }, node, occasion) =>
+      chainOf(run, run.victoryOf(node)).includes(step) && isOn(step, node) && isOccasion(step, occasion),
+  ],
   [
     'NODE had sent or passed on a message that led to this step',
     (run, node) => chainOf(run, run.victoryOf(`n${run.nodes[0]}`)).some((step) => step.node === idOf(node)),
@@ -222,7 +234,7 @@ const amountOf = (step) => actionsOf(step, 'adjust').reduce((total, { by }) => t
 const gapOf = ({ message }) => toUs(/is ([\d.]+ m?s) ahead/.exec(message)[1]);
 
 const onClocks = [
-  ['No node has adjusted its clock', ({ steps }) => !steps.some(adjusts)],
+  ['No node has called adjust', ({ steps }) => !steps.some(adjusts)],
   [
     'Neither node has adjusted its clock in the last LENGTH',
     (run, length) => !run.within(length).some((step) => run.nodes.includes(step.node) && adjusts(step)),
@@ -242,7 +254,7 @@ const onClocks = [
       run.of(node).findLast(({ input }) => input.type === 'leader').input.id === idOf(node),
   ],
   [
-    '(?:But )?NODE gets answers(?:, but none from NODE, which is down)?',
+    'NODE gets answers(?:, but none from NODE, which is down)?',
     (run, node, down) => {
       const receipts = run.within('15 s').filter((step) => step.node === idOf(node) && isArrival(step));
       const hasAnswer = receipts.some((step) =>
@@ -265,7 +277,7 @@ const onClocks = [
     },
   ],
   [
-    'In (?:that time|the last 15 s), no node has sent a message to another, (although a timer expired|and no timer has expired)',
+    'In the last 15 s, no node has sent a message to another, (although a timer expired|and no timer has expired)',
     (run, timers) =>
       !run.within('15 s').some(sendsOut) &&
       run.within('15 s').some(({ input }) => input.type === 'timer') === timers.startsWith('although'),
@@ -293,13 +305,144 @@ const onClocks = [
       );
     },
   ],
+  [
+    'NODE still sends corrections, although NODE has replaced it as the leader',
+    ({ cited: [send], ...run }, node, leader) =>
+      isOn(send, node) &&
+      run.of(leader).some(({ at, input }) => at < send.at && input.type === 'leader' && input.id === idOf(leader)) &&
+      run.steps.some((step) => adjusts(step) && chainOf(run, step).includes(send)),
+  ],
+  [
+    'Every adjustment of NODE has the right sign, but is too small\\. The last was LENGTH, when the clock was LENGTH from the (?:average|leader’s)',
+    (run, node, amount, distance) =>
+      isAbout(amountOf(run.of(node).findLast(adjusts)), amount) && toUs(amount) < toUs(distance),
+  ],
+  [
+    'When the leader sent the corrections, its reading of NODE was LENGTH older than (?:its own time|that of NODE)\\. The clocks differ by about as much',
+    (run, node, length, other) => {
+      const ageOf = (name) => {
+        const send = run.senderStepOf(run.of(name).findLast(adjusts));
+        const reading = run.of(`n${send?.node}`).findLast((step) => step.at <= send.at && isFrom(step, name));
+        return reading === undefined ? 0 : send.at - reading.at;
+      };
+      return isAbout(ageOf(node) - (other ? ageOf(other) : 0), length) && Math.abs(run.gap() - toUs(length)) < 10_000;
+    },
+  ],
 ];
 
-const onBoth = [
+const enters = (step) => actionsOf(step, 'enter').length > 0;
+const isSameSet = (a, b) => new Set(a).symmetricDifference(new Set(b)).size === 0;
+const idsIn = (text) => text.match(/\bn\d+/g).map(idOf);
+const receiptsIn = (steps) => steps.filter(({ input }) => input.type === 'message');
+
+/** The steps of a node from its last request until the step `end`. */
+function requestOf(run, name, end = run.steps.at(-1)) {
+  const own = run.steps.slice(0, run.steps.indexOf(end) + 1).filter((step) => isOn(step, name));
+  return own.slice(own.findLastIndex(({ input }) => input.type === 'want' || input.type === 'init'));
+}
+
+const waitingOf = (run) =>
+  run.running.filter((id) => {
+    const request = requestOf(run, `n${id}`);
+    return request[0].input.type === 'want' && !request.some(enters);
+  });
+
+const onLocks = [
+  ['No node has called enter', ({ steps }) => !steps.some(enters)],
+  ['No node has sent a message', ({ steps }) => steps.every((step) => actionsOf(step, 'send').length === 0)],
+  ['([n\\d, ]+ and n\\d+) (?:both|all) wait', (run, nodes) => isSameSet(idsIn(nodes), waitingOf(run))],
+  [
+    'NODE entered when (.*?)',
+    ({ cited: [entry] }, node, occasion) => isOn(entry, node) && enters(entry) && isOccasion(entry, occasion),
+  ],
+  [
+    'NODE entered after TYPE from NODE, which was sent when (.*?)',
+    ({ cited: [entry, send], ...run }, node, type, sender, occasion) =>
+      isOn(entry, node) &&
+      enters(entry) &&
+      isOn(send, sender) &&
+      isOccasion(send, occasion) &&
+      requestOf(run, node, entry).some((step) => step.input.message?.type === type && run.senderStepOf(step) === send),
+  ],
+  [
+    'NODE entered after (\\d+) messages TYPE from NODE, and none from NODE',
+    ({ cited: [entry], ...run }, node, count, type, sender, rival) => {
+      const countOf = (name) =>
+        receiptsIn(requestOf(run, node, entry)).filter(
+          ({ input }) => input.peer === idOf(name) && input.message.type === type,
+        ).length;
+      return isOn(entry, node) && enters(entry) && countOf(sender) === Number(count) && countOf(rival) === 0;
+    },
+  ],
+  [
+    'Before that, NODE entered the critical section while NODE was still inside',
+    (run, node, rival) =>
+      run
+        .of(node)
+        .filter(enters)
+        .some((entry) => {
+          const request = requestOf(run, rival, entry);
+          return request.some(enters) && request.every(({ input }) => input.type !== 'release');
+        }),
+  ],
+  [
+    'Since it wanted to enter, NODE has received (no message|".*?)',
+    (run, node, list) => {
+      const request = requestOf(run, node);
+      const stated = [...list.matchAll(/"([^"]*)" from ([^"]*)/g)].flatMap(([, type, nodes]) =>
+        idsIn(nodes).map((id) => `${type} ${id}`),
+      );
+      const received = receiptsIn(request).map(({ input }) => `${input.message.type} ${input.peer}`);
+      return run.cited[0] === request[0] && isSameSet(stated, received);
+    },
+  ],
+  [
+    'NODE left, and sent (?:nothing|(".*?") to (.*?)) in that step',
+    ({ cited: [exit] }, node, types, nodes) => {
+      if (!isOn(exit, node) || exit.input.type !== 'release') return false;
+      const sends = actionsOf(exit, 'send');
+      return (
+        isSameSet(
+          types?.match(/"[^"]*"/g),
+          sends.map(({ message }) => `"${message.type}"`),
+        ) &&
+        isSameSet(
+          nodes && idsIn(nodes),
+          sends.map(({ to }) => to),
+        )
+      );
+    },
+  ],
+  [
+    'NODE sent TYPE to NODE, which has restarted\\. \\1 got reset, but did not send that message again',
+    ({ cited: [send, reset], ...run }, node, type, peer) => {
+      const asks = (step) =>
+        isOn(step, node) &&
+        actionsOf(step, 'send').some(({ to, message }) => to === idOf(peer) && message.type === type);
+      return (
+        asks(send) &&
+        isOccasion(reset, `${node} got the input reset ${peer}`) &&
+        ![reset, ...run.after(reset)].some(asks)
+      );
+    },
+  ],
+  [
+    'Other nodes entered (\\d+) times? meanwhile',
+    (run, count) =>
+      waitingOf(run).some((id) => {
+        const [want] = requestOf(run, `n${id}`);
+        return run.steps.filter((step) => step.at > want.at && enters(step)).length === Number(count);
+      }),
+  ],
+];
+
+const onAll = [
   [
     'The last message that arrived was TYPE from NODE to NODE',
-    ({ steps }, type, sender, node) =>
-      steps.findLast(isArrival).node === idOf(node) && isFrom(steps.findLast(isArrival), sender, type),
+    ({ steps }, type, sender, node) => {
+      const last = receiptsIn(steps).at(-1);
+      return isOn(last, node) && last.input.peer === idOf(sender) && last.input.message.type === type;
+    },
   ],
   [
     'The timer TYPE of NODE was still running\\. It was set to LENGTH',
@@ -311,46 +454,37 @@ const onBoth = [
       return run.isUp(idOf(node)) && last.type === 'set_timer' && isAbout(last.after, length);
     },
   ],
-  [
-    'Usual causes: [^.]* that was lost[^.]*',
-    ({ steps }) =>
-      steps
-        .flatMap(({ sent }) => sent ?? [])
-        .some((id) => !steps.some((step) => step.received === id && step.input.type === 'message')),
-  ],
 ];
 
-/** Rules of the task, conditions and things to try. They state nothing about the run. */
-const advice = [
-  '(?:Usual causes:|If|Check|Find|Look for a message that no node stops,|Follow|Start|Send|Call|Add|Average|Then move|Leave) [^.]*',
-  '[^.]* (?:must|may win only) [^.]*',
-  'A clock reading is half a round trip old when it arrives',
-  'The leader read its clock at some moment of the round trip',
-  'An election needs one round to find the winner and one to announce it',
-  'In (?:Cristian’s|the Bully) algorithm[^.]*',
-  'The list of ids and the failure detector do not elect a leader',
-  'A crash only starts an election',
-  'Skip a node only if it is down',
-].map((text) => [text, () => true]);
-
-const statements = [...onElections, ...onClocks, ...onBoth, ...advice].map(([text, holds]) => {
+function toStatement([text, holds]) {
   const source = text
     .replaceAll('NODE', '(n\\d+)')
     .replaceAll('TYPE', '"([^"]*)"')
     .replaceAll('LENGTH', '([\\d.]+ m?s)');
   return { pattern: new RegExp(`^${source}\\.(?: |$)`), holds };
-});
+}
+
+const facts = [...onElections, ...onClocks, ...onLocks, ...onAll].map(toStatement);
+const markPattern = / \(([A-Z])\)/g;
+const splitSentences = (text) => text.split(/(?<=\.) /).filter(Boolean);
 
 /** The statements of a failure's hint that its run does not support. */
 export function findFalseStatements(failure): string[] {
   const run = { ...readRun(failure), gap: () => gapOf(failure) };
+  const rules = Object.entries(hintRules).flatMap(([start, texts]) =>
+    failure.invariant.startsWith(start) ? texts : [],
+  );
+  const statements = [...facts, ...rules.map((text) => toStatement([text, () => true]))];
+  const sentences = splitSentences(failure.hint ?? '');
   const wrong = [];
-  for (let rest = failure.hint ?? ''; rest !== ''; ) {
+  while (sentences.length > 0) {
+    const rest = sentences.join(' ').replaceAll(markPattern, '');
     const statement = statements.find(({ pattern }) => pattern.test(rest));
     if (statement === undefined) return [...wrong, `unknown: ${rest}`];
-    const [text, ...parts] = statement.pattern.exec(rest);
-    if (!statement.holds(run, ...parts)) wrong.push(text);
-    rest = rest.slice(text.length);
+    const [plain, ...parts] = statement.pattern.exec(rest);
+    const text = sentences.splice(0, splitSentences(plain).length).join(' ');
+    const cited = [...text.matchAll(markPattern)].map(([, letter]) => run.steps.find(({ role }) => role === letter));
+    if (cited.includes(undefined) || !statement.holds({ ...run, cited }, ...parts)) wrong.push(text);
   }
   return wrong;
 }

@@ -91,7 +91,7 @@ export const logicalBugs: readonly (readonly [Name, bug: string, stage: string, 
     'vector-clock',
     'shares its vector',
     'recall',
-    /recall.*Keep a copy/,
+    /recall.*must not change/,
     ['structuredClone(this.vector)', 'this.vector'],
   ],
   [

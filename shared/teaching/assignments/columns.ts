@@ -78,7 +78,7 @@ export function columnsOf({ at: untilUs, steps, unanswered, run }: FailedRun): C
       continue;
     }
     const done = item === unanswered ? 'fails here' : (actions.flatMap(effectOf).at(-1) ?? '');
-    const effect = item.role === 'A' || item.role === 'B' ? `${item.role}: ${done}` : done;
+    const effect = item.role?.length === 1 ? [item.role, done].filter(Boolean).join(': ') : done;
     const isPlainMessage =
       input?.type === 'message' && item !== unanswered && !actions.some(({ type }) => type === 'enter');
     const gapUs = at - (columns.at(-1) ?? Number.NEGATIVE_INFINITY);

@@ -5,10 +5,17 @@ import type { ProgramError } from '../../runtime/program/process.ts';
 import type { ProgramAction } from '../../runtime/program/protocol.ts';
 import { type Wording, withoutQuotes, withQuotes } from '../../runtime/program/wording.ts';
 import type { ProgramRun } from '../../simulation/simulator/run-program.ts';
+import { causalStepsOf } from './checks/causality.ts';
 import type { Violation } from './checks/check.ts';
+import { checkExclusion } from './checks/mutex.ts';
+import { enters } from './checks/mutex-hints.ts';
+import { joinHints } from './checks/step-wording.ts';
+import { markEvidence } from './evidence.ts';
 import { checksOf } from './stages/checks.ts';
 import { nameOf } from './text.ts';
-import { formatTrace, shorten } from './trace.ts';
+import { isWarning, shorten, warningPrefix } from './trace.ts';
+import { selectSteps } from './trace-steps.ts';
+import { formatTrace, isTraced, tabulateTrace } from './trace-table.ts';
 import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
 
 /**
@@ -16,7 +23,7 @@ import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
  * history is incomplete.
  */
 export function findViolation(trial: Trial, played: ProgramRun): Violation | undefined {
-  if (played.error !== undefined) return describeError(played.error, played.endedAt);
+  if (played.error !== undefined) return describeError(played.error, played);
   const { checks, algorithmChecks } = checksOf(trial.rules);
   const observed = { ...played, winner: trial.rules.winner };
   const violations = checks.flatMap((check) => check(observed) ?? []);
@@ -29,23 +36,51 @@ export const isRepeatable = ({ invariant }: Failure): boolean =>
 
 export const endSentence = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`);
 
-function describeError({ reason, secretReason, position }: ProgramError, at: number): Violation {
+function describeError(
+  { reason, secretReason, position }: ProgramError,
+  { run, steps, endedAt: at }: ProgramRun,
+): Violation {
   const message: Wording = (quote) => {
     const where =
       position && `On ${nameOf(position.node)}, in ${quote(`step ${position.step}`, 'a step')} (${position.input})`;
     return endSentence(`${where ?? 'At the start'}, ${quote(reason, secretReason)}`);
   };
-  return { invariant: 'program.protocol', message, at, since: 0, nodes: position === undefined ? [] : [position.node] };
+  const found = {
+    invariant: 'program.protocol',
+    message,
+    at,
+    nodes: position === undefined ? [] : [position.node],
+  } as const;
+  // A step without a valid answer is not among the steps. The trace always ends with it.
+  if (position === undefined || position.line !== undefined) return { ...found, evidence: [] };
+  const own = steps.filter(({ node }) => node === position.node);
+  const last = own.at(-1);
+  if (last === undefined || !enters(last)) return { ...found, evidence: [last] };
+  // A refused entry conflicts with the node's entry before it. The part of the run that was played can prove an overlap.
+  const entries = own.filter(enters).slice(-2);
+  const overlap = checkExclusion({ run, steps });
+  if (overlap === undefined) return { ...found, evidence: entries };
+  const hint = joinHints('Before that,', overlap.message, overlap.hint);
+  return { ...found, hint, evidence: [...overlap.evidence, ...entries] };
+}
+
+function findShown({
+  steps,
+  unanswered,
+  at,
+  nodes,
+}: Pick<Failure, 'steps' | 'unanswered' | 'at' | 'nodes'>): readonly number[] {
+  const all = causalStepsOf({ steps: unanswered === undefined ? steps : [...steps, unanswered] });
+  const traced = all.filter((step) => isTraced(step, at));
+  const marked = traced.filter(({ role, index }) => role !== undefined || index === steps.length);
+  return [...selectSteps(traced, marked, nodes)].map(({ index }) => index).filter((index) => index < steps.length);
 }
 
 export function createFailure(trial: Trial, played: ProgramRun, violation: Violation): Failure {
-  const { run, error, endedAt } = played;
-  const steps = played.steps.map((step, i): TimedExchange => {
-    const role = violation.roles?.get(i);
-    return role === undefined ? step : { ...step, role };
-  });
+  const { run, error, endedAt, losses } = played;
+  const { steps, hint, secretHint } = markEvidence(played.steps, violation);
   const { scenario } = run;
-  const { invariant, message, hint, at, nodes } = violation;
+  const { invariant, message, at, nodes } = violation;
   const position = invariant === 'program.protocol' ? error?.position : undefined;
   const unanswered = position?.line && {
     at: endedAt,
@@ -56,35 +91,25 @@ export function createFailure(trial: Trial, played: ProgramRun, violation: Viola
   };
   const actionsOf = (isInit: boolean): readonly ProgramAction[] =>
     steps.flatMap(({ input, actions }) => ((input.type === 'init') === isInit ? actions : []));
+  const traced = { invariant, at: at as TrueTime, nodes, run, steps, losses, ...(unanswered && { unanswered }) };
+  const shown = findShown(traced);
   return {
+    ...traced,
     trial,
-    invariant,
     message: withQuotes(message),
-    hint: addWarnings(actionsOf(true), hint && withQuotes(hint), actionsOf(false)),
-    secret: { message: withoutQuotes(message), hint: hint && withoutQuotes(hint) },
+    hint: addWarnings(actionsOf(true), hint, actionsOf(false)),
+    secret: { message: withoutQuotes(message), hint: secretHint },
     output: invariant === 'program.protocol' ? (error?.output ?? '') : '',
-    at: at as TrueTime,
-    nodes,
     scenario,
     original: { nodes: scenario.nodes.length, timeline: scenario.timeline.length },
-    run,
-    steps,
-    ...(unanswered && { unanswered }),
-    trace: formatTrace({ ...played, steps: steps.map(withoutWarnings) }, violation, unanswered),
+    shown,
+    trace: formatTrace(tabulateTrace(traced, shown)),
     inputs: inputsOf(unanswered === undefined ? steps : [...steps, unanswered]),
   };
 }
 
-/**
- * A library logs what looks like a mistake but need not be one, such as a method that nothing calls, or a value that
- * JSON changes.
- */
-const warningPrefix = 'Lockstep warning: ';
 const maxWarnings = 3;
 const maxWarningLength = 200;
-
-const isWarning = (action: ProgramAction): action is Extract<ProgramAction, { type: 'log' }> =>
-  action.type === 'log' && action.text.startsWith(warningPrefix);
 
 /**
  * Every node gives the same warnings, and the trace may leave out their steps. So they move from the trace to the hint.
@@ -104,11 +129,6 @@ export function addWarnings(
   const notes = listWarnings(laterActions).map((text) => `Note: ${text}`);
   return [...listWarnings(initActions), ...(hint === undefined ? [] : [hint]), ...notes].join(' ') || undefined;
 }
-
-const withoutWarnings = (step: TimedExchange): TimedExchange => ({
-  ...step,
-  actions: step.actions.filter((action) => !isWarning(action)),
-});
 
 function inputsOf(steps: readonly TimedExchange[]): readonly ProcessInput[] {
   const processes: (ProcessInput & { readonly lines: string[] })[] = [];

@@ -4,7 +4,7 @@ import type { Loss, ProgramRun } from '../../simulation/simulator/run-program.ts
 import { endOf } from './checks/periods.ts';
 import type { TimedExchange } from './types.ts';
 
-export type Played = Pick<ProgramRun, 'run' | 'steps' | 'losses'>;
+type Played = Pick<ProgramRun, 'run' | 'steps' | 'losses'>;
 
 /**
  * The `send` actions whose message never arrived, and whose sender is not told so. A lock has none, because its links

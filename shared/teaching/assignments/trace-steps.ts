@@ -1,77 +1,87 @@
-/** Chooses the steps that the trace of a failure shows. */
+/** Chooses the steps that the trace of a failure shows. The rule is the same for all assignments. */
 
 import { seconds } from '../../core/time.ts';
-import type { Scenario } from '../../simulation/scenario/scenario.ts';
-import type { Violation } from './checks/check.ts';
-import type { TimedExchange } from './types.ts';
+import { type CausalStep, senderOf } from './checks/causality.ts';
 
-const maxSteps = 24;
-/**
- * If fewer steps than this follow a long pause, the program hardly reacts, and the reason lies in the steps before the
- * pause.
- */
+/** Each step and each gap is one row. */
+const maxRows = 25;
+/** The nodes deal with a fault within this time, so steps that are further apart do not belong together. */
+const longPause = seconds(10);
+/** If fewer steps follow a long pause, the program hardly reacts, and the reason lies before the pause. */
 const minSteps = 6;
-/**
- * The nodes deal with a fault within this time. So two faults that are closer belong together, and steps that are
- * further apart do not.
- */
-const settlingTime = seconds(10);
+/** Enough for a request, its answer and a release. */
+const maxMessageTypes = 3;
 
-/**
- * The violation's `since`. If that is the time of a fault, also the faults that led up to it. The earliest comes first.
- */
-function causesOf({ timeline }: Scenario, since: number): readonly number[] {
-  const times = timeline.map(({ at }): number => at).toSorted((a, b) => b - a);
-  if (!times.includes(since)) return [since];
-  const earlier = times.filter((at) => at <= since);
-  const first = earlier.findIndex((at, i) => at - (earlier[i + 1] ?? Number.NEGATIVE_INFINITY) >= settlingTime);
-  return earlier.slice(0, first + 1).toReversed();
-}
+type Steps = readonly CausalStep[];
+/** For each step, the one before it on its node. */
+type Predecessors = ReadonlyMap<CausalStep, CausalStep | undefined>;
 
-/**
- * The steps before `from`, the latest first. An earlier election, which a long pause separates from the rest, is left
- * out.
- */
-function earlierStepsOf(steps: readonly TimedExchange[], from: number): readonly TimedExchange[] {
-  const resumed = steps.findLastIndex(({ at }, i) => {
-    const previous = steps[i - 1]?.at ?? at;
-    return previous < from && at - previous >= settlingTime && steps.length - i >= minSteps;
-  });
-  return steps.filter(({ at }, i) => i >= resumed && at < from).toReversed();
-}
-
-/**
- * Chooses as many of `steps` as fit. First come the steps that the violation names, then those of its nodes since
- * the cause, then those of other nodes, and then earlier steps. Within each group, a step is preferred if it comes soon
- * after a cause or shortly before the end.
- */
-export function selectSteps(
-  scenario: Scenario,
-  steps: readonly TimedExchange[],
-  { since, nodes, messages = [] }: Violation,
-): ReadonlySet<TimedExchange> {
-  const causes = causesOf(scenario, since);
-  const [from = since] = causes;
-  const isNamed = ({ role, sent = [], received }: TimedExchange): boolean =>
-    role !== undefined || messages.some((id) => id === received || sent.includes(id));
-  const recent = steps.filter((step) => step.at >= from && !isNamed(step));
-
-  function rank(group: readonly TimedExchange[]): readonly TimedExchange[] {
-    const starts = causes.map((cause) => group.findIndex(({ at }) => at >= cause)).filter((start) => start >= 0);
-    const distanceOf = (i: number): number =>
-      Math.min(group.length - 1 - i, ...starts.filter((start) => start <= i).map((start) => i - start));
-    return group
-      .map((step, i) => ({ step, distance: distanceOf(i) }))
-      .toSorted((a, b) => a.distance - b.distance)
-      .map(({ step }) => step);
-  }
-
-  return new Set(
-    [
-      ...rank(steps.filter(isNamed)),
-      ...rank(recent.filter(({ node }) => nodes.includes(node))),
-      ...rank(recent.filter(({ node }) => !nodes.includes(node))),
-      ...earlierStepsOf(steps, from),
-    ].slice(0, maxSteps),
+const predecessorsOf = (steps: Steps): Predecessors =>
+  new Map(
+    [...Map.groupBy(steps, ({ node }) => node).values()].flatMap((own) =>
+      own.map((step, i) => [step, own[i - 1]] as const),
+    ),
   );
+
+/** Where each of two nodes received the other's last message of each type. */
+function findLastMessages(steps: Steps, rivals: readonly number[]): Steps {
+  return rivals.flatMap((node) => {
+    const receipts = steps.filter((step) => step.node === node && rivals.some((id) => id === senderOf(step)));
+    const byType = Map.groupBy(receipts.toReversed(), ({ input }) => 'message' in input && input.message.type);
+    return [...byType.values()].flatMap((same) => same.slice(0, 1)).slice(0, maxMessageTypes);
+  });
+}
+
+/** The steps at which the causes of two marked steps part, such as the one that has made a second token. */
+function findForks(marked: Steps, predecessors: Predecessors): Steps {
+  const causes = new Set<CausalStep>();
+  return marked.flatMap((last) => {
+    let step: CausalStep | undefined = last;
+    while (step !== undefined && !causes.has(step)) {
+      causes.add(step);
+      step = step.trigger ?? predecessors.get(step);
+    }
+    return step ?? [];
+  });
+}
+
+/**
+ * A breadth-first search. From a step, it goes two messages or timers back, and one step back on the same node. It also
+ * goes to the steps that were caused, because a missing answer is a mistake of the receiver.
+ */
+function sortByDistance(steps: Steps, starts: Steps, predecessors: Predecessors): Steps {
+  const effects = Map.groupBy(steps, ({ trigger }) => trigger);
+  const candidates = new Set(steps);
+  const reached = new Set(starts.filter((step) => candidates.has(step)));
+  for (const step of reached)
+    for (const next of [step.trigger, step.trigger?.trigger, ...(effects.get(step) ?? []), predecessors.get(step)])
+      if (next !== undefined && candidates.has(next)) reached.add(next);
+  return [...new Set([...reached, ...steps.toReversed()])];
+}
+
+function sinceLongPause(steps: Steps): Steps {
+  const resumed = steps.findLastIndex(
+    ({ at }, i) => at - (steps[i - 1]?.at ?? at) >= longPause && steps.length - i >= minSteps,
+  );
+  return steps.slice(Math.max(0, resumed));
+}
+
+const countRows = (steps: Steps, shown: ReadonlySet<CausalStep | undefined>): number =>
+  steps.filter((step, i) => i === 0 || shown.has(step) || shown.has(steps[i - 1])).length;
+
+/**
+ * Never cuts the marked steps, the last messages between two rivals, or the steps that directly caused either. The
+ * nearest other steps fill the remaining rows. `nodes` are those that the violation is about.
+ */
+export function selectSteps(steps: Steps, marked: Steps, nodes: readonly number[]): ReadonlySet<CausalStep> {
+  const recent = sinceLongPause(steps);
+  const markedNodes = [...new Set(marked.map(({ node }) => node))];
+  const rivals = [nodes, markedNodes].find(({ length }) => length === 2) ?? [];
+  const deciding = [...marked, ...findLastMessages(recent, rivals)];
+  const shown = new Set([...deciding, ...deciding.flatMap(({ trigger }) => trigger ?? [])]);
+  const predecessors = predecessorsOf(steps);
+  const starts = [...findForks(marked, predecessors), ...deciding, ...steps.slice(-1)];
+  for (const step of sortByDistance(recent, starts, predecessors).slice(0, 2 * maxRows))
+    if (countRows(steps, new Set([...shown, step])) <= Math.max(maxRows, countRows(steps, shown))) shown.add(step);
+  return shown;
 }

@@ -1,22 +1,20 @@
-/** Writes the steps that led to a violation as a table, in the program's own message types. */
+/** Writes the input and the actions of a step as a trace shows them, in the program's own message types. */
 
-import { pluralise } from '../../core/text/plural.ts';
-import { formatTable } from '../../core/text/table.ts';
-import { explainLinkFault, explainNodeFault } from '../../runtime/faults/descriptions.ts';
-import { isLinkFault } from '../../runtime/faults/types.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../../runtime/program/protocol.ts';
-import { isClusterRequest, isLateStart, type Scenario } from '../../simulation/scenario/scenario.ts';
 import type { Loss } from '../../simulation/simulator/run-program.ts';
-import type { Violation } from './checks/check.ts';
-import { endOf } from './checks/periods.ts';
 import { nameOf } from './text.ts';
-import { findLosses, isSentBeforeFault, type Played } from './trace-messages.ts';
-import { selectSteps } from './trace-steps.ts';
-import type { TimedExchange } from './types.ts';
 
 const maxLinesPerStep = 8;
-const maxInputLength = 64;
 const maxActionLength = 100;
+
+/**
+ * A library logs what looks like a mistake but need not be one, such as a method that nothing calls, or a value that
+ * JSON changes.
+ */
+export const warningPrefix = 'Lockstep warning: ';
+
+export const isWarning = (action: ProgramAction): action is Extract<ProgramAction, { type: 'log' }> =>
+  action.type === 'log' && action.text.startsWith(warningPrefix);
 
 /** Also replaces control characters, so that a program's text cannot move the cursor or break a line. */
 export function shorten(text: string, maxLength: number): string {
@@ -24,7 +22,7 @@ export function shorten(text: string, maxLength: number): string {
   return plain.length <= maxLength ? plain : `${plain.slice(0, maxLength - 3)}...`;
 }
 
-const formatSeconds = (us: number): string => `${us / 1e6} s`;
+export const formatSeconds = (us: number): string => `${us / 1e6} s`;
 
 /** `request(time=4)`. */
 export function describeMessage({ type, ...fields }: UserMessage): string {
@@ -32,7 +30,7 @@ export function describeMessage({ type, ...fields }: UserMessage): string {
   return texts.length === 0 ? type : `${type}(${texts.join(', ')})`;
 }
 
-function describeInput(input: InputLine): string {
+export function describeInput(input: InputLine): string {
   switch (input.type) {
     case 'init':
       return input.stored === null ? 'init' : `init, stored ${JSON.stringify(input.stored)}`;
@@ -83,7 +81,7 @@ function describeLoss(loss: Loss | undefined, receivers: readonly string[]): str
  * One line for each printed line, then one for each action. A message to several nodes takes one line, and another for
  * those that it did not reach.
  */
-function describeActions(
+export function describeActions(
   actions: readonly ProgramAction[],
   losses: ReadonlyMap<ProgramAction, Loss>,
 ): readonly string[] {
@@ -108,94 +106,4 @@ function describeActions(
       ? texts
       : [...texts.slice(0, maxLinesPerStep - 1), `... ${texts.length - maxLinesPerStep + 1} more lines`];
   return [...limit(printed), ...limit(lines)];
-}
-
-/** A line that is not a step, and so has no columns. */
-interface Note {
-  readonly at: number;
-  readonly text: string;
-}
-
-function faultNotesOf({ timeline }: Scenario): readonly Note[] {
-  return timeline.flatMap((entry): readonly Note[] => {
-    if (isClusterRequest(entry)) return [];
-    const { at } = entry;
-    const withEnd = (start: string, end: string): readonly Note[] => [
-      { at, text: start },
-      ...(endOf(entry) > at ? [{ at: endOf(entry), text: end }] : []),
-    ];
-    if (isLinkFault(entry))
-      return withEnd(String(explainLinkFault(entry)), `the fault that began at ${formatSeconds(at)} ends`);
-    if (isLateStart(entry)) return [{ at: endOf(entry), text: `${entry.node} starts` }];
-    if (entry.verb !== 'kill') return [{ at, text: `${entry.node} ${explainNodeFault(entry)}` }];
-    return withEnd(`${entry.node} crashes`, `${entry.node} restarts`);
-  });
-}
-
-type Entry = TimedExchange | Note;
-
-/**
- * Replaces each run of steps that are not shown with a note. A fault ends such a run, so that the trace shows on which
- * side of it steps are missing.
- */
-function markGaps(entries: readonly Entry[], shown: ReadonlySet<TimedExchange>): readonly Entry[] {
-  const marked: Entry[] = [];
-  let gap: TimedExchange[] = [];
-  for (const entry of entries) {
-    if (!('text' in entry) && !shown.has(entry)) {
-      gap.push(entry);
-      continue;
-    }
-    if (gap[0] !== undefined) marked.push({ at: gap[0].at, text: `... ${pluralise(gap.length, 'step')} not shown` });
-    gap = [];
-    marked.push(entry);
-  }
-  return marked;
-}
-
-/** `unanswered` is the step in which the program failed, if it did. */
-export function formatTrace(played: Played, violation: Violation, unanswered?: TimedExchange): readonly string[] {
-  const { scenario } = played.run;
-  const isRoutine = ({ input, actions }: TimedExchange): boolean => input.type === 'trust' && actions.length === 0;
-  const steps: readonly TimedExchange[] = played.steps.filter((step) => step.at <= violation.at && !isRoutine(step));
-  const last = unanswered === undefined ? [] : [unanswered];
-  const losses = findLosses(played);
-  // The nodes start before a fault at time zero begins. At any other time, a fault comes before the steps of that
-  // instant.
-  const inOrder = [
-    ...[...steps, ...last].filter(({ at }) => at === 0),
-    ...faultNotesOf(scenario).flatMap(({ at, text }) => (at <= violation.at ? [{ at, text: `-- ${text}` }] : [])),
-    ...[...steps, ...last].filter(({ at }) => at > 0),
-    { at: violation.at, text: `!! ${violation.invariant} is violated` },
-  ].toSorted((a, b) => a.at - b.at);
-  const entries = markGaps(inOrder, new Set([...selectSteps(scenario, steps, violation), ...last]));
-  const formatTime = (us: number): string => (us / 1e6).toFixed(6);
-  const timeOf = ({ at }: { readonly at: number }): string =>
-    formatTime(at).padStart(Math.max(8, formatTime(violation.at).length));
-  const hasRoles = steps.some(({ role }) => role !== undefined);
-  const hasThirdColumn = scenario.isLogical ? hasRoles : scenario.clock === 'program';
-  const row = (time: string, node: string, third: string, input: string, action: string): readonly string[] =>
-    hasThirdColumn ? [time, node, third, input, action] : [time, node, input, action];
-
-  function rowsOf(step: TimedExchange): readonly (readonly string[])[] {
-    const { node, input, actions } = step;
-    const [first = step === unanswered ? '(no valid answer)' : '(nothing)', ...rest] = describeActions(actions, losses);
-    const cause =
-      shorten(describeInput(input), maxInputLength) +
-      (isSentBeforeFault(played, step) ? ' [sent before the fault]' : '');
-    const head = row(timeOf(step), nameOf(node), hasRoles ? (step.role ?? '') : formatTime(input.clock), cause, first);
-    return [head, ...rest.map((line) => row('', '', '', '', line))];
-  }
-
-  const lines = [
-    row('time (s)', 'node', hasRoles ? 'event' : 'its clock', 'input', 'actions'),
-    ...entries.flatMap((entry): readonly (string | readonly string[])[] =>
-      'text' in entry ? [`${timeOf(entry)}  ${entry.text}`] : rowsOf(entry),
-    ),
-  ];
-  const table = formatTable(
-    lines.map((line) => (typeof line === 'string' ? [] : line)),
-    { leftColumns: 5 },
-  );
-  return lines.map((line, i) => (typeof line === 'string' ? line : (table[i] ?? '')));
 }

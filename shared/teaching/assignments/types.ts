@@ -6,6 +6,7 @@
 import type { Duration, TrueTime } from '../../core/time.ts';
 import type { Exchange, Workload } from '../../runtime/program/protocol.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
+import type { ProgramRun } from '../../simulation/simulator/run-program.ts';
 import type { AssignmentInvariant } from './invariants.ts';
 
 /** The built-in assignments. */
@@ -128,13 +129,13 @@ export interface TimedExchange extends Exchange {
   readonly role?: StepRole;
 }
 
-/** One of the two events that a violation is about, or the receipt that leads from the first to the second. */
-export type StepRole = 'A' | 'B' | 'A to B';
+/** A letter for a step that proves a violation, or `A to B` for the receipt that leads from one event to another. */
+export type StepRole = string;
 
 export interface Explanation {
   /** What went wrong, in one sentence. */
   readonly message: string;
-  /** What to look at in the program. */
+  /** What the task expects, and what the marked steps show. */
   readonly hint: string | undefined;
 }
 
@@ -159,6 +160,9 @@ export interface Failure extends Explanation {
   readonly steps: readonly TimedExchange[];
   /** The step in which the program gave no valid answer. It is not among `steps`. */
   readonly unanswered?: TimedExchange;
+  /** The positions in `steps` of those that the trace shows. */
+  readonly shown: readonly number[];
+  readonly losses: ProgramRun['losses'];
   /** The steps and faults that led to the violation, as aligned lines. */
   readonly trace: readonly string[];
   /** The input of each process, in the order in which they started. */

@@ -1,10 +1,12 @@
-/** A hint names the mistake. Each hint about a logical clock is followed, and the program must then pass. */
+/** A hint says what the faulty step did. Each hint about a logical clock is followed, and the program must then pass. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createProgramLauncher } from '../../../services/common/program/launcher.ts';
-import { runTrial } from '../../../shared/teaching/assignments/index.ts';
+import { loadAssignment } from '../../../services/lab/check/assignment.ts';
+import { runTrial, trialsOf } from '../../../shared/teaching/assignments/index.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 import { launchInProcess } from '../../programs/examples.ts';
+import { findFalseStatements } from '../../programs/hint-oracle.ts';
 import { writeFiles } from '../../programs/messy-class.ts';
 import { hasPython } from '../../programs/released.ts';
 import { python } from '../../programs/solutions.ts';
@@ -71,7 +73,7 @@ test.runIf(hasPython).each([
     'message["vector"]',
   ],
   [/entry of node \d fell.*of each entry/, list, /\[max.*/g, 'max(self.vector, message["vector"])'],
-  [/Keep the timestamp of a receipt/, lamport, 'self.time = result', 'result'],
+  [/go on from the timestamp of the receipt/, lamport, 'self.time = result', 'result'],
   [/Lockstep\. Choose another name.*self\.time\.$/, lamport, 'self.time', 'self.clock'],
   [/self\.send\(peer, "event", time=4\)/, lamport, '"event", time=self.time', '{"time": self.time}'],
   [/Object\.fromEntries/, map, 'Object.fromEntries', ''],
@@ -93,33 +95,56 @@ test.runIf(hasPython)('a dict may have a key both as a number and as a string', 
 
 test.runIf(hasPython).each([
   ['hints/cristian_one_tenth.py', 'cristian', 'offsets', /right sign, but is too small/],
-  ['hints/berkeley_averages_times.py', 'berkeley', 'offsets', /different moments.*offset/],
+  ['hints/berkeley_averages_times.py', 'berkeley', 'offsets', /its reading of n\d was .*older/],
   ['hints/berkeley_one_by_one.py', 'berkeley', 'offsets', /leader n\d has never adjusted/],
-  ['hints/berkeley_waits_for_all.py', 'berkeley', 'crashes', /none from n4, which is down.*waits for all/],
+  ['hints/berkeley_waits_for_all.py', 'berkeley', 'crashes', /none from n4, which is down/],
   ['subtle-bugs/berkeley_old_master_goes_on.py', 'berkeley', 'crashes', /n3 still sends corrections/],
-  ['hints/bully_follows_nobody.py', 'bully', 'successor-dies', /from n2, which is now down.*time-out/],
-  ['hints/bully_ignores_coordinator.py', 'bully', 'one-notices', /n1 received .* from n4.*does not accept it/],
-  ['hints/ring_forgets_own_id.py', 'ring', 'start', /n1 won when it handled .* from n3.*puts into the message/],
-  ['hints/bully_without_on_elect.py', 'bully', 'one-notices', /did nothing.*on_elect/],
-  ['hints/ra_without_reset.py', 'ricart-agrawala', 'restarts', /got reset, but did not send.*on_reset/],
-  ['hints/ra_stamp_before_tick.py', 'ricart-agrawala', 'restarts', /got reset, but did not send.*on_reset/],
+  ['hints/bully_follows_nobody.py', 'bully', 'successor-dies', /from n2.*, which is now down/],
+  ['hints/bully_ignores_coordinator.py', 'bully', 'one-notices', /n1 received .* from n4.*has not followed n4/],
+  ['hints/ring_forgets_own_id.py', 'ring', 'start', /n1 won .*when it handled .* from n3/],
+  ['hints/bully_without_on_elect.py', 'bully', 'one-notices', /did nothing when it was asked/],
+  ['hints/ra_without_reset.py', 'ricart-agrawala', 'restarts', /got reset.*, but did not send/],
+  ['hints/ra_stamp_before_tick.py', 'ricart-agrawala', 'restarts', /got reset.*, but did not send/],
 ])('the hint names the mistake of %s, also with secret seeds', (name, assignment, stage, mistake) => {
-  const [{ hint, secret }] = failuresOf(assignment, launchSubmission(name), { stage, seeds: 1 });
+  const [failure] = failuresOf(assignment, launchSubmission(name), { stage, seeds: 1 });
+  const { hint, secret } = failure;
+  // A note comes from the library, which sees the program's text.
+  expect(findFalseStatements({ ...failure, hint: hint.split(' Note: ')[0] })).toEqual([]);
   for (const text of [hint, secret.hint]) expect(text).toMatch(mistake);
   expect(secret.hint).not.toMatch(/"|\d ms/);
 });
 
+test.runIf(hasPython).each([
+  ['mutex_always_free.py', 'mutex', 'crowd', /[A-Z] +from n\d: request +to n\d: grant/],
+  ['lamport_no_release.py', 'mutex', 'alone', /[A-Z] +release +\(nothing\)/],
+  ['ra_current_clock.py', 'ricart-agrawala', 'crowd', /n3 +[A-Z] +from n2: request.* to n2: reply/],
+  ['ra_defers_ties.py', 'ricart-agrawala', 'crowd', /request\(time=1\) +\(nothing\)/],
+  ['token_timer_stays.py', 'token-ring', 'crowd', /n2 +A +want +enter\n.*n2 +B +timer "pass" +to n3: token/],
+  ['token_kept.py', 'token-ring', 'alone', /n1 +init +\(nothing\)/],
+  ['ring_follows_sender.py', 'ring', 'start', /[A-Z] +from n2: coordinator\(winner=3.* follow n2/],
+])('the trace of %s has the faulty step, and its hint is true', (file, name, stageName, step) => {
+  const assignment = loadAssignment(name);
+  const stage = assignment.stages.find((each) => each.name === stageName);
+  const { failure } = runTrial(trialsOf(assignment, stage)[0], launchSubmission(`hints/${file}`), { answerMs });
+  expect(failure.trace.join('\n')).toMatch(step);
+  expect(findFalseStatements(failure)).toEqual([]);
+});
+
 test('names the node that has replied twice, and shows the step of the extra reply', () => {
   const { failure } = runTrial(trialOf('ricart-agrawala', 'crowd', 2), launchInProcess('hints/ra-flags-stay.mjs'));
-  expect(failure.hint).toMatch(/n4 entered after 2 messages "reply" from n2, and none from n3/);
+  expect(failure.hint).toMatch(/n4 entered .* after 2 messages "reply" from n2 .*, and none from n3/);
   expect(failure.secret.hint).toMatch(/^[^"]* several messages .* from n2, and none from n3/);
   expect(failure.trace.join('\n')).toMatch(/n2 +release +.*(?:\n {20,}.*)*to n4: reply\(time=31\)/);
 });
 
 test.each([
-  ['never replies', ["if (this.phase === 'idle' ||", 'if (false &&'], /has asked n\d.*got no answer/],
-  ['never enters', ['this.enter();', ''], /answer from every node.*not called enter/],
-  ['never asks', ["this.broadcast('request', { time: this.stamp });", ''], /ask the other nodes/],
+  [
+    'never replies',
+    ["if (this.phase === 'idle' ||", 'if (false &&'],
+    /has received (?:no message|"request" from [^"]*$)/,
+  ],
+  ['never enters', ['this.enter();', ''], /No node has called enter.*received "reply"/],
+  ['never asks', ["this.broadcast('request', { time: this.stamp });", ''], /No node has sent a message/],
 ] as const)('tells a lock that %s what the trace shows', (_, edit, hint) => {
   const launch = launchInProcess('hints/ra-flags-stay.mjs', edit);
   expect(runTrial(trialOf('ricart-agrawala', 'alone'), launch).failure.hint).toMatch(hint);
@@ -130,7 +155,7 @@ test('does not speak of a permission if a node has entered without a message', (
     "this.broadcast('request', { time: this.stamp });",
     'this.enter();',
   ]);
-  expect(runTrial(trialOf('ricart-agrawala', 'crowd'), launch).failure.hint).toMatch(/entered as soon as it wanted/);
+  expect(runTrial(trialOf('ricart-agrawala', 'crowd'), launch).failure.hint).toMatch(/entered \(B\) when it wanted/);
 });
 
 test.runIf(hasPython)(

@@ -114,6 +114,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   /** Whether the stored text has gone although the work was not removed, as when the site's data is cleared. */
   const hasGone = useSignal(false);
   const editor = useRef<EditorControls | null>(null);
+  const resultPanel = useRef<HTMLElement>(null);
 
   const ownCheck = () => {
     const { value } = checker.check;
@@ -126,6 +127,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const currentProgram = () => ({ ...starter, main: { ...main, text: text.peek() } });
   const startCheck = (): void => {
     showsResult.value = true;
+    resultPanel.current?.scrollIntoView({ block: 'nearest' });
     drafts.chooseLanguage(opened.key, language);
     void checkProgram(opened, currentProgram());
   };
@@ -253,7 +255,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           </p>
         )}
       </section>
-      <section class="panel" aria-label="Instructions and result">
+      <section ref={resultPanel} class="panel" aria-label="Instructions and result">
         <div class="code-actions">
           <button type="button" aria-pressed={!showsResult.value} onClick={() => (showsResult.value = false)}>
             Instructions (TASK.md)

@@ -13,18 +13,16 @@ import { openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { FailureDiagram, PassedDiagram } from './diagram.tsx';
 import { formatPrinted } from './printed.ts';
+import { Trace } from './trace.tsx';
 import type { PassedRun } from './worker/messages.ts';
 
-/** The rest of a long line is indented by `indent` characters. */
-const Trace = ({ lines, indent }: { readonly lines: readonly string[]; readonly indent: number }) => (
-  <pre tabIndex={0} class="trace" style={{ '--indent': `${indent}ch` }}>
+const Printed = ({ lines }: { readonly lines: readonly string[] }) => (
+  <pre tabIndex={0} class="printed-lines">
     {lines.map((line, i) => (
       <span key={i}>{i < lines.length - 1 ? `${line}\n` : line}</span>
     ))}
   </pre>
 );
-
-const startOfLastColumn = ([header = '']: readonly string[]): number => header.lastIndexOf(' ') + 1;
 
 export function FailureDetails({ failure }: { readonly failure: Failure }) {
   const { output, trace, steps, trial } = failure;
@@ -42,7 +40,7 @@ export function FailureDetails({ failure }: { readonly failure: Failure }) {
             <h2>Trace</h2>
             <OpenRun shown={failure} trial={trial} name="failure" />
           </div>
-          <Trace lines={trace} indent={startOfLastColumn(trace) + 2} />
+          <Trace failure={failure} />
         </>
       )}
     </>
@@ -99,7 +97,7 @@ function PassedDetails({ passed }: { readonly passed: PassedRun }) {
       {printed.length === 0 ? (
         <p class="soft">Your program printed nothing in this run.</p>
       ) : (
-        <Trace lines={printed} indent={16} />
+        <Printed lines={printed} />
       )}
     </>
   );

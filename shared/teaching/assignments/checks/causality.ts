@@ -19,7 +19,7 @@ export interface CausalStep extends TimedExchange {
   readonly known: ReadonlyMap<number, CausalStep>;
 }
 
-function orderSteps({ steps }: Observed): readonly CausalStep[] {
+function orderSteps({ steps }: Pick<Observed, 'steps'>): readonly CausalStep[] {
   const latest = new Map<number, CausalStep>();
   const timers = new Map<string, CausalStep>();
   /** By the id of a message, the step that sent it. */
@@ -44,7 +44,7 @@ function orderSteps({ steps }: Observed): readonly CausalStep[] {
 const orders = new WeakMap<Observed['steps'], readonly CausalStep[]>();
 
 /** The steps of a run with their causes. Several checks read them, so they are computed once for each run. */
-export function causalStepsOf(observed: Observed): readonly CausalStep[] {
+export function causalStepsOf(observed: Pick<Observed, 'steps'>): readonly CausalStep[] {
   const steps = orders.get(observed.steps) ?? orderSteps(observed);
   orders.set(observed.steps, steps);
   return steps;

@@ -5,7 +5,7 @@
  * because a stage (one test of an assignment) never breaks the assumptions of its algorithm. That is also true after a
  * failing scenario has been made smaller.
  */
-import type { Wording } from '../../../runtime/program/wording.ts';
+import type { Quote, Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import type { StepRole, TimedExchange, Winner } from '../types.ts';
@@ -17,21 +17,28 @@ export interface Observed {
   readonly winner?: Winner;
 }
 
+/** Adds a step to the evidence, and returns its mark for the end of a phrase, such as ` (A)`. */
+export type Cite = (step: TimedExchange) => string;
+
+/**
+ * Says what the task expects, and what the steps show. It never guesses what the program's text does, and prescribes no
+ * change that the run does not prove. The usual mistakes of an algorithm belong in its task.
+ */
+export type Hint = string | ((quote: Quote, cite: Cite) => string);
+
 /** Times are true time, in microseconds. */
 export interface Violation {
   readonly invariant: AssignmentInvariant;
   /** A name, a time or an amount that depends on the program must be quoted. */
   readonly message: Wording;
-  readonly hint?: Wording;
+  readonly hint?: Hint;
   readonly at: number;
-  /** If the trace of the failure is too long, it shows only the steps from this time on. */
-  readonly since: number;
-  /** If the trace is still too long, it shows only the steps of these nodes. */
+  /** The nodes that the message is about. */
   readonly nodes: readonly number[];
-  /** The steps that the trace and the diagram mark, by their position among all steps. */
+  /** The steps that prove the violation. The trace marks them. A step that the program never took is undefined. */
+  readonly evidence: readonly (TimedExchange | undefined)[];
+  /** Marks that are no letters in the order of time, by the position of their step among all steps. */
   readonly roles?: ReadonlyMap<number, StepRole>;
-  /** The ids of the messages that the hint is about. The trace shows where they were sent and received. */
-  readonly messages?: readonly number[];
 }
 
 /** Returns the first violation in a run. */
@@ -42,14 +49,15 @@ export interface Send {
   readonly from: number;
   readonly to: number;
   readonly type: string;
+  readonly step: TimedExchange;
 }
 
 /** The messages that nodes sent to other nodes. */
 export const sendsOf = (steps: readonly TimedExchange[]): readonly Send[] =>
-  steps.flatMap(({ at, node, actions }) =>
-    actions.flatMap((action) =>
-      action.type === 'send' && action.to !== node
-        ? [{ at, from: node, to: action.to, type: action.message.type }]
+  steps.flatMap((step) =>
+    step.actions.flatMap((action) =>
+      action.type === 'send' && action.to !== step.node
+        ? [{ at: step.at, from: step.node, to: action.to, type: action.message.type, step }]
         : [],
     ),
   );

@@ -1,5 +1,4 @@
 /** Checks how a program reads other clocks. The checks run if the clocks agree. */
-import { seconds } from '../../../core/time.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf } from './causality.ts';
 import type { Check, Violation } from './check.ts';
@@ -20,9 +19,9 @@ function copiesClock(step: CausalStep, by: number): boolean {
 const describe = (step: CausalStep, text: string): Violation => ({
   invariant: 'clock.causality',
   message: `${nameOf(step.node)} adjusted its clock without a round trip: ${text}.`,
-  hint: 'A message in one direction does not show its delay. Send a request, and measure the time until the reply arrives.',
+  hint: 'A message in one direction does not show its delay. Only the time from a request to its reply does.',
   at: step.at,
-  since: step.at - seconds(2),
+  evidence: [step],
   nodes: [step.node, senderOf(step) ?? step.node],
 });
 

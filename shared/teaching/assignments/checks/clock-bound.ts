@@ -1,5 +1,5 @@
 /** Checks the error bounds that a program gives to `adjust`. */
-import { milliseconds, seconds, type TrueTime } from '../../../core/time.ts';
+import { milliseconds, type TrueTime } from '../../../core/time.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf } from './causality.ts';
@@ -10,6 +10,7 @@ import { quietPeriodsOf } from './periods.ts';
 const tolerance = milliseconds(0.1);
 
 interface Correction {
+  readonly step: CausalStep;
   readonly node: number;
   readonly at: TrueTime;
   readonly bound: number | null | undefined;
@@ -48,7 +49,7 @@ function* correctionsOf(observed: Observed): Generator<Correction> {
       moves.get(id)?.some((move) => move.index > compared && move.source !== source),
     );
     if (source !== undefined) moves.get(node)?.push({ index, source });
-    yield { node, at, bound: adjustment.bound, leader, source, isOutdated };
+    yield { step, node, at, bound: adjustment.bound, leader, source, isOutdated };
   }
 }
 
@@ -78,9 +79,9 @@ export const checkBound: Check = (observed) => {
       invariant: 'clock.bound',
       message: (quote) =>
         `${nameOf(node)} claims that its clock is within ${quote(formatLength(bound), 'a bound')} of the leader’s clock, but it is ${quote(formatLength(distanceTo(source)), 'further')} away.`,
-      hint: 'The leader read its clock at some moment of the round trip. Add half of the round trip to the reading; the error is then at most that half.',
+      hint: 'The leader read its clock at some moment of the round trip. So the reading plus half of the round trip is wrong by at most that half.',
       at,
-      since: at - seconds(2),
+      evidence: [correction.step],
       nodes: [node, source],
     };
   }

@@ -1,14 +1,10 @@
-/**
- * Explains why two clocks differ. A hint says what the run shows. It names one cause if the run points to it, and else
- * the usual ones.
- */
-import { milliseconds, seconds } from '../../../core/time.ts';
-import type { Wording } from '../../../runtime/program/wording.ts';
+/** Says what the steps show about two clocks that differ. */
+import { milliseconds } from '../../../core/time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
-import { type Observed, sendsOf } from './check.ts';
+import { type Hint, type Observed, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
-import { joinHints, quoteType } from './step-wording.ts';
+import { describeLastArrival, joinHints, quoteType } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 
 interface Gap {
@@ -23,7 +19,7 @@ interface Gap {
   readonly isAveraged: boolean;
 }
 
-interface Evidence extends Gap {
+interface Situation extends Gap {
   readonly observed: Observed;
   /** The steps until `at`. */
   readonly steps: readonly CausalStep[];
@@ -35,32 +31,27 @@ interface Evidence extends Gap {
 /** A correct reading of a clock may be wrong by this much. */
 const readingError = milliseconds(5);
 
-const adjusts = ({ actions }: CausalStep): boolean => actions.some(({ type }) => type === 'adjust');
+export const adjusts = ({ actions }: Pick<CausalStep, 'actions'>): boolean =>
+  actions.some(({ type }) => type === 'adjust');
 const amountOf = ({ actions }: CausalStep): number =>
   actions.reduce((total, action) => total + (action.type === 'adjust' ? action.by : 0), 0);
 const becomesLeader = ({ node, input }: CausalStep): boolean => input.type === 'leader' && input.id === node;
 
-export function explainGap(observed: Observed, gap: Gap): Wording {
+export function explainGap(observed: Observed, gap: Gap): Hint {
   const steps = causalStepsOf(observed).filter(({ at }) => at <= gap.at);
   const recent = steps.filter(({ at }) => at >= gap.from);
   const named = steps.findLast(({ input }) => input.type === 'leader')?.input;
   const leader = (named?.type === 'leader' && named.id) || undefined;
-  const evidence = { ...gap, observed, steps, recent, leader };
+  const situation = { ...gap, observed, steps, recent, leader };
   if (!recent.some((step) => adjusts(step) && [gap.ahead, gap.behind].includes(step.node)))
-    return explainNoAdjustment(evidence);
+    return explainNoAdjustment(situation);
   return (
-    explainOldLeader(evidence) ??
-    explainUnmovedClock(evidence) ??
-    explainSmallAdjustments(evidence) ??
-    explainOldReading(evidence) ??
-    explainAmounts(evidence)
+    explainOldLeader(situation) ??
+    explainUnmovedClock(situation) ??
+    explainSmallAdjustments(situation) ??
+    explainOldReading(situation) ??
+    explainAmounts(situation)
   );
-}
-
-/** A message that was sent long ago and has not arrived was lost, or its receiver was down. */
-function hasLostMessage({ steps, at }: Evidence): boolean {
-  const arrived = new Set(steps.flatMap(({ input, received }) => (input.type === 'message' ? [received] : [])));
-  return steps.some((step) => step.at < at - seconds(1) && step.sent?.some((id) => !arrived.has(id)));
 }
 
 /** The first message after which its receiver has sent nothing to its sender. */
@@ -73,16 +64,22 @@ function findUnanswered(steps: readonly CausalStep[], sender?: number): CausalSt
 }
 
 const describeUnanswered =
-  (step: CausalStep): Wording =>
-  (quote) =>
-    `${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}, and has sent it nothing since. If that message needs an answer, check its handler.`;
+  (step: CausalStep): Hint =>
+  (quote, cite) =>
+    `${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}${cite(step)}, and has sent it nothing since.`;
 
-function explainNoAdjustment(evidence: Evidence): Wording {
-  const { observed, steps, recent, from, at, period } = evidence;
-  const hasAdjusted = steps.some(adjusts);
-  const fact = hasAdjusted
-    ? `Neither node has adjusted its clock in the last ${formatLength(at - from)}.`
-    : 'No node has adjusted its clock.';
+function explainNoAdjustment(situation: Situation): Hint {
+  const { observed, steps, from, at, period } = situation;
+  return joinHints(
+    steps.some(adjusts)
+      ? `Neither node has adjusted its clock in the last ${formatLength(at - from)}.`
+      : 'No node has called adjust.',
+    describeMessages(situation),
+    explainRunningTimer(observed, { at, since: period.from, nodes: [...period.running.keys()] }),
+  );
+}
+
+function describeMessages({ recent, from, at, period }: Situation): Hint | undefined {
   const sends = sendsOf(recent);
   const answer = recent.findLast(
     (step) => senderOf(step) !== undefined && step.trigger && senderOf(originOf(step.trigger)) === step.node,
@@ -93,47 +90,38 @@ function explainNoAdjustment(evidence: Evidence): Wording {
     toCrashed?.from === answer.node &&
     !recent.some((step) => senderOf(step) === toCrashed.to)
   )
-    return `${fact} ${nameOf(answer.node)} gets answers, but none from ${nameOf(toCrashed.to)}, which is down. If a round waits for all nodes, it never ends. It must go on with the answers that have arrived.`;
-  const nodes = [...period.running.keys()];
-  const timer = explainRunningTimer(observed, { at, since: period.from, nodes }, 'the next synchronisation');
-  if (timer !== undefined) return timer;
-  const last = recent.findLast((step) => senderOf(step) !== undefined);
-  if (answer !== undefined && last !== undefined)
-    return (quote) =>
-      `${fact} But ${nameOf(answer.node)} gets answers. The last message that arrived was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)} to ${nameOf(last.node)}. Usual causes: a node waits for more answers, it ignores a message, or the call of adjust is missing or skipped.`;
+    return (_, cite) =>
+      `${nameOf(answer.node)} gets answers${cite(answer)}, but none from ${nameOf(toCrashed.to)}, which is down.`;
+  if (answer !== undefined) return joinHints(`${nameOf(answer.node)} gets answers.`, describeLastArrival(recent));
   if (toCrashed !== undefined && toCrashed === sends.at(-1))
-    return `${fact} ${nameOf(toCrashed.from)} sent to ${nameOf(toCrashed.to)}, which is down. Usual causes: it waits for that answer, or it still uses the old leader.`;
+    return (_, cite) =>
+      `${nameOf(toCrashed.from)} sent to ${nameOf(toCrashed.to)}${cite(toCrashed.step)}, which is down.`;
   const unanswered = findUnanswered(recent);
-  if (unanswered !== undefined)
-    return joinHints(fact, describeUnanswered(unanswered), 'If it brings a time or a correction, call adjust.');
-  if (sendsOf(steps).length === 0 && !hasAdjusted && !recent.some(({ input }) => input.type === 'timer'))
-    return `${fact} Send a message to read another clock, and call adjust with the difference.`;
-  if (sends.length > 0) return `${fact} Find the step in which a node should have called adjust.`;
-  const silence = `In ${hasAdjusted ? 'that time' : `the last ${formatLength(at - from)}`}, no node has sent a message to another`;
-  if (recent.some(({ input }) => input.type === 'timer'))
-    return `${fact} ${silence}, although a timer expired. Usual causes: ${hasLostMessage(evidence) ? 'the node waits for a reply that was lost' : 'a condition skips the request'}, it does not know the leader, or the timer is not set again.`;
-  return `${fact} ${silence}, and no timer has expired. A timer must start the next synchronisation, also if a reply does not come or the leader changes.`;
+  if (unanswered !== undefined) return describeUnanswered(unanswered);
+  if (sends.length > 0) return undefined;
+  const timer = recent.findLast(({ input }) => input.type === 'timer');
+  return (_, cite) =>
+    `In the last ${formatLength(at - from)}, no node has sent a message to another, ${timer === undefined ? 'and no timer has expired' : `although a timer expired${cite(timer)}`}.`;
 }
 
-function explainOldLeader({ steps, recent, leader, isAveraged }: Evidence): Wording | undefined {
+function explainOldLeader({ steps, recent, leader, isAveraged }: Situation): Hint | undefined {
   if (!isAveraged || leader === undefined) return undefined;
   const replaced = steps.findLast(becomesLeader)?.at ?? 0;
   const late = recent.filter(adjusts).flatMap((step) => {
     const start = traceBack(step, ({ input }) => input.type === 'message');
     // A round that was open at the change may still end.
     return start.node !== step.node && start.node !== leader && start.at > replaced + milliseconds(2_000)
-      ? [start.node]
+      ? [start]
       : [];
   });
-  const old = steps.find((step) => becomesLeader(step) && late.includes(step.node));
-  return (
-    old &&
-    `${nameOf(old.node)} still sends corrections, although ${nameOf(leader)} has replaced it as the leader. A node must stop its rounds when another node leads.`
-  );
+  const old = late.findLast(({ node }) => steps.some((step) => step.node === node && becomesLeader(step)));
+  if (old === undefined) return undefined;
+  return (_, cite) =>
+    `${nameOf(old.node)} still sends corrections${cite(old)}, although ${nameOf(leader)} has replaced it as the leader. A node must stop its rounds when another node leads.`;
 }
 
-function explainUnmovedClock(evidence: Evidence): Wording | undefined {
-  const { steps, recent, leader, ahead, behind, isAveraged, from, at } = evidence;
+function explainUnmovedClock(situation: Situation): Hint | undefined {
+  const { steps, recent, leader, ahead, behind, isAveraged, from, at } = situation;
   if (isAveraged && leader !== undefined && !steps.some((step) => step.node === leader && adjusts(step)))
     return `The leader ${nameOf(leader)} has never adjusted its own clock. It must move to the average too.`;
   const unmoved = [ahead, behind].find(
@@ -144,15 +132,10 @@ function explainUnmovedClock(evidence: Evidence): Wording | undefined {
   const last = recent.findLast((step) => step.node === unmoved && senderOf(step) !== undefined);
   if (last === undefined) {
     const unanswered = findUnanswered(recent, unmoved);
-    const causes = `Usual causes: it is left out of the synchronisation, or it ${hasLostMessage(evidence) ? 'waits for a message that was lost' : 'does not ask the leader'}.`;
-    return joinHints(
-      fact,
-      'It has received no message in that time.',
-      unanswered ? describeUnanswered(unanswered) : causes,
-    );
+    return joinHints(fact, 'It has received no message in that time.', unanswered && describeUnanswered(unanswered));
   }
-  return (quote) =>
-    `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}. Usual causes: it gets no time or correction, or its call of adjust is missing or skipped.`;
+  return (quote, cite) =>
+    `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}${cite(last)}.`;
 }
 
 /** Fewer adjustments may fall short by chance. */
@@ -160,7 +143,7 @@ const minAdjustments = 3;
 /** An adjustment that covers more than this share of the distance may fall short by chance. */
 const maxShare = 0.75;
 
-function explainSmallAdjustments({ steps, leader, ahead, behind, isAveraged }: Evidence): Wording | undefined {
+function explainSmallAdjustments({ steps, leader, ahead, behind, isAveraged }: Situation): Hint | undefined {
   const offsets = new Map<number | undefined, number>();
   const adjustments = steps.flatMap((step) => {
     const offset = step.input.clock - step.at;
@@ -183,7 +166,7 @@ function explainSmallAdjustments({ steps, leader, ahead, behind, isAveraged }: E
 }
 
 /** A leader that averages times leaves each clock ahead by the age of its reading. */
-function explainOldReading({ steps, leader, ahead, behind, size }: Evidence): Wording | undefined {
+function explainOldReading({ steps, leader, ahead, behind, size }: Situation): Hint | undefined {
   function ageOf(node: number): number {
     if (node === leader) return 0;
     const correction = steps.findLast((step) => step.node === node && adjusts(step))?.trigger;
@@ -196,18 +179,20 @@ function explainOldReading({ steps, leader, ahead, behind, size }: Evidence): Wo
   const age = ageOf(ahead) - ageOf(behind);
   if (!(Math.abs(size - age) <= readingError)) return undefined;
   return (quote) =>
-    `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${formatLength(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much. Times from different moments cannot be averaged: when an answer arrives, keep its offset from the leader’s clock.`;
+    `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${formatLength(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much.`;
 }
 
-function explainAmounts({ observed, steps, size }: Evidence): Wording {
+function explainAmounts({ observed, steps, size }: Situation): Hint {
   const { delay, nodes } = observed.run.scenario;
   if (delay.distribution === 'uniform' && size >= delay.least / 2 && size <= 2 * delay.most)
-    return 'The difference is about the delay of a message. A clock reading is half a round trip old when it arrives. Usual causes: this half is left out, subtracted, or added twice.';
+    return 'The difference is about the delay of a message. Any time in a message is that old when it arrives.';
   for (const { id, offset } of nodes) {
     const first = steps.find((step) => step.node === id && adjusts(step));
-    const by = first === undefined ? 0 : amountOf(first);
+    if (first === undefined) continue;
+    const by = amountOf(first);
     if (Math.abs(by) > readingError && nodes.every((other) => other.id === id || (offset - other.offset) * by > 0))
-      return `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment moved it further away. Usual causes: the sign is wrong (a positive amount moves a clock forwards), the amount is meant for another node, or it is a time and not a difference.`;
+      return (_, cite) =>
+        `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment${cite(first)} moved it further away. A positive amount moves a clock forwards.`;
   }
-  return 'The clocks still differ after an adjustment. Usual causes: the amount is not the target time minus this node’s clock, it uses an old reading, or it is applied twice.';
+  return 'The clocks still differ after an adjustment. The amount of an adjustment must be the target time minus the node’s own clock.';
 }

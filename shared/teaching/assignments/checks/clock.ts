@@ -6,8 +6,9 @@ import { errorAt } from '../../../runtime/oracle.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { formatLength, nameOf } from '../text.ts';
-import type { Check, Violation } from './check.ts';
-import { explainGap } from './clock-hints.ts';
+import type { TimedExchange } from '../types.ts';
+import type { Check, Observed, Violation } from './check.ts';
+import { adjusts, explainGap } from './clock-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
 
 /** The time that clocks have to converge, after the start and after each fault. */
@@ -53,6 +54,9 @@ function* sampleClocks(run: Run): Generator<Sample> {
   }
 }
 
+const adjustmentsOf = ({ steps }: Observed, node: number, until: number): readonly TimedExchange[] =>
+  steps.filter((step) => step.node === node && step.at <= until && adjusts(step));
+
 /** `target` changes only the hint. */
 export const checkPrecisionFor =
   (target: ClockTarget): Check =>
@@ -78,7 +82,11 @@ export const checkPrecisionFor =
           isAveraged: target === 'average' || target === 'mean',
         }),
         at: sample.at,
-        since: sample.period.from,
+        evidence: nodes.map(
+          (node) =>
+            adjustmentsOf(observed, node, sample.at).at(-1) ??
+            observed.steps.findLast((step) => step.node === node && step.at <= sample.at),
+        ),
         nodes,
       };
     }
@@ -107,7 +115,7 @@ const meanTarget = {
   range: (raw) => [meanOf(raw), meanOf(raw)],
   tolerance: milliseconds(30),
   text: 'the mean of the uncorrected clocks',
-  hint: 'Average all clocks, also the leader’s own. Then move each clock, also the leader’s own, by the average minus its reading.',
+  hint: 'The average includes the leader’s clock. Each clock, also the leader’s, must move to that average.',
 } as const satisfies Target;
 
 /**
@@ -135,26 +143,48 @@ const targets = {
     range: mediansOf,
     tolerance: seconds(1),
     text: 'the median of the uncorrected clocks',
-    hint: 'A clock that is far from most others is faulty. Leave it out of the average, but correct it too.',
+    hint: 'A clock that is far from most others is faulty. It must be corrected, but must not count for the average.',
   },
   range: {
     range: (raw) => [Math.min(...raw), Math.max(...raw)],
     tolerance: seconds(1),
     text: 'every uncorrected clock',
-    hint: 'The common time must come from the nodes’ clocks. The value `now` only counts the time since a node started.',
+    hint: 'The common time must come from the nodes’ clocks.',
   },
 } as const satisfies Readonly<Record<string, Target>>;
 
 export type ClockTarget = keyof typeof targets;
 
+/** The first adjustment that moved a clock from an acceptable time to a wrong one. */
+function findWrongMove(
+  { run, steps }: Observed,
+  isWrong: (error: number, at: number) => boolean,
+): TimedExchange | undefined {
+  const latest = new Map<number, EventOf<'clock.line'>>();
+  for (const segment of run.history.filter((event) => event.kind === 'clock.line')) {
+    const { node, trueUs: at } = segment;
+    const before = latest.get(node);
+    if (before !== undefined && !isWrong(errorAt(before, at), at) && isWrong(errorAt(segment, at), at))
+      return steps.find((step) => step.node === node && step.at === at && adjusts(step));
+    latest.set(node, segment);
+  }
+  return undefined;
+}
+
 export const checkValidity =
   (target: ClockTarget, invariant: Violation['invariant'] = 'clock.validity'): Check =>
-  ({ run }) => {
+  (observed) => {
+    const { run } = observed;
     const { range, tolerance, text, hint }: Target = targets[target];
+    const rangeAt = (at: number) => range(run.scenario.nodes.map(({ offset, drift }) => offset + (drift * at) / 1e6));
+    const isOutside = (error: number, [low, high]: readonly [number, number]): boolean =>
+      error < low - tolerance || error > high + tolerance;
     for (const sample of sampleClocks(run)) {
-      const [low, high] = range(run.scenario.nodes.map(({ offset, drift }) => offset + (drift * sample.at) / 1e6));
-      const wrong = sample.clocks.find(({ error }) => error < low - tolerance || error > high + tolerance);
+      const [low, high] = rangeAt(sample.at);
+      const wrong = sample.clocks.find(({ error }) => isOutside(error, [low, high]));
       if (wrong === undefined) continue;
+      const own = adjustmentsOf(observed, wrong.node, sample.at);
+      const move = findWrongMove(observed, (error, at) => isOutside(error, rangeAt(at)));
       const [distance, side] = wrong.error < low ? [low - wrong.error, 'behind'] : [wrong.error - high, 'ahead of'];
       const message: Wording = (quote) =>
         `The clocks agree on a wrong time: ${nameOf(wrong.node)} is ${quote(formatLength(distance), 'too far')} ${side} ${text}, but the limit is ${formatLength(tolerance)}.`;
@@ -163,7 +193,7 @@ export const checkValidity =
         message,
         hint,
         at: sample.at,
-        since: 0,
+        evidence: [own[0], move, own.at(-1)],
         nodes: sample.clocks.map(({ node }) => node),
       };
     }

@@ -55,9 +55,8 @@ export const checkMessageLimit =
         invariant: 'program.cost',
         message: (quote) =>
           `The nodes sent more than ${pluralise(Number(limit.toFixed(2)), 'message')}${scopes[rule.per]}${period}.${quote(count, '')}${formula}`,
-        hint: 'Look for a message that is sent twice, a message that nobody needs, or a timer that is too short.',
         at: send.at,
-        since,
+        evidence: [sends[first]?.step, send.step],
         nodes: ids,
       };
     }

@@ -30,9 +30,9 @@ export function compareRuns(first: readonly TimedExchange[], second: readonly Ti
       message: (quote) =>
         `In two runs with the same input, ${nameOf(node)} did different things in ${quote(`its step ${input.step}`, 'one step')} (${input.type}).`,
       hint: (quote) =>
-        `${quote(`First run: ${describe(before)}. Second run: ${describe(after)}. `, '')}Do not use the real time or unseeded random numbers: use now, clock and the seed from init.`,
+        `${quote(`First run: ${describe(before)}. Second run: ${describe(after)}. `, '')}The actions may depend only on the inputs, which include now, clock and the seed from init.`,
       at,
-      since: at,
+      evidence: [step],
       nodes: [node],
     };
   }

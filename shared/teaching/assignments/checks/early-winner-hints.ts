@@ -1,11 +1,10 @@
 /** Explains on what a node based its victory, although a stronger node was running. */
 import { milliseconds } from '../../../core/time.ts';
 import { maxDelayOf } from '../../../runtime/faults/delay.ts';
-import type { Quote } from '../../../runtime/program/wording.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
-import { type Observed, type Send, sendsOf } from './check.ts';
-import { describeOccasion, type Explanation, quoteType, showMessagesOf } from './step-wording.ts';
+import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
+import { describeOccasion, joinHints, quoteType } from './step-wording.ts';
 import { rankWordsOf } from './winner.ts';
 
 interface EarlyVictory {
@@ -17,7 +16,10 @@ interface EarlyVictory {
   readonly since: number;
 }
 
-type Finding = Pick<Explanation, 'messages'> & { readonly describe: (quote: Quote) => string };
+const describeVictory =
+  (victory: CausalStep): Hint =>
+  (quote, cite) =>
+    `${nameOf(victory.node)} won${cite(victory)} ${describeOccasion(victory, quote)}.`;
 
 /** The tasks of the built-in assignments promise 30 ms, whatever delays a seed draws. */
 function longestRoundTripOf({ run: { scenario } }: Observed): number {
@@ -26,52 +28,45 @@ function longestRoundTripOf({ run: { scenario } }: Observed): number {
 }
 
 /** A message decided, so what counts is the way that it has come, and what it holds. */
-function explainDecidingMessage({ victory, rivals }: EarlyVictory): Finding {
-  const rival = traceBack(victory, ({ node, input }) => 'message' in input && !rivals.includes(node)).node;
-  const way = rivals.includes(rival)
-    ? ` ${nameOf(rival)} had sent or passed on a message that led to this step. Check what each node puts into the message, and how ${nameOf(victory.node)} chooses the winner.`
-    : '';
-  return {
-    ...showMessagesOf(victory),
-    describe: (quote) => `${nameOf(victory.node)} won ${describeOccasion(victory, quote)}.${way}`,
-  };
+function explainDecidingMessage({ victory, rivals }: EarlyVictory): Hint {
+  const rival = traceBack(victory, ({ node, input }) => 'message' in input && !rivals.includes(node));
+  const way: Hint = (_, cite) =>
+    `${nameOf(rival.node)} had sent or passed on a message${cite(rival)} that led to this step.`;
+  return joinHints(describeVictory(victory), rivals.includes(rival.node) ? way : undefined);
 }
 
 /** A timer decided, so what counts is what happened while the node waited. */
-function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictory): Finding {
+function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictory): Hint {
   const name = nameOf(victory.node);
   const start = originOf(victory);
   const during = causalStepsOf(observed).slice(start.index, victory.index);
   // A timer that repeats from the node's start leads back over earlier elections.
   const recent = during.filter(({ at }) => at >= Math.min(since, victory.trigger?.at ?? since));
   const receipts = recent.filter((step) => step.node === victory.node && rivals.includes(senderOf(step) ?? 0));
-  const explainReceipt = (receipt: CausalStep): Finding => ({
-    ...showMessagesOf(receipt),
-    describe: (quote) =>
-      `${name} had received ${quoteType(receipt, quote)} from ${nameOf(senderOf(receipt) ?? 0)}, but it still won ${describeOccasion(victory, quote)}. Check what ${name} does with that message, and what it does when the timer expires.`,
-  });
+  const explainReceipt =
+    (receipt: CausalStep): Hint =>
+    (quote, cite) =>
+      `${name} had received ${quoteType(receipt, quote)} from ${nameOf(senderOf(receipt) ?? 0)}${cite(receipt)}, but it still won${cite(victory)} ${describeOccasion(victory, quote)}.`;
   const answer = receipts.find(({ trigger }) => trigger !== undefined && senderOf(originOf(trigger)) === victory.node);
   if (answer !== undefined) return explainReceipt(answer);
   const questionsIn = (steps: readonly CausalStep[]): readonly Send[] =>
     steps
       .filter(({ node }) => node === victory.node)
       .flatMap((step) => sendsOf([step]).filter(({ to }) => rivals.includes(to) && to !== senderOf(step)));
-  const occasion = (quote: Quote): string => `${name} won ${describeOccasion(victory, quote)}.`;
+  const occasion = describeVictory(victory);
   const question = questionsIn(recent)[0] ?? questionsIn(during).at(-1);
   if (question === undefined && !rivals.includes(senderOf(start) ?? 0))
-    return {
-      describe: (quote) =>
-        `${occasion(quote)} While it waited, it asked no running node with a ${rankWordsOf(observed).stronger} id.`,
-    };
+    return joinHints(
+      occasion,
+      `While it waited, it asked no running node with a ${rankWordsOf(observed).stronger} id.`,
+    );
   if (receipts[0] !== undefined) return explainReceipt(receipts[0]);
-  if (question === undefined) return { describe: occasion };
+  if (question === undefined) return occasion;
   const waited = victory.at - question.at;
   const roundTrip = longestRoundTripOf(observed);
   if (waited <= roundTrip)
-    return {
-      describe: (quote) =>
-        `${name} waited ${quote(`only ${formatLength(waited)}`, 'too short a time')} for an answer from ${nameOf(question.to)}. A message and its answer take up to ${formatLength(roundTrip)} together.`,
-    };
+    return (quote, cite) =>
+      `${name} waited ${quote(`only ${formatLength(waited)}`, 'too short a time')} for an answer from ${nameOf(question.to)}${cite(question.step)}. A message and its answer take up to ${formatLength(roundTrip)} together.`;
   const afterQuestion = during.filter(({ at }) => at >= question.at);
   const sends = sendsOf(afterQuestion);
   const unanswered = afterQuestion.find(
@@ -80,21 +75,18 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
       senderOf(step) === victory.node &&
       !sends.some(({ from, to }) => from === step.node && to === victory.node),
   );
-  if (unanswered === undefined) return { describe: occasion };
-  return {
-    ...showMessagesOf(unanswered),
-    describe: (quote) =>
-      `${nameOf(unanswered.node)} received ${quoteType(unanswered, quote)} from ${name}, but sent it nothing before ${name} won. Check whether ${nameOf(unanswered.node)} answers that message, and to whom.`,
-  };
+  if (unanswered === undefined) return occasion;
+  return (quote, cite) =>
+    `${nameOf(unanswered.node)} received ${quoteType(unanswered, quote)} from ${name}${cite(unanswered)}, but sent it nothing before ${name} won${cite(victory)}.`;
 }
 
-export function explainEarlyVictory(observed: Observed, early: EarlyVictory): Explanation {
+export function explainEarlyVictory(observed: Observed, early: EarlyVictory): Hint {
   // A node may announce its victory to all nodes, and follow itself only when its own copy arrives.
   const victory = traceBack(early.victory, (step) => step.input.type === 'message' && senderOf(step) === undefined);
-  const { describe, ...shown } =
+  const facts =
     victory.input.type === 'timer'
       ? explainWait(observed, { ...early, victory })
       : explainDecidingMessage({ ...early, victory });
   const rule = `A node may win only when it knows that no ${rankWordsOf(observed).stronger} node is running.`;
-  return { ...shown, hint: (quote) => `${rule} ${describe(quote)}` };
+  return joinHints(rule, facts);
 }

@@ -74,13 +74,14 @@ const checkElections =
 const hasHeard = (step: CausalStep, { winner, running, since, isSuccession }: Election): boolean =>
   (step.known.get(winner)?.at ?? -1) >= (isSuccession ? since : (running.get(winner) ?? 0));
 
-function describeUninformed({ at, node }: CausalStep, { winner, since, isSuccession }: Election): Violation {
+function describeUninformed(decision: CausalStep, { winner, isSuccession }: Election): Violation {
+  const { at, node } = decision;
   return {
     invariant: 'election.causality',
     message: `${nameOf(node)} followed ${nameOf(winner)}, but it had no message from ${nameOf(winner)}${isSuccession ? ' since the old leader crashed' : ''}, directly or through other nodes.`,
-    hint: 'The list of ids and the failure detector do not elect a leader. Call follow when a message brings the result.',
+    hint: 'The list of ids and the failure detector do not elect a leader. A message must bring the result.',
     at,
-    since,
+    evidence: [decision],
     nodes: [node, winner],
   };
 }
@@ -111,7 +112,7 @@ function isCrashNotice(step: CausalStep): boolean {
  * already know of the victory.
  */
 export const checkDecisions = checkElections((election) => {
-  const { decisions, isSuccession, victory, winner, since } = election;
+  const { decisions, isSuccession, victory, winner } = election;
   if (!isSuccession) return undefined;
   const uninformed = decisions.find((step) => !hasHeard(step, election));
   if (uninformed !== undefined) return describeUninformed(uninformed, election);
@@ -120,9 +121,9 @@ export const checkDecisions = checkElections((election) => {
     early && {
       invariant: 'election.causality',
       message: `${nameOf(early.node)} followed ${nameOf(winner)} as soon as it noticed a crash, and did not wait for the result of an election.`,
-      hint: 'A crash only starts an election. Call follow when a message brings the result.',
+      hint: 'A crash only starts an election. A message must bring the result.',
       at: early.at,
-      since,
+      evidence: [early],
       nodes: [early.node, winner],
     }
   );
@@ -130,7 +131,7 @@ export const checkDecisions = checkElections((election) => {
 
 /** Checks that each follower gets a message from the winner itself. */
 export const checkWinnerTells = checkElections(
-  ({ decisions, steps, winner, since, deadline, isSuccession }, observed) => {
+  ({ decisions, steps, winner, victory, since, deadline, isSuccession }, observed) => {
     if (since > 0 && !isSuccession) return undefined;
     const missed = decisions.find(({ node }) => !steps.some((step) => step.node === node && senderOf(step) === winner));
     return (
@@ -139,7 +140,7 @@ export const checkWinnerTells = checkElections(
         message: `${nameOf(winner)} won the election, but it sent no message to ${nameOf(missed.node)}.`,
         hint: `In the Bully algorithm, the winner itself sends the result to every ${rankWordsOf(observed).weaker} node.`,
         at: deadline,
-        since,
+        evidence: [victory, missed],
         nodes: [winner, missed.node],
       }
     );
@@ -166,7 +167,7 @@ export const checkLosersTakePart = checkElections(
       message: `${nameOf(warned.node)} noticed the crash of the leader, but started no election. Only the failure detector chose ${nameOf(winner)}.`,
       hint: `A node that notices the crash of the leader sends election to the ${rankWordsOf(observed).stronger} nodes, also if it does not expect to win.`,
       at: warned.at,
-      since,
+      evidence: [warned],
       nodes: [warned.node, winner],
     };
   },
@@ -209,17 +210,19 @@ function hasRound(steps: readonly CausalStep[], ring: readonly number[]): boolea
  * Checks that an election goes round the ring, in either direction. A node that restarts may ask for the leader in any
  * way. If a node crashed after it had taken part, the ring changed during the election, and no round need be complete.
  */
-export const checkRound = checkElections(({ steps, running, winner, since, deadline, isSuccession }, { run }) => {
-  const ring = ringOf(run).filter((id) => running.has(id));
-  const hasChanged = steps.some(({ node, sent = [] }) => !running.has(node) && sent.length > 0);
-  if ((since > 0 && !isSuccession) || ring.length < 2 || hasChanged) return undefined;
-  if (hasRound(steps, ring) || hasRound(steps, ring.toReversed())) return undefined;
-  return {
-    invariant: 'ring.round',
-    message: `${nameOf(winner)} became the leader, but no message went round the ring.`,
-    hint: `Each node passes the election on to the next running node, ${describeRingOrder(run)}, until it is back at the node that started it.`,
-    at: deadline,
-    since,
-    nodes: ring,
-  };
-});
+export const checkRound = checkElections(
+  ({ steps, running, winner, victory, since, deadline, isSuccession }, { run }) => {
+    const ring = ringOf(run).filter((id) => running.has(id));
+    const hasChanged = steps.some(({ node, sent = [] }) => !running.has(node) && sent.length > 0);
+    if ((since > 0 && !isSuccession) || ring.length < 2 || hasChanged) return undefined;
+    if (hasRound(steps, ring) || hasRound(steps, ring.toReversed())) return undefined;
+    return {
+      invariant: 'ring.round',
+      message: `${nameOf(winner)} became the leader, but no message went round the ring.`,
+      hint: `Each node passes the election on to the next running node, ${describeRingOrder(run)}, until it is back at the node that started it.`,
+      at: deadline,
+      evidence: [victory],
+      nodes: ring,
+    };
+  },
+);

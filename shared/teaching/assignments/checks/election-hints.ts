@@ -3,15 +3,15 @@
  * message means, so it never calls a step wrong only because that step sends nothing.
  */
 import { formatAll } from '../../../core/text/plural.ts';
-import { type Wording, withQuotes } from '../../../runtime/program/wording.ts';
+import { withQuotes } from '../../../runtime/program/wording.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, senderOf } from './causality.ts';
-import { type Observed, sendsOf } from './check.ts';
+import { type Hint, type Observed, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
-import { describeOccasion, type Explanation, quoteType, showMessagesOf } from './step-wording.ts';
+import { describeLastArrival, describeOccasion, isIdle, joinHints, quoteType } from './step-wording.ts';
 import { outranks, rankWordsOf, strongestOf } from './winner.ts';
 
-export interface Evidence {
+export interface Situation {
   readonly observed: Observed;
   /** The steps until the violation. */
   readonly steps: readonly CausalStep[];
@@ -21,17 +21,16 @@ export interface Evidence {
 
 const maxTypes = 5;
 
-const isIdle = ({ actions }: CausalStep): boolean => actions.every(({ type }) => type === 'log');
 const follows = ({ actions }: CausalStep): boolean =>
   actions.some((action) => action.type === 'leader' && action.id !== null);
-const stepsSinceStart = ({ steps, period }: Evidence, id: number): readonly CausalStep[] =>
+const stepsSinceStart = ({ steps, period }: Situation, id: number): readonly CausalStep[] =>
   steps.filter(({ node, at }) => node === id && at >= (period.running.get(id) ?? 0));
 
 /** The step in which a node changed to the leader that it has now. Undefined if it has never had one. */
-function findLastChange(evidence: Evidence, node: number): CausalStep | undefined {
+function findLastChange(situation: Situation, node: number): CausalStep | undefined {
   let leader: number | null = null;
   let change: CausalStep | undefined;
-  for (const step of stepsSinceStart(evidence, node)) {
+  for (const step of stepsSinceStart(situation, node)) {
     const named = step.actions.findLast((action) => action.type === 'leader');
     if (named === undefined || named.id === leader) continue;
     leader = named.id;
@@ -41,7 +40,7 @@ function findLastChange(evidence: Evidence, node: number): CausalStep | undefine
 }
 
 /** The strongest running node that some running node follows. */
-function findWinner({ observed, period, leaderOf }: Evidence): number | undefined {
+function findWinner({ observed, period, leaderOf }: Situation): number | undefined {
   const leaders = [...period.running.keys()].map((id) => leaderOf(id) ?? 0).filter((id) => period.running.has(id));
   return leaders.length === 0 ? undefined : strongestOf(observed, leaders);
 }
@@ -50,12 +49,12 @@ function findWinner({ observed, period, leaderOf }: Evidence): number | undefine
  * The messages that may have told `node` of the winner, all from one follower of the winner, and one of each type. A
  * node may send the result before it calls `follow`, so each message of this period counts too.
  */
-function findResults(evidence: Evidence, node: number, winner: number): readonly CausalStep[] {
-  const { period, leaderOf } = evidence;
+function findResults(situation: Situation, node: number, winner: number): readonly CausalStep[] {
+  const { period, leaderOf } = situation;
   const followers = [...period.running.keys()].filter((id) => leaderOf(id) === winner);
-  const changes = new Map(followers.map((id) => [id, findLastChange(evidence, id)?.index ?? 0]));
-  const ownChange = findLastChange(evidence, node)?.index ?? -1;
-  const receipts = stepsSinceStart(evidence, node).filter((step) => {
+  const changes = new Map(followers.map((id) => [id, findLastChange(situation, id)?.index ?? 0]));
+  const ownChange = findLastChange(situation, node)?.index ?? -1;
+  const receipts = stepsSinceStart(situation, node).filter((step) => {
     const change = changes.get(senderOf(step) ?? 0);
     if (change === undefined || step.index <= ownChange) return false;
     return step.at >= period.from || (step.trigger?.index ?? -1) >= change;
@@ -67,55 +66,58 @@ function findResults(evidence: Evidence, node: number, winner: number): readonly
 }
 
 /** A node that starts with all others may rightly wait for their result. */
-function explainSilence(evidence: Evidence, node: number): Wording | undefined {
-  if (evidence.period.running.get(node) === 0 || sendsOf(stepsSinceStart(evidence, node)).length > 0) return undefined;
-  return `${nameOf(node)} has sent nothing since it started. A node that starts must ask the others who leads, and a winner must tell them.`;
+function explainSilence(situation: Situation, node: number): Hint | undefined {
+  const own = stepsSinceStart(situation, node);
+  const [start] = own;
+  if (start === undefined || situation.period.running.get(node) === 0 || sendsOf(own).length > 0) return undefined;
+  return (_, cite) => `${nameOf(node)} has sent nothing since it started${cite(start)}.`;
 }
 
-/** Some nodes follow `winner`, which is running, but `node` does not. */
-function explainMissedResult(evidence: Evidence, node: number, winner: number): Explanation {
-  const { observed, period, leaderOf } = evidence;
+/** Only a choice of this period is part of the election. */
+function describeChoice(situation: Situation, node: number): Hint | undefined {
+  const change = findLastChange(situation, node);
+  if (change === undefined || change.at < situation.period.from) return undefined;
+  const leader = situation.leaderOf(node);
+  const choice = leader === null ? 'gave up its leader' : `chose ${leader === node ? 'itself' : nameOf(leader)}`;
+  return (quote, cite) => `${nameOf(node)} ${choice}${cite(change)} ${describeOccasion(change, quote)}.`;
+}
+
+function describeResults(situation: Situation, node: number, winner: number): Hint {
   const name = nameOf(node);
-  // A node is right to refuse a weaker winner.
-  if (observed.winner !== 'any' && outranks(observed, node, winner))
-    return {
-      hint:
-        explainSilence(evidence, node) ??
-        `A node follows ${nameOf(winner)}, although ${name} is running. The running node with the ${rankWordsOf(observed).strongest} id must win.`,
-    };
-  const results = findResults(evidence, node, winner);
-  const notItself = `Another node follows ${name}, but ${name} does not follow itself. The winner must call follow too.`;
-  if (results[0] !== undefined && node === winner) return { hint: notItself };
-  if (results[0] !== undefined) {
-    const sender = senderOf(results[0]) ?? 0;
-    const isOne = results.length === 1;
-    return {
-      ...showMessagesOf(...results),
-      hint(quote) {
-        const types = quote(formatAll(results.map((step) => quoteType(step, quote))), isOne ? 'a message' : 'messages');
-        return `${name} received ${types} from ${nameOf(sender)}, which now follows ${sender === winner ? 'itself' : nameOf(winner)}. But ${name} has not followed ${nameOf(winner)} since then. If ${isOne ? 'that message' : 'one of these messages'} brings the result, find out why ${name} does not accept it. If not, a node must send the result.`;
-      },
-    };
+  const results = findResults(situation, node, winner);
+  const sender = results[0] && senderOf(results[0]);
+  if (sender === undefined) {
+    const time = describeChoice(situation, node) === undefined ? `After ${situation.period.cause}` : 'Since then';
+    return `${time}, ${name} has had no message from a node that follows ${nameOf(winner)}.`;
   }
-  const change = findLastChange(evidence, node);
-  const leader = leaderOf(node);
-  if (change !== undefined && change.at >= period.from) {
-    const choice = leader === null ? 'gave up its leader' : `chose ${leader === node ? 'itself' : nameOf(leader)}`;
-    return {
-      hint: (quote) =>
-        `${name} ${choice} ${describeOccasion(change, quote)}. Since then, it has had no message from a node that follows ${nameOf(winner)}. Usual causes: that step is wrong, or the result is not sent to ${name} after it.`,
-    };
-  }
-  const silence = explainSilence(evidence, node) ?? explainSilence(evidence, winner);
-  if (silence !== undefined) return { hint: silence };
-  if (node === winner) return { hint: notItself };
-  return {
-    hint: `After ${period.cause}, ${name} has had no message from a node that follows ${nameOf(winner)}. The result of an election must reach every node.`,
+  // The winner need not learn the result from a message.
+  if (node === winner) return `${name} does not follow itself.`;
+  return (quote, cite) => {
+    const list = formatAll(results.map((step) => quoteType(step, quote) + cite(step)));
+    const types = quote(list, results.length === 1 ? 'a message' : 'messages');
+    return `${name} received ${types} from ${nameOf(sender)}, but has not followed ${nameOf(winner)} since then.`;
   };
 }
 
+/** Some nodes follow `winner`, which is running, but `node` does not. */
+function explainMissedResult(situation: Situation, node: number, winner: number): Hint {
+  const { observed, period, leaderOf } = situation;
+  const follower = [winner, ...period.running.keys()].find((id) => leaderOf(id) === winner) ?? winner;
+  // A node is right to refuse a weaker winner.
+  const isStronger = observed.winner !== 'any' && outranks(observed, node, winner);
+  return joinHints(
+    describeChoice(situation, follower) ??
+      `${nameOf(follower)} follows ${follower === winner ? 'itself' : nameOf(winner)}.`,
+    describeChoice(situation, node),
+    isStronger
+      ? `The running node with the ${rankWordsOf(observed).strongest} id must win.`
+      : describeResults(situation, node, winner),
+    explainSilence(situation, node) ?? explainSilence(situation, winner),
+  );
+}
+
 /** A program may only note an input, and act in a later step. So no later step of any node may have done anything. */
-function explainIgnoredInput({ steps, period }: Evidence, leader: number | null): Wording | undefined {
+function explainIgnoredInput({ steps, period }: Situation, leader: number | null): Hint | undefined {
   const recent = steps.filter(({ at }) => at >= period.from);
   const cause = recent.find(
     ({ input }) => input.type === 'elect' || (input.type === 'suspect' && input.peer === leader),
@@ -123,13 +125,12 @@ function explainIgnoredInput({ steps, period }: Evidence, leader: number | null)
   if (cause === undefined || !recent.slice(recent.indexOf(cause)).every(isIdle)) return undefined;
   const event =
     cause.input.type === 'suspect' ? `began to suspect ${nameOf(cause.input.peer)}` : 'was asked to start an election';
-  const handler = cause.input.type === 'suspect' ? 'on_suspect (onSuspect)' : 'on_elect (onElect)';
-  return `${nameOf(cause.node)} did nothing when it ${event}, and no node has acted since. Usual causes: the handler ${handler} is missing or empty, or a variable from the last election makes it return early.`;
+  return (_, cite) => `${nameOf(cause.node)} did nothing when it ${event}${cite(cause)}, and no node has acted since.`;
 }
 
-function explainWaitForCrashed(evidence: Evidence, node: number): Wording | undefined {
-  const { observed, period, leaderOf } = evidence;
-  const last = stepsSinceStart(evidence, node).findLast((step) => step.input.type === 'message' || !isIdle(step));
+function explainWaitForCrashed(situation: Situation, node: number): Hint | undefined {
+  const { observed, period, leaderOf } = situation;
+  const last = stepsSinceStart(situation, node).findLast((step) => step.input.type === 'message' || !isIdle(step));
   const sender = last && senderOf(last);
   if (last === undefined || sender === undefined || period.running.has(sender)) return undefined;
   // A message from before the crash of the node's leader belongs to an earlier election.
@@ -137,51 +138,40 @@ function explainWaitForCrashed(evidence: Evidence, node: number): Wording | unde
     ({ kind, node: id, trueUs }) => kind === 'node.stopped' && id === leaderOf(node) && trueUs <= period.from,
   );
   if (follows(last) || last.at < (crash?.trueUs ?? 0)) return undefined;
-  return (quote) =>
-    `${nameOf(node)} has done nothing since it handled ${quoteType(last, quote)} from ${nameOf(sender)}, which is now down. If it waits for another message, it needs a time-out that starts the election again.`;
+  return (quote, cite) =>
+    `${nameOf(node)} has done nothing since it handled ${quoteType(last, quote)} from ${nameOf(sender)}${cite(last)}, which is now down.`;
 }
 
 /** Says where the election has stopped, or that its messages go on. */
-function explainLastMessage({ steps, period }: Evidence): Explanation {
-  const fact = 'No node follows a running node.';
+function explainLastMessage({ steps, period }: Situation): Hint {
   const recent = steps.filter(({ at }) => at >= period.from);
-  const last = recent.findLast(({ node, input }) => 'message' in input && input.peer !== node);
-  if (last === undefined || !('message' in last.input))
-    return {
-      hint: `${fact} After ${period.cause}, no message has arrived. An election must start, and one node must win it.`,
-    };
-  const own = nameOf(last.node);
+  const last = recent.findLast(({ input }) => 'message' in input);
+  if (last?.input.type !== 'undelivered')
+    return describeLastArrival(recent) ?? `After ${period.cause}, no message has arrived.`;
   const peer = nameOf(last.input.peer);
-  const isUndelivered = last.input.type === 'undelivered';
-  return {
-    hint: (quote) =>
-      isUndelivered
-        ? `${fact} The last message, ${quoteType(last, quote)} from ${own}, did not reach ${peer}. An election must go on without a node that is down.`
-        : `${fact} The last message that arrived was ${quoteType(last, quote)} from ${peer} to ${own}. Follow the election in the trace, and find the step in which a node should have won.`,
-  };
+  return (quote, cite) =>
+    `The last message, ${quoteType(last, quote)} from ${nameOf(last.node)}, did not reach ${peer}${cite(last)}.`;
 }
 
 /** `node` follows no leader, or one that is down. */
-export function explainNoRunningLeader(evidence: Evidence, node: number): Explanation {
-  const { steps, period, leaderOf } = evidence;
+export function explainNoRunningLeader(situation: Situation, node: number): Hint {
+  const { steps, period, leaderOf } = situation;
   if (!steps.some(follows))
-    return {
-      hint:
-        sendsOf(steps).length === 0
-          ? 'No node follows a leader. Start an election when a node starts, and call follow on every node with the id of the winner.'
-          : 'Messages were sent, but no node has called follow with an id. Usual causes: no node decides that it has won, or the winner is only kept in a variable.',
-    };
-  const winner = findWinner(evidence);
-  if (winner !== undefined) return explainMissedResult(evidence, node, winner);
+    return joinHints(
+      'No node has called follow with an id.',
+      sendsOf(steps).length === 0 ? 'No node has sent a message to another.' : explainLastMessage(situation),
+    );
+  const winner = findWinner(situation);
+  if (winner !== undefined) return explainMissedResult(situation, node, winner);
   const hint =
-    explainIgnoredInput(evidence, leaderOf(node)) ??
-    explainCrashedChoice(evidence, node) ??
-    [node, ...period.running.keys()].map((id) => explainWaitForCrashed(evidence, id)).find(Boolean);
-  return hint === undefined ? explainLastMessage(evidence) : { hint };
+    explainIgnoredInput(situation, leaderOf(node)) ??
+    explainCrashedChoice(situation, node) ??
+    [node, ...period.running.keys()].map((id) => explainWaitForCrashed(situation, id)).find(Boolean);
+  return hint ?? joinHints('No node follows a running node.', explainLastMessage(situation));
 }
 
 /** An election has ended, but with a node that was already down. */
-function explainCrashedChoice({ steps, period, leaderOf }: Evidence, node: number): Wording | undefined {
+function explainCrashedChoice({ steps, period, leaderOf }: Situation, node: number): Hint | undefined {
   const leader = leaderOf(node);
   const choice = steps.find(
     ({ at, actions }) =>
@@ -189,15 +179,15 @@ function explainCrashedChoice({ steps, period, leaderOf }: Evidence, node: numbe
   );
   // The result of an election that chose a running node may still be on its way when that node crashes.
   if (leader === null || choice === undefined || (choice.trigger?.at ?? choice.at) < period.from) return undefined;
-  return (quote) =>
-    `${nameOf(choice.node)} called follow with ${nameOf(leader)}, which was already down, ${describeOccasion(choice, quote)}. Find out where that id comes from.`;
+  return (quote, cite) =>
+    `${nameOf(choice.node)} called follow with ${nameOf(leader)}${cite(choice)}, which was already down, ${describeOccasion(choice, quote)}.`;
 }
 
 /** Both nodes follow a running node. */
-export function explainTwoLeaders(evidence: Evidence, first: number, second: number): Explanation {
-  const firstLeader = evidence.leaderOf(first) ?? 0;
-  const secondLeader = evidence.leaderOf(second) ?? 0;
-  return outranks(evidence.observed, firstLeader, secondLeader)
-    ? explainMissedResult(evidence, second, firstLeader)
-    : explainMissedResult(evidence, first, secondLeader);
+export function explainTwoLeaders(situation: Situation, first: number, second: number): Hint {
+  const firstLeader = situation.leaderOf(first) ?? 0;
+  const secondLeader = situation.leaderOf(second) ?? 0;
+  return outranks(situation.observed, firstLeader, secondLeader)
+    ? explainMissedResult(situation, second, firstLeader)
+    : explainMissedResult(situation, first, secondLeader);
 }

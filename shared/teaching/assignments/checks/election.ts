@@ -9,12 +9,12 @@ import type { Scenario } from '../../../simulation/scenario/scenario.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
-import type { Check, Observed, Send, Violation } from './check.ts';
+import type { Check, Hint, Observed, Send, Violation } from './check.ts';
 import { explainEarlyVictory } from './early-winner-hints.ts';
-import { type Evidence, explainNoRunningLeader, explainTwoLeaders } from './election-hints.ts';
+import { explainNoRunningLeader, explainTwoLeaders, type Situation } from './election-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
-import { type Explanation, joinHints } from './step-wording.ts';
+import { describeOccasion, joinHints } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 import { outranks, rankWordsOf, strongestOf } from './winner.ts';
 
@@ -90,27 +90,37 @@ function winnerOf(observed: Observed, { from, running }: QuietPeriod): number {
 const rankInvariantOf = ({ winner }: Observed): Violation['invariant'] =>
   winner === 'lowest' ? 'election.lowest' : 'election.highest';
 
-type Finding = Pick<Violation, 'invariant' | 'nodes'> & Explanation & { readonly text: string };
+interface Finding extends Pick<Violation, 'invariant' | 'nodes'> {
+  readonly text: string;
+  readonly hint: Hint;
+  /** The nodes whose last choice proves it. */
+  readonly choosers: readonly number[];
+}
 
-function findDisagreement(evidence: Evidence): Finding | undefined {
-  const { period, leaderOf } = evidence;
+function findDisagreement(situation: Situation): Finding | undefined {
+  const { period, leaderOf } = situation;
   const nodes = [...period.running.keys()];
   const found = { invariant: 'election.agreement', nodes } as const;
   const undecided = nodes.find((node) => leaderOf(node) === null);
   if (undecided !== undefined)
-    return { ...found, text: `${nameOf(undecided)} has no leader`, ...explainNoRunningLeader(evidence, undecided) };
+    return {
+      ...found,
+      text: `${nameOf(undecided)} has no leader`,
+      choosers: [undecided],
+      hint: explainNoRunningLeader(situation, undecided),
+    };
   const follows = (node: number): string =>
     `follows ${leaderOf(node) === node ? 'itself' : nameOf(leaderOf(node) ?? 0)}`;
   const orphan = nodes.find((node) => !period.running.has(leaderOf(node) ?? 0));
   if (orphan !== undefined) {
     const text = `${nameOf(orphan)} still ${follows(orphan)}, which is down`;
-    return { ...found, text, ...explainNoRunningLeader(evidence, orphan) };
+    return { ...found, text, choosers: [orphan], hint: explainNoRunningLeader(situation, orphan) };
   }
   const last = Math.max(...nodes);
   const other = nodes.find((node) => leaderOf(node) !== leaderOf(last));
   if (other === undefined) return undefined;
   const text = `${nameOf(other)} ${follows(other)}, but ${nameOf(last)} ${follows(last)}`;
-  return { ...found, text, ...explainTwoLeaders(evidence, other, last) };
+  return { ...found, text, choosers: [other, last], hint: explainTwoLeaders(situation, other, last) };
 }
 
 function findWrongWinner(
@@ -125,6 +135,7 @@ function findWrongWinner(
     invariant: rankInvariantOf(observed),
     text: `all nodes follow ${nameOf(leader ?? 0)}, but ${nameOf(strongest)} is the ${rankWordsOf(observed).strongest} running node`,
     hint: `The running node with the ${rankWordsOf(observed).strongest} id must win, also if it has just restarted.`,
+    choosers: [strongest],
     nodes: [...period.running.keys()],
   };
 }
@@ -140,20 +151,19 @@ export const checkAgreement: Check = (observed) => {
       first,
       ...choices.map((choice) => choice.at).filter((time) => time > first && time < period.until),
     ]) {
-      const leaderOf = (node: number): number | null =>
-        choices.findLast((choice) => choice.node === node && choice.at <= at)?.leader ?? null;
+      const choiceOf = (node: number): Choice | undefined =>
+        choices.findLast((choice) => choice.node === node && choice.at <= at);
+      const leaderOf = (node: number): number | null => choiceOf(node)?.leader ?? null;
       const steps = causalStepsOf(observed).filter((step) => step.at <= at);
       const found =
         findDisagreement({ observed, steps, period, leaderOf }) ??
         (winner === 'any' ? undefined : findWrongWinner(observed, period, leaderOf));
       if (found === undefined) continue;
-      const { text, ...rest } = found;
+      const { invariant, nodes, text, hint, choosers } = found;
       const message: Wording = (quote) => `${describeTime(at, period, electionTime, quote)}, ${text}.`;
-      const violation = { ...rest, message, at, since: period.from };
-      const timer = at === first ? explainRunningTimer(observed, violation, 'the election') : undefined;
-      if (timer === undefined) return violation;
-      // A timer must not hide that a message has arrived.
-      return { ...violation, hint: found.messages === undefined ? timer : joinHints(found.hint, timer) };
+      const timer = at === first ? explainRunningTimer(observed, { at, since: period.from, nodes }) : undefined;
+      const evidence = choosers.map(choiceOf).map((choice) => choice && steps[choice.index]);
+      return { invariant, message, hint: joinHints(hint, timer), at, nodes, evidence };
     }
   }
   return undefined;
@@ -180,9 +190,9 @@ export const checkNoEarlyWinner =
       return {
         invariant: rankInvariantOf(observed),
         message: `${nameOf(node)} made itself the leader while ${nameOf(stronger)}, which has a ${rankWordsOf(observed).stronger} id, was running.`,
-        ...explainEarlyVictory(observed, { victory, rivals, since: period.from }),
+        hint: explainEarlyVictory(observed, { victory, rivals, since: period.from }),
         at,
-        since: period.from,
+        evidence: [victory],
         nodes: [node, stronger],
       };
     }
@@ -190,7 +200,7 @@ export const checkNoEarlyWinner =
   };
 
 interface Message extends Send {
-  readonly departure: CausalStep;
+  readonly step: CausalStep;
   readonly arrival: CausalStep;
 }
 
@@ -200,9 +210,9 @@ const messagesOf = (observed: Observed): readonly Message[] =>
     .flatMap((arrival) => {
       const { node: to, input, trigger: departure } = arrival;
       if (input.type !== 'message' || input.peer === to || departure === undefined) return [];
-      return [{ at: departure.at, from: input.peer, to, type: input.message.type, departure, arrival }];
+      return [{ at: departure.at, from: input.peer, to, type: input.message.type, step: departure, arrival }];
     })
-    .toSorted((a, b) => a.departure.index - b.departure.index);
+    .toSorted((a, b) => a.step.index - b.step.index);
 
 const namesLeader = ({ actions }: CausalStep): boolean => actions.some(({ type }) => type === 'leader');
 const receiversOf = ({ node, actions }: CausalStep): readonly number[] =>
@@ -225,12 +235,13 @@ function isPing(arrival: CausalStep): boolean {
 }
 
 /** Says whether a timer or only other messages led to a message that is one too many. */
-function explainSurplus({ departure }: Message, since: number): Wording {
-  const { at, node, input } = traceBack(departure, (step) => step.at >= since && 'message' in step.input);
-  if (at < since || input.type !== 'timer')
-    return 'Look for a message that no node stops, or one that starts the election again.';
-  return (quote) =>
-    `${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)} led to the last message. Check whether it is too short, or stays set after the election.`;
+function explainSurplus({ step }: Message, since: number): Hint {
+  const first = traceBack(step, (each) => each.at >= since && 'message' in each.input);
+  const { at, node, input } = first;
+  if (first === step || at < since || input.type !== 'timer')
+    return (quote, cite) => `${nameOf(step.node)} sent the last message${cite(step)} ${describeOccasion(step, quote)}.`;
+  return (quote, cite) =>
+    `${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)}${cite(first)} led to the last message${cite(step)}.`;
 }
 
 function findEndlessElection(observed: Observed, period: QuietPeriod): Violation | undefined {
@@ -247,7 +258,7 @@ function findEndlessElection(observed: Observed, period: QuietPeriod): Violation
       message.from !== leader &&
       message.to !== leader &&
       period.running.has(message.to) &&
-      (winsAgain || namesLeader(message.departure) || !isPing(message.arrival)),
+      (winsAgain || namesLeader(message.step) || !isPing(message.arrival)),
   );
   return (
     late && {
@@ -256,7 +267,7 @@ function findEndlessElection(observed: Observed, period: QuietPeriod): Violation
         `The election does not end: ${describeTime(late.at, period, electionTime, quote)}, ${nameOf(late.from)} still sends ${quote(JSON.stringify(late.type), 'a message')} to ${nameOf(late.to)}.`,
       hint: explainSurplus(late, late.at - seconds(1)),
       at: late.at,
-      since: period.from,
+      evidence: [late.step],
       nodes: [...period.running.keys()],
     }
   );
@@ -274,8 +285,9 @@ export const checkTermination: Check = (observed) =>
  * If already the first election does not end, the mistake is not about the stage's faults, and other stages report it.
  */
 export const checkTerminationAfterFaults: Check = (observed) => {
+  const [first] = electionPeriodsOf(observed);
   const violation = checkTermination(observed);
-  return violation?.since === 0 ? undefined : violation;
+  return violation !== undefined && first?.from === 0 && violation.at < first.until ? undefined : violation;
 };
 
 /**
@@ -295,9 +307,9 @@ export const checkNeighbours: Check = (observed) => {
       invariant: 'ring.neighbours',
       message: (quote) =>
         `${nameOf(send.from)} sent ${quote(JSON.stringify(send.type), 'a message')} to ${nameOf(send.to)}, which is not its neighbour on the ring.`,
-      hint: `Send each message to the next node ${describeRingOrder(observed.run)}. Skip a node only if it is down.`,
+      hint: `Each message must go to the next node ${describeRingOrder(observed.run)}. Only a node that is down may be skipped.`,
       at: send.at,
-      since: period.from,
+      evidence: [send.step],
       nodes: [send.from, send.to],
     };
   }
@@ -326,7 +338,7 @@ export const checkRingCost: Check = (observed) => {
         explainSurplus(surplus, period.from),
       ),
       at: surplus.at,
-      since: period.from,
+      evidence: [counted[0]?.step, surplus.step],
       nodes: [...period.running.keys()],
     };
   }

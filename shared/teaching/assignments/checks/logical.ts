@@ -9,7 +9,7 @@ import type { Timestamp } from '../../../runtime/program/protocol.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { formatTimestamp, nameOf } from '../text.ts';
-import type { StepRole, TimedExchange } from '../types.ts';
+import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, happenedBefore } from './causality.ts';
 import type { Check, Observed, Violation } from './check.ts';
 
@@ -41,7 +41,7 @@ function describeStep({ node, input }: TimedExchange): string {
 }
 
 function violationIn(step: TimedExchange, invariant: AssignmentInvariant, message: Wording, hint: Wording): Violation {
-  return { invariant, message, hint, at: step.at, since: 0, nodes: [step.node] };
+  return { invariant, message, hint, at: step.at, evidence: [step], nodes: [step.node] };
 }
 
 /** Any other message would add to the causal order, and the program would then choose what it is checked against. */
@@ -110,13 +110,9 @@ function violationOf(
     hint: (quote) =>
       `A: ${describeStep(a)}. B: ${describeStep(b)}. ${reason}${typeof advice === 'string' ? advice : advice(quote)}`,
     at: b.at,
-    since: a.at,
+    evidence: [a, b],
     nodes: [...new Set([b.node, a.node])],
-    roles: new Map<number, StepRole>([
-      [receipt?.index ?? b.index, 'A to B'],
-      [a.index, 'A'],
-      [b.index, 'B'],
-    ]),
+    ...(receipt !== undefined && receipt.index !== b.index && { roles: new Map([[receipt.index, 'A to B']]) }),
   };
 }
 
@@ -128,7 +124,7 @@ interface ClockKind {
   /** What a node must do with the timestamp in a message. */
   readonly receiptRule: string;
   /** For a node whose clock goes back when a message arrives. */
-  readonly maximumAdvice: string;
+  readonly maximumRule: string;
   /** Whether the timestamps of concurrent events must be unordered. */
   readonly showsConcurrency: boolean;
 }
@@ -154,7 +150,7 @@ const lamport: ClockKind = {
   isLess: (a, b) => (differencesOf(a, b).find((difference) => difference !== 0) ?? 0) > 0,
   receiptRule:
     'A message must carry the timestamp of its send. The receiver takes the maximum of that and its own time.',
-  maximumAdvice: 'When a message arrives, take the maximum, and do not just copy its timestamp.',
+  maximumRule: 'When a message arrives, a node takes the maximum of its timestamp and the node’s own time.',
   showsConcurrency: false,
 };
 
@@ -165,29 +161,27 @@ const vector: ClockKind = {
   isLess: (a, b) => differencesOf(a, b).every((difference) => difference >= 0) && !isSame(a, b),
   receiptRule:
     'A message must carry the whole vector of its send. For every entry, the receiver takes the maximum of the two vectors.',
-  maximumAdvice:
-    'When a message arrives, take the maximum of each entry, one by one. Do not choose one of the two whole vectors.',
+  maximumRule: 'When a message arrives, a node takes the maximum of each entry, one by one.',
   showsConcurrency: true,
 };
 
-function adviseOnOrder(kind: ClockKind, a: Event, b: Event): Wording {
+function explainOrder(kind: ClockKind, a: Event, b: Event): Wording {
   const { receiptRule } = kind;
   const isEqual = isSame(a.timestamp, b.timestamp);
   if (isEqual && b.input.type === 'message')
     return `${receiptRule} After that, it ticks. If you want receipts without a tick, do not report them.`;
   if (a.node !== b.node) return isEqual ? `Every event needs a tick. ${receiptRule}` : receiptRule;
-  const keep =
-    a.input.type === 'message' ? ' Keep the timestamp of a receipt in your variable: report does not do that.' : '';
+  const keep = a.input.type === 'message' ? ' The clock must go on from the timestamp of the receipt.' : '';
   if (isEqual) return `Every event needs a tick of its own, also a send.${keep}`;
   // In a program that reports its receipts, no message has arrived between a receipt and the next event.
-  const advice = keep !== '' && b.input.type !== 'message' ? keep : ` ${kind.maximumAdvice}${keep}`;
+  const advice = keep !== '' && b.input.type !== 'message' ? keep : ` ${kind.maximumRule}${keep}`;
   const later = entriesOf(b.timestamp);
   const [key] = [...entriesOf(a.timestamp)].find(([each, value]) => (later.get(each) ?? 0) < value) ?? [];
   const fall = kind === vector && key !== undefined ? `, but the entry of node ${key} fell` : '';
   return (quote) => `A clock never goes back${quote(fall, '')}.${advice}`;
 }
 
-const concurrencyAdvice =
+const concurrencyRule =
   'For each event, a node ticks only its own entry, and the first event must already make that entry higher than the other nodes have it. Other entries change only through the maximum.';
 
 /** Compares each event with all earlier ones. The latest comes first, because it has the shortest chain. */
@@ -211,7 +205,7 @@ const checkTimestamps =
           [cause, b],
           (first, second) =>
             `Event A happened before event B, so its timestamp must be less. But A has ${first}, and B has ${second}.`,
-          adviseOnOrder(kind, cause, b),
+          explainOrder(kind, cause, b),
         );
       const isOrdered = (a: Event): boolean => isLess(a.timestamp, b.timestamp) || isLess(b.timestamp, a.timestamp);
       const other = showsConcurrency ? earlier.findLast((a) => !happenedBefore(a, b) && isOrdered(a)) : undefined;
@@ -222,7 +216,7 @@ const checkTimestamps =
           [other, b],
           (first, second) =>
             `Events A and B are concurrent, but the timestamp ${first} of A is ${isLess(other.timestamp, b.timestamp) ? 'less' : 'greater'} than the timestamp ${second} of B.`,
-          concurrencyAdvice,
+          concurrencyRule,
         );
     }
     return undefined;
@@ -243,7 +237,7 @@ const checkRecall: Check = (observed) => {
         [local, recall],
         (first, second) =>
           `The local event A had the timestamp ${first}. When Lockstep asks for it again (B), the node reports ${second}.`,
-        'Keep a copy of the timestamp, with vector.copy() in Python or structuredClone(vector) in JavaScript. If two variables name the same vector, each later tick changes both.',
+        'The timestamp of an event must not change when the clock ticks later.',
       );
   }
   return undefined;

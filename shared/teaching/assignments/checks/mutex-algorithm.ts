@@ -5,8 +5,10 @@
 import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, happenedBefore, originOf, senderOf, traceBack } from './causality.ts';
 import { type Check, type Observed, sendsOf } from './check.ts';
+import { explainEntry, stepsOfRequest } from './mutex-hints.ts';
 import { runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
+import { joinHints } from './step-wording.ts';
 
 /** One stay in the critical section. */
 interface Visit {
@@ -54,9 +56,9 @@ export const checkHandover: Check = (observed) => {
     return {
       invariant: 'mutex.causality',
       message: `${nameOf(node)} entered the critical section, but no message had told it that ${nameOf(previous.node)} had left.`,
-      hint: 'A node may stay inside for any time, so waiting is not enough. Send a message when a node leaves or is asked, and enter only after it.',
+      hint: 'A node may stay inside for any time, so the next node must learn from a message that it has left.',
       at: entry.at,
-      since: previous.request.at,
+      evidence: [previous.exit, entry],
       nodes: [node, previous.node],
     };
   }
@@ -85,13 +87,18 @@ export const checkPermission: Check = (observed) => {
       const hasReply = waiting.some((step) => step.node === node && senderOf(step) === peer && sent(step) >= earliest);
       if (hasReply || hasCrashed(observed, visit, entry.at)) continue;
       const missing =
-        asked === undefined ? `${nameOf(peer)} had no request from it` : 'no reply to its request had arrived';
+        asked === undefined
+          ? `no request for this entry had reached ${nameOf(peer)} yet`
+          : 'no reply to its request had arrived';
       return {
         invariant: 'mutex.permission',
         message: `${nameOf(node)} entered the critical section without the permission of ${nameOf(peer)}: ${missing}.`,
-        hint: 'In the algorithm of Ricart and Agrawala, a node asks every other node, and waits for all replies.',
+        hint: joinHints(
+          'In the algorithm of Ricart and Agrawala, a node asks every other node, and waits for all replies.',
+          explainEntry(stepsOfRequest(steps, node, entry.at), peer),
+        ),
         at: entry.at,
-        since: request.at,
+        evidence: [request, asked, entry],
         nodes: [node, peer],
       };
     }
@@ -101,7 +108,7 @@ export const checkPermission: Check = (observed) => {
 
 /** Checks that a node gives only its own permission: it lets no node enter because of the message of another. */
 export const checkOwnPermission: Check = (observed) => {
-  for (const { node, request, entry } of visitsOf(observed)) {
+  for (const { node, entry } of visitsOf(observed)) {
     const grant = originOf(entry).trigger;
     const third =
       grant && senderOf(traceBack(grant, (step) => step.input.type === 'message' && senderOf(step) === undefined));
@@ -111,7 +118,7 @@ export const checkOwnPermission: Check = (observed) => {
       message: `${nameOf(grant.node)} acted as a coordinator: it let ${nameOf(node)} enter because of a message from ${nameOf(third)}.`,
       hint: 'In the algorithm of Ricart and Agrawala, each node gives only its own permission. It replies when a request arrives, or when it leaves.',
       at: entry.at,
-      since: request.at,
+      evidence: [grant, entry],
       nodes: [node, grant.node, third],
     };
   }
@@ -141,7 +148,7 @@ export const checkDeferral: Check = (observed) => {
     !visits.some(({ node, exit }) => exit !== undefined && sendsTo(exit, (to) => to !== node && isIdle(to, exit)))
   )
     return undefined;
-  for (const { node, request, entry, exit = entry } of visits) {
+  for (const { node, entry, exit = entry } of visits) {
     const answer = steps
       .slice(entry.index + 1, exit.index)
       .find((step) => step.node === node && sendsTo(step, (to) => to === senderOf(step)));
@@ -152,7 +159,7 @@ export const checkDeferral: Check = (observed) => {
       message: `${nameOf(node)} answered ${nameOf(peer)} while it was inside the critical section, so its answer was no permission.`,
       hint: 'In the algorithm of Ricart and Agrawala, a node that is inside defers its reply. When it leaves, it replies only to the deferred requests.',
       at: answer.at,
-      since: request.at,
+      evidence: [entry, answer],
       nodes: [node, peer],
     };
   }
@@ -187,9 +194,9 @@ export const checkLockNeighbours: Check = ({ run, steps }) => {
       invariant: 'ring.neighbours',
       message: (quote) =>
         `${nameOf(send.from)} sent ${quote(JSON.stringify(send.type), 'a message')} to ${nameOf(send.to)}, which is not its neighbour on the ring.`,
-      hint: `Send each message to the next node ${describeRingOrder(run)}.`,
+      hint: `Each message must go to the next node ${describeRingOrder(run)}.`,
       at: send.at,
-      since: send.at,
+      evidence: [send.step],
       nodes: [send.from, send.to],
     }
   );
@@ -213,7 +220,7 @@ export const checkNoCoordinator: Check = (observed) => {
     message: `${nameOf(centre)} acted as a coordinator: every node entered, and every message went to or came from ${nameOf(centre)}.`,
     hint: 'In this assignment, no single node may decide for all others.',
     at: last.entry.at,
-    since: last.request.at,
+    evidence: [last.request, last.entry],
     nodes: ids,
   };
 };
@@ -247,9 +254,9 @@ export const checkOrder: Check = (observed) => {
     return {
       invariant: 'mutex.order',
       message: `${nameOf(node)} entered before ${nameOf(passed.node)}, although the request of ${nameOf(passed.node)} happened before its own.`,
-      hint: 'If a chain of messages leads from one request to another, the first must be served first. Order the requests, for example by their Lamport timestamps.',
+      hint: 'If a chain of messages leads from one request to another, the first must be served first.',
       at: entry.at,
-      since: passed.request.at,
+      evidence: [passed.request, request, entry],
       nodes: [node, passed.node],
     };
   }

@@ -1,100 +1,114 @@
-/** Explains a wrong or a missing entry from what the node has sent and received since its request. */
+/** Says what a node has sent and received since its request. These hints hold for every kind of lock. */
 import { formatAll } from '../../../core/text/plural.ts';
-import type { Wording } from '../../../runtime/program/wording.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
-import { type Send, sendsOf, type Violation } from './check.ts';
+import { type CausalStep, senderOf } from './causality.ts';
+import { type Hint, sendsOf } from './check.ts';
+import { describeLastArrival, describeOccasion, joinHints, quoteType } from './step-wording.ts';
 
-/** The steps of one node from its `want` to the violation. */
-type Steps = readonly TimedExchange[];
+type Steps = readonly CausalStep[];
 
+const maxTypes = 3;
+
+export const enters = ({ actions }: TimedExchange): boolean => actions.some(({ type }) => type === 'enter');
+const typeOf = ({ input }: TimedExchange): string | undefined =>
+  input.type === 'message' ? input.message.type : undefined;
+const listNodes = (ids: readonly number[]): string =>
+  formatAll([...new Set(ids)].toSorted((a, b) => a - b).map(nameOf));
+
+/** The steps of one node from its last `want` until `at`. */
 export function stepsOfRequest(steps: Steps, node: number, at: number): Steps {
   const own = steps.filter((step) => step.node === node && step.at <= at);
   const want = own.findLastIndex(({ input }) => input.type === 'want');
   return want < 0 ? [] : own.slice(want);
 }
 
-const receiptsOf = (steps: Steps) =>
-  steps.flatMap(({ node, input, received }) =>
-    input.type === 'message' && input.peer !== node ? [{ from: input.peer, type: input.message.type, received }] : [],
-  );
-
-type Explanation = Pick<Violation, 'hint' | 'messages'>;
-type Entry = { readonly node: number; readonly entered: number };
-
-/** `second` has entered while `first` was inside. The wrong entry may be either one. */
-export function explainOverlap(all: Steps, first: Entry, second: Entry): Explanation {
-  const stepsOf = ({ node, entered }: Entry): Steps => stepsOfRequest(all, node, entered);
-  const cause = causeOfEntry(stepsOf(second))?.type;
-  if (cause === 'timer' || cause === 'suspect')
-    return {
-      hint: 'A node that does not answer may only be slow, and may be inside. Neither a time-out nor a suspicion gives permission.',
+/** If several nodes sent the kind of message on which a node entered, that of its rival is the one that counts. */
+export function explainEntry(request: Steps, rival: number): Hint | undefined {
+  const entry = request.find(enters);
+  if (entry === undefined) return undefined;
+  const name = nameOf(entry.node);
+  const alike = request.filter((step) => step.index <= entry.index && typeOf(step) === typeOf(entry));
+  const fromRival = alike.findLast((step) => senderOf(step) === rival);
+  const { trigger: send } = fromRival ?? entry;
+  if (entry.input.type !== 'message' || send === undefined)
+    return (quote, cite) => `${name} entered${cite(entry)} ${describeOccasion(entry, quote)}.`;
+  const repeated = [...Map.groupBy(alike, senderOf)].find(([, { length }]) => length > 1);
+  if (fromRival === undefined && repeated !== undefined) {
+    const [sender = entry.node, receipts] = repeated;
+    return (quote, cite) => {
+      const count = quote(`${receipts.length} messages ${quoteType(entry, quote)}`, 'several messages of one type');
+      const marks = receipts.slice(0, 2).map(cite).join('');
+      return `${name} entered${cite(entry)} after ${count} from ${nameOf(sender)}${marks}, and none from ${nameOf(rival)}.`;
     };
-  return (
-    explainExtraReply(stepsOf(second), second.node, first.node) ??
-    explainExtraReply(stepsOf(first), first.node, second.node) ?? {
-      hint:
-        cause === 'want'
-          ? `${nameOf(second.node)} entered as soon as it wanted to, and waited for no message. Find out why it took the lock to be free.`
-          : `Find the step that allowed ${nameOf(second.node)} to enter. Either that was no permission, or its sender should have waited.`,
-    }
-  );
+  }
+  return (quote, cite) =>
+    `${name} entered${cite(entry)} after ${quoteType(entry, quote)} from ${nameOf(send.node)}, which was sent${cite(send)} ${describeOccasion(send, quote, nameOf(send.node))}.`;
 }
-
-const causeOfEntry = (steps: Steps): TimedExchange['input'] | undefined =>
-  steps.findLast(({ actions }) => actions.some(({ type }) => type === 'enter'))?.input;
-
-/** A node that counts replies takes a second one from one node for that of its rival. */
-function explainExtraReply(steps: Steps, node: number, rival: number): Explanation | undefined {
-  const cause = causeOfEntry(steps);
-  if (cause?.type !== 'message') return undefined;
-  const { type } = cause.message;
-  const bySender = Map.groupBy(
-    receiptsOf(steps).filter((receipt) => receipt.type === type),
-    ({ from }) => from,
-  );
-  const repeated = [...bySender].find(([, { length }]) => length > 1);
-  if (repeated === undefined || bySender.has(rival)) return undefined;
-  const [sender, receipts] = repeated;
-  return {
-    hint: (quote) =>
-      `${nameOf(node)} entered after ${quote(`${receipts.length} messages ${JSON.stringify(type)}`, 'several messages of one type')} from ${nameOf(sender)}, and none from ${nameOf(rival)}. Usual causes: ${nameOf(sender)} answers a request twice, or still remembers a request that it has answered.`,
-    messages: receipts.flatMap(({ received }) => received ?? []),
-  };
-}
-
-/** Whether the receiver of a request has sent anything but a request of its own. */
-const isAnswered = (steps: Steps, { to, type }: Send): boolean =>
-  receiptsOf(steps).some((receipt) => receipt.from === to && receipt.type !== type);
 
 /** A request that got no answer before its receiver restarted, and that was not repeated. */
-export function explainLostRequest(steps: Steps): Wording | undefined {
-  for (const [i, { node, input }] of steps.entries()) {
-    if (input.type !== 'reset') continue;
-    const { peer } = input;
+export function explainLostRequest(steps: Steps): Hint | undefined {
+  for (const [i, reset] of steps.entries()) {
+    if (reset.input.type !== 'reset') continue;
+    const { peer } = reset.input;
     const request = sendsOf(steps.slice(0, i)).find(({ to }) => to === peer);
     if (request === undefined) continue;
+    const isAnswered = steps.some((step) => senderOf(step) === peer && typeOf(step) !== request.type);
     const isRepeated = sendsOf(steps.slice(i)).some(({ to, type }) => to === peer && type === request.type);
-    if (isAnswered(steps, request) || isRepeated) continue;
-    return (quote) =>
-      `${nameOf(peer)} has restarted, and has forgotten ${quote(JSON.stringify(request.type), 'the message')} from ${nameOf(node)}. ${nameOf(node)} got reset, but did not send that message again. Repeat the request in on_reset (onReset).`;
+    if (isAnswered || isRepeated) continue;
+    return (quote, cite) =>
+      `${nameOf(reset.node)} sent ${quote(JSON.stringify(request.type), 'a message')} to ${nameOf(peer)}${cite(request.step)}, which has restarted. ${nameOf(reset.node)} got reset${cite(reset)}, but did not send that message again.`;
   }
   return undefined;
 }
 
-export function explainWait(steps: Steps, node: number, hasAnyEntered: boolean): Wording {
-  const name = nameOf(node);
-  const advice = `Find the message that ${name} is waiting for, and the node that should have sent it.`;
-  // A reply to another node's request, or a token, may be sent later.
-  const requests = sendsOf(steps.slice(0, 1));
-  if (requests.length === 0)
-    return hasAnyEntered || sendsOf(steps).length > 0
-      ? advice
-      : 'No node has entered. After want, ask the other nodes for permission, and call enter when you have it.';
-  const silent = new Set(requests.flatMap((request) => (isAnswered(steps, request) ? [] : [nameOf(request.to)])));
-  const hasHeard = receiptsOf(steps).some(({ from }) => silent.has(nameOf(from)));
-  const rest = hasHeard ? ', unless an answer has the same type as its request' : '';
-  return silent.size > 0
-    ? `${name} has asked ${formatAll([...silent])}, and has got no answer${rest}. ${advice}`
-    : `${name} has an answer from every node that it asked, but has not called enter. Usual causes: one answer is not a permission, ${name} waits for one too many, or the call is missing.`;
+function describeReceipts([want, ...later]: Steps): Hint | undefined {
+  if (want === undefined) return undefined;
+  const receipts = later.filter(({ input }) => input.type === 'message');
+  const byType = [...Map.groupBy(receipts, typeOf)];
+  if (byType.length > maxTypes) return undefined;
+  const sendersOf = (steps: Steps): readonly number[] => steps.map((step) => senderOf(step) ?? step.node);
+  const lists = byType.map(([type, same]) => `${JSON.stringify(type)} from ${listNodes(sendersOf(same))}`);
+  return (quote, cite) => {
+    const received =
+      receipts.length === 0
+        ? 'no message'
+        : quote(lists.join(', and '), `messages from ${listNodes(sendersOf(receipts))}`);
+    return `Since it wanted to enter${cite(want)}, ${nameOf(want.node)} has received ${received}.`;
+  };
+}
+
+/** The first exit of a node that has been asked and tells the waiting node nothing, or else the last exit. */
+function findExit(steps: Steps, want: CausalStep): CausalStep | undefined {
+  const exits = steps.filter(({ input }) => input.type === 'release');
+  const asked = steps.filter((step) => senderOf(step) === want.node && (step.trigger ?? step).index >= want.index);
+  const isSilent = (exit: CausalStep): boolean =>
+    asked.some(({ node, index }) => node === exit.node && index < exit.index) &&
+    sendsOf([exit]).every(({ to }) => to !== want.node);
+  return exits.find(isSilent) ?? exits.at(-1);
+}
+
+function describeExit(steps: Steps, [want]: Steps): Hint | undefined {
+  const exit = want && findExit(steps, want);
+  if (exit === undefined) return undefined;
+  const sends = exit.actions.filter((action) => action.type === 'send');
+  const types = formatAll([...new Set(sends.map(({ message }) => JSON.stringify(message.type)))]);
+  return (quote, cite) => {
+    const sent = sends.length === 0 ? 'nothing' : `${quote(`${types} `, '')}to ${listNodes(sends.map(({ to }) => to))}`;
+    return `${nameOf(exit.node)} left${cite(exit)}, and sent ${sent} in that step.`;
+  };
+}
+
+/** `steps` are those of all nodes until the violation. `waiting` includes the node of `request`. */
+export function explainWait(steps: Steps, request: Steps, waiting: readonly number[]): Hint {
+  const noEntry = steps.some(enters) ? undefined : 'No node has called enter.';
+  if (!steps.some(({ actions }) => actions.some(({ type }) => type === 'send')))
+    return joinHints(noEntry, 'No node has sent a message.');
+  return joinHints(
+    noEntry,
+    waiting.length > 1 ? `${listNodes(waiting)} ${waiting.length === 2 ? 'both' : 'all'} wait.` : undefined,
+    describeReceipts(request),
+    describeExit(steps, request),
+    request.some(({ input }) => input.type === 'message') ? undefined : describeLastArrival(steps),
+  );
 }

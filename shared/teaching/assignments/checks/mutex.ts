@@ -4,9 +4,11 @@ import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { formatLength, nameOf } from '../text.ts';
+import { causalStepsOf } from './causality.ts';
 import { type Check, sendsOf } from './check.ts';
-import { explainLostRequest, explainOverlap, explainWait, stepsOfRequest } from './mutex-hints.ts';
+import { enters, explainEntry, explainLostRequest, explainWait, stepsOfRequest } from './mutex-hints.ts';
 import { endOf } from './periods.ts';
+import { joinHints } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 
 /** The longest wait for the critical section. */
@@ -51,12 +53,14 @@ export const checkExclusion: Check = ({ run, steps }) => {
   for (const [i, second] of entries.entries()) {
     const first = entries[i - 1];
     if (first === undefined || first.ended <= second.entered) continue;
+    const ofFirst = stepsOfRequest(causalStepsOf({ steps }), first.node, first.entered);
+    const ofSecond = stepsOfRequest(causalStepsOf({ steps }), second.node, second.entered);
     return {
       invariant: 'mutex.exclusion',
       message: `${nameOf(second.node)} entered the critical section while ${nameOf(first.node)} was still inside.`,
-      ...explainOverlap(steps, first, second),
+      hint: joinHints(explainEntry(ofFirst, second.node), explainEntry(ofSecond, first.node)),
       at: second.entered,
-      since: Math.min(first.requested, second.requested),
+      evidence: [ofFirst.find(enters), ofSecond.find(enters)],
       nodes: [first.node, second.node],
     };
   }
@@ -80,19 +84,19 @@ export const checkProgress: Check = ({ run, steps }) => {
     const others = pluralise(entries.filter((other) => other.entered > requested).length, 'time');
     const starved: Wording = (quote) =>
       `Other nodes entered${quote(` ${others}`, '')} meanwhile. Every request must get its turn.`;
-    const own = stepsOfRequest(steps, node, at);
-    const timer = explainRunningTimer(
-      { run, steps },
-      { at, since: requested, nodes: nodes.map(({ id }) => id) },
-      'the request',
+    const past = causalStepsOf({ steps }).filter((step) => step.at <= at);
+    const own = stepsOfRequest(past, node, at);
+    const waiting = requests.flatMap((other) =>
+      other.requested <= at && Math.min(other.entered, other.ended) > at ? [other.node] : [],
     );
+    const timer = explainRunningTimer({ run, steps }, { at, since: requested, nodes: nodes.map(({ id }) => id) });
     return {
       invariant: 'mutex.progress',
       message: (quote) =>
         `${nameOf(node)} wanted to enter the critical section, but it was still waiting ${quote(formatLength(at - requested), `${formatLength(waitLimit)} or more`)} later.`,
-      hint: explainLostRequest(own) ?? (isStarved ? starved : (timer ?? explainWait(own, node, entries.length > 0))),
+      hint: explainLostRequest(own) ?? (isStarved ? starved : joinHints(explainWait(past, own, waiting), timer)),
       at,
-      since: requested,
+      evidence: [own[0], ...waiting.slice(0, 2).map((id) => stepsOfRequest(past, id, at)[0])],
       nodes: nodes.map(({ id }) => id),
     };
   }
@@ -103,7 +107,7 @@ export const checkEntryCost: Check = ({ run, steps }) => {
   const { nodes } = run.scenario;
   const perRequest = 2 * (nodes.length - 1);
   const requests = requestsOf(run);
-  for (const [sent, { at, from, to }] of sendsOf(steps).entries()) {
+  for (const [sent, { at, from, to, step }] of sendsOf(steps).entries()) {
     const earlier = requests.filter(({ requested }) => requested <= at);
     const limit = perRequest * earlier.length;
     if (sent < limit) continue;
@@ -111,9 +115,9 @@ export const checkEntryCost: Check = ({ run, steps }) => {
       invariant: 'program.cost',
       message: (quote) =>
         `The nodes sent ${quote(`more than ${limit} messages for ${pluralise(earlier.length, 'request')}`, 'too many messages')}, but ${nodes.length} nodes need only ${perRequest} for each request.`,
-      hint: 'Each other node gets one request and sends one reply. Look for a reply that is sent twice, or a message that nobody needs.',
+      hint: 'Each other node gets one request and sends one reply.',
       at,
-      since: earlier.at(-1)?.requested ?? 0,
+      evidence: [step],
       nodes: [from, to],
     };
   }

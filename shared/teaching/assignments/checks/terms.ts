@@ -1,35 +1,39 @@
 /** Checks an election with terms and majorities, in the manner of Raft (Ongaro and Ousterhout 2014). */
 import { formatLength, nameOf } from '../text.ts';
+import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf } from './causality.ts';
-import type { Check, Violation } from './check.ts';
+import type { Check, Hint, Violation } from './check.ts';
 import { choicesOf, electionTime } from './election.ts';
 import { endOf, runningAt } from './periods.ts';
-
-/** The trace of a violation begins this long before the first step that it is about, so that it shows the votes. */
-const votingTime = 1_000_000;
+import { describeOccasion, joinHints } from './step-wording.ts';
 
 interface Claim {
-  readonly at: number;
-  readonly node: number;
+  readonly step: TimedExchange;
   readonly leader: number;
   readonly term: number;
 }
 
+const describeClaim =
+  ({ step, leader }: Claim): Hint =>
+  (quote, cite) =>
+    `${nameOf(step.node)} called follow with ${nameOf(leader)}${cite(step)} ${describeOccasion(step, quote)}.`;
+
 export const checkTerms: Check = ({ steps }) => {
   const firstByTerm = new Map<number, Claim>();
   const latestByNode = new Map<number, Claim>();
-  for (const { at, node, actions } of steps)
-    for (const action of actions) {
+  for (const step of steps)
+    for (const action of step.actions) {
+      const { at, node } = step;
       if (action.type !== 'leader' || action.id === null) continue;
       const { id: leader, term } = action;
-      const found = { invariant: 'election.terms', at, since: Math.max(0, at - votingTime), nodes: [node] } as const;
+      const found = { invariant: 'election.terms', at, evidence: [step], nodes: [node] } as const;
       if (typeof term !== 'number')
         return {
           ...found,
           message: `${nameOf(node)} followed ${nameOf(leader)}, but named no term.`,
-          hint: 'Give the term as the second argument of follow. If you do, your library is too old: delete it, and run lockstep new again.',
+          hint: 'The term is the second argument of follow. An old copy of the library leaves it out, and lockstep new writes a new copy.',
         };
-      const claim = { at, node, leader, term };
+      const claim = { step, leader, term };
       const first = firstByTerm.get(term) ?? claim;
       const previous = latestByNode.get(node) ?? claim;
       if (first.leader !== leader)
@@ -37,16 +41,21 @@ export const checkTerms: Check = ({ steps }) => {
           ...found,
           message: (quote) =>
             `${nameOf(first.leader)} and ${nameOf(leader)} were both named as the leader of ${quote(`term ${term}`, 'one term')}.`,
-          hint: 'A node votes at most once in a term, also if it restarts: store the vote. A winner needs the votes of more than half of all nodes, in its own term.',
-          since: Math.max(0, first.at - votingTime),
-          nodes: [...new Set([node, first.leader, leader, ...steps.map((step) => step.node)])],
+          hint: joinHints(describeClaim(first), describeClaim(claim)),
+          evidence: [first.step, step],
+          nodes: [...new Set([node, first.leader, leader, ...steps.map((each) => each.node)])],
         };
       if (term < previous.term)
         return {
           ...found,
           message: (quote) =>
             `${nameOf(node)} went back ${quote(`from term ${previous.term} to term ${term}`, 'to an earlier term')}.`,
-          hint: 'Ignore each message of an earlier term, and store the term so that a restart does not lose it.',
+          hint: joinHints(
+            'The term of a node never decreases, not even after a restart.',
+            describeClaim(previous),
+            describeClaim(claim),
+          ),
+          evidence: [previous.step, step],
         };
       firstByTerm.set(term, first);
       latestByNode.set(node, claim);
@@ -78,7 +87,7 @@ export const checkQuorum: Check = (observed) => {
           `${nameOf(node)} made itself the leader with the support of ${quote(`at most ${heard.length}`, 'at most half')} of the ${length} nodes, itself included.`,
         hint: 'A winner needs the votes of more than half of all nodes. Nodes that are down or cut off still count.',
         at,
-        since: Math.max(0, at - votingTime),
+        evidence: [step],
         nodes: [node],
       };
     if (named.id === node) victories.set(node, term);
@@ -103,7 +112,8 @@ export const checkMajoritySide: Check = ({ run, steps }) => {
       .map((names) => running.filter((id) => names.includes(nameOf(id))))
       .find((ids) => ids.length > nodes.length / 2);
     if (side === undefined) return [];
-    const leaders = side.map((id) => choices.findLast((choice) => choice.node === id && choice.at <= at)?.leader ?? 0);
+    const latest = side.map((id) => choices.findLast((choice) => choice.node === id && choice.at <= at));
+    const leaders = latest.map((choice) => choice?.leader ?? 0);
     if (leaders.every((leader) => leader === leaders[0] && side.includes(leader))) return [];
     return [
       {
@@ -111,7 +121,7 @@ export const checkMajoritySide: Check = ({ run, steps }) => {
         message: `${formatLength(electionTime)} after the partition began, ${side.map(nameOf).join(', ')} are a majority, but they do not all follow one of them.`,
         hint: 'A node that no longer hears from its leader starts an election. A winner needs a majority, and not every node.',
         at,
-        since: entry.at,
+        evidence: latest.map((choice) => choice && steps[choice.index]),
         nodes: side,
       },
     ];

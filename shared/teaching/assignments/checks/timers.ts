@@ -1,18 +1,17 @@
-/**
- * Finds the timer for which a program was still waiting when its time ran out, so that a hint does not blame a message.
- */
-import type { Wording } from '../../../runtime/program/wording.ts';
+/** Finds a long timer that was still running when the time ran out. */
 import { formatLength, nameOf } from '../text.ts';
-import type { Observed, Violation } from './check.ts';
+import type { TimedExchange } from '../types.ts';
+import type { Hint, Observed, Violation } from './check.ts';
 
 interface Timer {
   readonly node: number;
   readonly name: string;
   readonly after: number;
   readonly due: number;
+  readonly setIn: TimedExchange;
 }
 
-type Deadline = Pick<Violation, 'at' | 'since' | 'nodes'>;
+type Deadline = Pick<Violation, 'at' | 'nodes'> & { readonly since: number };
 
 /** A timer that takes less than this share of the allowed time cannot be why that time ran out. */
 const minShare = 0.1;
@@ -22,14 +21,13 @@ function runningTimersOf({ run, steps }: Observed, node: number, at: number): re
     run.history.findLast((event) => event.kind === 'node.stopped' && event.node === node && event.trueUs <= at)
       ?.trueUs ?? -1;
   const timers = new Map<string, Timer>();
-  for (const { at: time, input, actions } of steps.filter(
-    (step) => step.node === node && step.at > crashed && step.at <= at,
-  )) {
+  for (const setIn of steps.filter((step) => step.node === node && step.at > crashed && step.at <= at)) {
+    const { input, actions } = setIn;
     if (input.type === 'timer') timers.delete(input.name);
     for (const action of actions) {
       if (action.type === 'cancel_timer') timers.delete(action.name);
       if (action.type === 'set_timer')
-        timers.set(action.name, { node, name: action.name, after: action.after, due: time + action.after });
+        timers.set(action.name, { node, name: action.name, after: action.after, due: setIn.at + action.after, setIn });
     }
   }
   return [...timers.values()];
@@ -37,13 +35,9 @@ function runningTimersOf({ run, steps }: Observed, node: number, at: number): re
 
 /**
  * Returns a hint if a timer of one of the nodes was running at the deadline. A timer that has expired twice since the
- * cause is left out: it repeats, and has not helped. `goal` completes "If ... waits for this timer".
+ * cause is left out: it repeats, and has not helped.
  */
-export function explainRunningTimer(
-  observed: Observed,
-  { at, since, nodes }: Deadline,
-  goal: string,
-): Wording | undefined {
+export function explainRunningTimer(observed: Observed, { at, since, nodes }: Deadline): Hint | undefined {
   const recent = observed.steps.filter((step) => step.at >= since && step.at <= at);
   const repeats = ({ node, name }: Timer): boolean =>
     recent.filter((step) => step.node === node && step.input.type === 'timer' && step.input.name === name).length >= 2;
@@ -53,6 +47,6 @@ export function explainRunningTimer(
   const [first] = timers.toSorted((a, b) => a.due - b.due);
   if (first === undefined) return undefined;
   const running = `of ${nameOf(first.node)} was still running.`;
-  const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${formatLength(first.after)}.`;
-  return (quote) => `${quote(inFull, `A timer ${running}`)} If ${goal} waits for this timer, choose a shorter time.`;
+  const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${formatLength(first.after)}`;
+  return (quote, cite) => quote(`${inFull}${cite(first.setIn)}.`, `A timer ${running}`);
 }

@@ -32,7 +32,7 @@ describe.each(Object.values(assignments))('$name', ({ name, stages }) => {
   it('fails a program that does nothing in the first stage, and says what is missing', () => {
     const { message, hint } = failureOf(name, stages[0].name, () => () => []);
     expect(message).toMatch(/^[^.]*(\.\d[^.]*)*\.$/);
-    expect(hint).toMatch(/^No node .* call (adjust|follow|enter|report)/);
+    expect(hint).toMatch(/^No node .* call(?:ed)? (adjust|follow|enter|report)/);
   });
 
   it('passes a correct program in every stage', () => {
@@ -234,13 +234,15 @@ describe('shrinking', () => {
       1.021141  !! mutex.exclusion is violated"
     `);
     expect(structuredClone(failure)).toEqual(failure);
-    expect(runProgram(failure.scenario, launcher(create)).steps).toEqual(failure.steps);
+    expect(runProgram(failure.scenario, launcher(create)).steps).toEqual(
+      failure.steps.map((step) => ({ ...step, role: undefined })),
+    );
   });
 
   it('keeps the request for an election, without which no program could notice the crash', () => {
     const { scenario, trace } = shrunk('ring', 'one-notices', ignoring(changRoberts, 'undelivered'), 1);
     expect(scenario.timeline.map(({ verb }) => verb)).toEqual(['kill', 'elect']);
-    expect(trace.join('\n')).toMatch(/ n\d +elect /);
+    expect(trace.join('\n')).toMatch(/ n\d +(?:[A-Z] +)?elect /);
   });
 
   it('keeps the leader of the clocks if its followers cannot reach each other', () => {

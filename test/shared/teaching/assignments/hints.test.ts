@@ -34,6 +34,24 @@ it.each([
   'n1 won when its timer "time-out" expired. While it waited, it asked no running node with a higher id.',
   'A message and its answer take up to 30 ms together.',
   'Look for a node that waits for a message that never comes.',
+  'The winner must call follow too.',
+  'Usual causes: the call is missing.',
+  'Every request must get its turn.',
+  'n1 won (A) when its timer "time-out" expired.',
 ])('the check of the hints rejects: %s', (hint) =>
   expect(findFalseStatements({ ...fail('misspells the type of the answer', 'start'), hint })).toHaveLength(1),
 );
+
+it('names the step that passed a token on too early, and the check of the hints rejects each changed fact', () => {
+  const launch = launchInProcess('examples/token-ring.mjs', ["this.cancelTimer('rest');", '']);
+  const { failure } = runTrial(trialOf('mutex', 'crowd'), launch);
+  expect(failure.hint).toMatch(/sent \(B\) when the timer "rest" expired/);
+  expect(findFalseStatements(failure)).toEqual([]);
+  const wrongHints = [
+    failure.hint.replace('(B)', '(A)'),
+    failure.hint.replace('"token"', '"reply"'),
+    'No node has sent a message.',
+    'n1, n2 and n3 all wait.',
+  ];
+  for (const hint of wrongHints) expect(findFalseStatements({ ...failure, hint }), hint).toHaveLength(1);
+});

@@ -1,23 +1,21 @@
 /** A hint names a timer that was still running when the time ran out. */
 import { expect, it } from 'vitest';
 import { seconds } from '../../../../shared/core/time.ts';
-import { withQuotes } from '../../../../shared/runtime/program/wording.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { checkPrecision } from '../../../../shared/teaching/assignments/checks/clock.ts';
 import { checkAgreement } from '../../../../shared/teaching/assignments/checks/election.ts';
 import { checkProgress } from '../../../../shared/teaching/assignments/checks/mutex.ts';
+import { markEvidence } from '../../../../shared/teaching/assignments/evidence.ts';
 import { launcher, scenarioOf, timer } from '../../../helpers/unit/fake.ts';
 
 /** Only n2 acts. */
 function hintOf(check, workload, handle, timeline = []) {
   const scenario = scenarioOf(workload, { span: seconds(20), timeline });
-  const { hint } = check(
-    runProgram(
-      scenario,
-      launcher((id) => (id === 2 ? handle : () => [])),
-    ),
+  const played = runProgram(
+    scenario,
+    launcher((id) => (id === 2 ? handle : () => [])),
   );
-  return withQuotes(hint);
+  return markEvidence(played.steps, check(played)).hint;
 }
 const atInit =
   (...actions) =>
@@ -31,7 +29,7 @@ it.each([
   ['mutex', checkProgress, [{ at: seconds(1), verb: 'enter', node: 'n1' }]],
 ])('names the timer that expires first: %s', (workload, check, timeline) => {
   expect(hintOf(check, workload, atInit(timer('later', 60), timer('wait', 30)), timeline)).toMatch(
-    /^The timer "wait" of n2 was still running\. It was set to 30 s\./,
+    /The timer "wait" of n2 was still running\. It was set to 30 s \(.\)\./,
   );
 });
 

@@ -5,7 +5,7 @@ import { runProgram } from '../../../../shared/simulation/simulator/run-program.
 import { createFailure } from '../../../../shared/teaching/assignments/failure.ts';
 import { launcher, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';
 
-function failureOf(timeline, create, violation = {}) {
+function failureOf(timeline, create, { marked = [], ...violation } = {}) {
   const played = runProgram(
     scenarioOf('clock', { election: undefined, span: seconds(20), timeline }),
     launcher(create),
@@ -14,7 +14,7 @@ function failureOf(timeline, create, violation = {}) {
     invariant: 'clock.precision',
     message: '',
     at: seconds(20),
-    since: 0,
+    evidence: marked.map((i) => played.steps.at(i)),
     nodes: [1, 2, 3],
     ...violation,
   });
@@ -31,16 +31,19 @@ const isStep = (line) => /^ *[\d.]+ +n\d /.test(line);
 const timeOf = (line) => Math.round(Number.parseFloat(line) * 1e6);
 
 it.each([
-  ['few steps follow the cause', [kill('n3', 19.2), kill('n2', 19.6)], { since: seconds(19.6) }],
-  ['many steps follow the cause', [kill('n3', 5.1), kill('n2', 9.1)], { since: seconds(9.1) }],
-  ['the nodes involved take few steps', [], { nodes: [3] }],
+  ['the last step is marked', [kill('n3', 19.2), kill('n2', 19.6)], { marked: [-1] }],
+  ['steps far apart are marked', [kill('n3', 5.1), kill('n2', 9.1)], { marked: [10, 40, -1] }],
+  ['no step is marked', [], { marked: [] }],
 ])('uses all its rows, and marks each gap where it is, if %s', (_, timeline, violation) => {
   const { trace, steps } = failureOf(
     timeline,
     ticks((id) => (id === 3 ? 4.5 : 0.35)),
     violation,
   );
-  expect(trace.filter(isStep)).toHaveLength(24);
+  // A fault splits a gap into two lines.
+  const rows = trace.slice(1).filter((line) => !/ (?:--|!!) /.test(line));
+  expect(rows.filter((line, i) => i === 0 || isStep(line) || isStep(rows[i - 1]))).toHaveLength(25);
+  expect(trace.filter((line) => / n\d +[A-C] /.test(line))).toHaveLength(violation.marked.length);
   let passed = 0;
   for (const line of trace.slice(1)) {
     if (/ (?:--|!!) /.test(line)) expect(passed).toBe(steps.filter(({ at }) => at < timeOf(line)).length);
@@ -48,8 +51,17 @@ it.each([
     passed += isStep(line) ? 1 : Number(/(\d+) steps? not shown/.exec(line)?.[1] ?? 0);
   }
   expect(passed).toBe(steps.length);
-  for (const [i, line] of trace.entries())
-    if (line.includes('crashes')) expect(trace[i + 1]).not.toContain('not shown');
+});
+
+it('never cuts a marked step, or the step that set its timer', () => {
+  const marked = Array.from({ length: 15 }, (_, i) => 10 * (i + 1));
+  const { shown, steps } = failureOf(
+    [],
+    ticks(() => 0.35),
+    { marked },
+  );
+  const causes = marked.map((i) => steps.slice(0, i).findLastIndex(({ node }) => node === steps[i].node));
+  expect(shown).toEqual(expect.arrayContaining([...marked, ...causes]));
 });
 
 it.each([
@@ -60,7 +72,7 @@ it.each([
     () =>
     ({ type }) =>
       type === 'init' ? Array.from({ length: rounds }, (_, i) => timer(`wake ${i}`, 15 + i)) : [];
-  const trace = failureOf([], wakes, { since: seconds(14) }).trace.join('\n');
+  const trace = failureOf([], wakes).trace.join('\n');
   expect([trace.includes(' init '), trace.includes('steps not shown')]).toEqual([isShown, !isShown]);
 });
 
@@ -81,6 +93,15 @@ it.each([
   expect(failureOf([loseAll(faultAt)], asksAt(sentAt)).trace.join('\n')).toMatch(
     /to n2, n3: ask\n[\s\S]*is lost, for 5 s\n.*from n1: ask \[sent before the fault\] +to n1: reply.*\.\.\. \[lost\]\n[\s\S]*the fault that began at .* ends/,
   );
+});
+
+it('shows the last messages between two rivals, however many steps follow', () => {
+  const create = (id) => (line) => [
+    ...(line.name === 'tick' ? [] : asksAt(1)(id)(line)),
+    ...ticks(() => 0.35)(id)(line),
+  ];
+  const trace = failureOf([], create, { nodes: [1, 2], marked: [-1] }).trace.join('\n');
+  expect(trace).toMatch(/to n2, n3: ask.*n2 [^\n]*from n1: ask.*from n2: reply/s);
 });
 
 it('marks only the copy of a message whose receiver is down', () => {

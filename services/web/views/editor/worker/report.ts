@@ -6,6 +6,7 @@ import { runProgram } from '../../../../../shared/simulation/simulator/run-progr
 import { columnsOf } from '../../../../../shared/teaching/assignments/columns.ts';
 import { fontSize, heightOf, layOutFailure } from '../../../../../shared/teaching/assignments/diagram.ts';
 import { formatPassed, formatStage } from '../../../../../shared/teaching/assignments/result-lines.ts';
+import { describeNote, tabulateTrace } from '../../../../../shared/teaching/assignments/trace-table.ts';
 import type { Failure, ShownRun } from '../../../../../shared/teaching/assignments/types.ts';
 import { fieldOf } from '../../../../../shared/teaching/exercises/fields.ts';
 import { exerciseNames, exercises } from '../../../../../shared/teaching/exercises/index.ts';
@@ -56,10 +57,21 @@ function drawFirstSteps({ run, steps: all }: PassedRun): readonly string[] {
   });
 }
 
+function writeTrace(failure: Failure): string {
+  const { columns, rows } = tabulateTrace(failure, failure.shown);
+  const head = [...columns.map(({ title }) => tag('th', title)), tag('th', 'actions')];
+  const body = rows.map((row) =>
+    row.kind === 'step'
+      ? [...columns.map(({ key }) => tag('td', row[key], key)), tag('td', row.actions.join('\n'))]
+      : [tag('td', row.time), `<td colspan="${columns.length}">${tag('i', describeNote(row))}</td>`],
+  );
+  const writeRow = (cells: readonly string[]): string => `<tr>${cells.join('')}</tr>`;
+  return `<table class="trace"><thead>${writeRow(head)}</thead><tbody>${body.map(writeRow).join('\n')}</tbody></table>`;
+}
+
 function writeRun({ failures: [failure], passedRuns: [passed] }: CheckOutcome): readonly string[] {
   const nameOf = ({ trial }: PassedRun): string => `stage ${trial.stage}, seed ${trial.seed}`;
-  if (failure !== undefined)
-    return [tag('h2', `A failing run: ${nameOf(failure)}`), tag('pre', failure.trace.join('\n'), 'scrolls')];
+  if (failure !== undefined) return [tag('h2', `A failing run: ${nameOf(failure)}`), writeTrace(failure)];
   return passed === undefined
     ? []
     : [tag('h2', `The first steps of a run: ${nameOf(passed)}`), ...drawFirstSteps(passed)];
