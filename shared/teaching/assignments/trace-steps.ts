@@ -83,5 +83,7 @@ export function selectSteps(steps: Steps, marked: Steps, nodes: readonly number[
   const starts = [...findForks(marked, predecessors), ...deciding, ...steps.slice(-1)];
   for (const step of sortByDistance(recent, starts, predecessors).slice(0, 2 * maxRows))
     if (countRows(steps, new Set([...shown, step])) <= Math.max(maxRows, countRows(steps, shown))) shown.add(step);
-  return shown;
+  // A gap of one step would save no row.
+  const isShownOrEnd = (step: CausalStep | undefined): boolean => step === undefined || shown.has(step);
+  return new Set(steps.filter((step, i) => shown.has(step) || [steps[i - 1], steps[i + 1]].every(isShownOrEnd)));
 }

@@ -45,7 +45,7 @@ it.each([
 it('names the step that passed a token on too early, and the check of the hints rejects each changed fact', () => {
   const launch = launchInProcess('examples/token-ring.mjs', ["this.cancelTimer('rest');", '']);
   const { failure } = runTrial(trialOf('mutex', 'crowd'), launch);
-  expect(failure.hint).toMatch(/sent \(B\) when the timer "rest" expired/);
+  expect(failure.hint).toMatch(/from n3, which was sent \(C\) when the timer "rest" expired/);
   expect(findFalseStatements(failure)).toEqual([]);
   const wrongHints = [
     failure.hint.replace('(B)', '(A)'),

@@ -42,7 +42,8 @@ it.each([
   );
   // A fault splits a gap into two lines.
   const rows = trace.slice(1).filter((line) => !/ (?:--|!!) /.test(line));
-  expect(rows.filter((line, i) => i === 0 || isStep(line) || isStep(rows[i - 1]))).toHaveLength(25);
+  // One more step can take two rows, because it splits a gap.
+  expect(rows.filter((line, i) => i === 0 || isStep(line) || isStep(rows[i - 1])).length).toBeOneOf([24, 25]);
   expect(trace.filter((line) => / n\d +[A-C] /.test(line))).toHaveLength(violation.marked.length);
   let passed = 0;
   for (const line of trace.slice(1)) {
