@@ -24,45 +24,59 @@ afterAll(async () => {
   await site?.stop();
 });
 
-  it.each([
-    [1366, 768, false],
-    [911, 400, true],
-    [390, 844, true],
-  ])('at %d x %d, shows the result after Check, and opens a gap of the trace', async (width, height, isStacked) => {
-    await code.choose('bully', 'JavaScript');
-    await page.setViewportSize({ width, height });
-    await code.write(bullyInJavaScript.replace("'coordinator') this.accept", "'coordinator' && peer >= this.leader) this.accept"));
-    await code.check();
-    const message = await code.result.locator('.error-box b').boundingBox();
-    expect(message.y).toBeGreaterThan(0);
-    expect(message.y + message.height).toBeLessThan(height);
-    const inputs = page.locator('td.trace-input');
-    const input = await inputs.first().boundingBox();
-    const actions = await page.locator('td.trace-actions').first().boundingBox();
-    expect(actions.y > input.y).toBe(isStacked);
-    expect(actions.x + actions.width).toBeLessThan(width);
-    expect(await seriousViolationsOn(page)).toEqual([]);
-    const gap = page.locator('.trace-gap button').first();
-    const expected = (await inputs.count()) + Number(/\d+/.exec(await gap.textContent()));
-    await gap.click();
-    await expect.poll(() => inputs.count()).toBe(expected);
-  });
+it.each([
+  [1366, 768, false],
+  [911, 400, true],
+  [390, 844, true],
+])('at %d x %d, shows the result after Check, and opens a gap of the trace', async (width, height, isStacked) => {
+  await code.choose('bully', 'JavaScript');
+  await page.setViewportSize({ width, height });
+  await code.write(
+    bullyInJavaScript.replace("'coordinator') this.accept", "'coordinator' && peer >= this.leader) this.accept"),
+  );
+  await code.check();
+  const message = await code.result.locator('.error-box b').boundingBox();
+  expect(message.y).toBeGreaterThan(0);
+  expect(message.y + message.height).toBeLessThan(height);
+  const inputs = page.locator('td.trace-input');
+  const input = await inputs.first().boundingBox();
+  const actions = await page.locator('td.trace-actions').first().boundingBox();
+  expect(actions.y > input.y).toBe(isStacked);
+  expect(actions.x + actions.width).toBeLessThan(width);
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  const gap = page.locator('.trace-gap button').first();
+  const expected = (await inputs.count()) + Number(/\d+/.exec(await gap.textContent()));
+  await gap.click();
+  await expect.poll(() => inputs.count()).toBe(expected);
+});
 
 describe('with Python', () => {
-beforeAll(() => code.choose('bully', 'Python'));
+  beforeAll(() => code.choose('bully', 'Python'));
 
-  it.each(['logging.basicConfig()', 'log.addHandler(logging.StreamHandler())'])('shows each line of a logger once, also in a second check: %s', async (setUp) => {
-    const lines = ['import logging', 'from lockstep import Node, run', 'log = logging.getLogger("mine")', setUp, 'class A(Node):', '    def on_init(self): self.set_timer("later", 1)', '    def on_timer(self, name): log.warning("logged by %s.", self.id)', 'run(A)'];
-    await code.write(lines.join('\n'));
-    for (const result of [await code.check(), await code.check()])
-      expect(result.match(/logged by \d/g).toSorted()).toEqual(['logged by 1', 'logged by 2']);
-  });
+  it.each(['logging.basicConfig()', 'log.addHandler(logging.StreamHandler())'])(
+    'shows each line of a logger once, also in a second check: %s',
+    async (setUp) => {
+      const lines = [
+        'import logging',
+        'from lockstep import Node, run',
+        'log = logging.getLogger("mine")',
+        setUp,
+        'class A(Node):',
+        '    def on_init(self): self.set_timer("later", 1)',
+        '    def on_timer(self, name): log.warning("logged by %s.", self.id)',
+        'run(A)',
+      ];
+      await code.write(lines.join('\n'));
+      for (const result of [await code.check(), await code.check()])
+        expect(result.match(/logged by \d/g).toSorted()).toEqual(['logged by 1', 'logged by 2']);
+    },
+  );
 
-it.each([
+  it.each([
     ['from zoneinfo import ZoneInfo\nZoneInfo("Asia/Kolkata")', /^(?!.*Traceback).*Go to line 2.*no named time zones/s],
     ['from dateutil import parser', /Go to line 1.*No module named 'dateutil'.*no sockets/s],
-])('names the limit that %j meets', async (text, expected) => {
-await code.write(text);
-expect(await code.check()).toMatch(expected);
-});
+  ])('names the limit that %j meets', async (text, expected) => {
+    await code.write(text);
+    expect(await code.check()).toMatch(expected);
+  });
 });
