@@ -44,10 +44,10 @@ article.program { break-inside: avoid; }
 table { width: 100%; margin-top: 24px; border-collapse: collapse; }
 th, td { padding: 6px 16px 6px 0; border-bottom: 1px solid #c9ced6; text-align: left; vertical-align: top; }
 td:first-child { width: 42%; }
-.trace { margin-top: 6px; font-size: 0.9em; }
-.trace tr { break-inside: avoid; }
-.trace :is(th, td) { width: auto; padding: 1px 8px 1px 0; white-space: nowrap; }
-.trace td:is(.input, :last-child) { white-space: pre-wrap; }
+.failing-run { margin-top: 6px; font-size: 0.9em; }
+.failing-run tr { break-inside: avoid; }
+.failing-run :is(th, td) { width: auto; padding: 1px 8px 1px 0; white-space: nowrap; }
+.failing-run td:is(.input, :last-child) { white-space: pre-wrap; }
 p, pre, figure, dl { margin: 6px 0; }
 pre, code { font: 12px/1.4 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere; }
 pre.short-lines { columns: 2; }

@@ -7,7 +7,7 @@ export const textReaderExceptions: Readonly<Record<string, string>> = {
   'shared/core/reasons.ts: why.exec': 'histories store a reason as text',
   'shared/core/reasons.ts: why.replaceAll': 'histories store a reason as text',
   'shared/core/reasons.ts: why.match': 'histories store a reason as text',
-  'shared/teaching/assignments/failure.ts: text.startsWith': 'released libraries send a warning as a log line',
+  'shared/teaching/assignments/trace.ts: text.startsWith': 'released libraries send a warning as a log line',
   'services/lab/commands/cluster/agent.ts: reason.startsWith': 'released consoles use one close code for two reasons',
   'shared/simulation/scenario/text.ts: arg.replaceAll':
     'histories and the HTTP API have the arguments of a fault as text',

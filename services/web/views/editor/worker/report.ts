@@ -66,7 +66,7 @@ function writeTrace(failure: Failure): string {
       : [tag('td', row.time), `<td colspan="${columns.length}">${tag('i', describeNote(row))}</td>`],
   );
   const writeRow = (cells: readonly string[]): string => `<tr>${cells.join('')}</tr>`;
-  return `<table class="trace"><thead>${writeRow(head)}</thead><tbody>${body.map(writeRow).join('\n')}</tbody></table>`;
+  return `<table class="failing-run"><thead>${writeRow(head)}</thead><tbody>${body.map(writeRow).join('\n')}</tbody></table>`;
 }
 
 function writeRun({ failures: [failure], passedRuns: [passed] }: CheckOutcome): readonly string[] {
