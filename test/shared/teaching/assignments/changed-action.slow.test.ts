@@ -5,7 +5,7 @@ import { findFalseStatements } from '../../../programs/hint-oracle.ts';
 
 const seeds = Number(process.env.SEEDS ?? 80);
 /** The median number of lines in the traces of 0.9.0, for the first 1,000 seeds. */
-const releasedMedian = 37;
+const releasedMedian = 38;
 
 it('shows the marked steps, and nearly always the changed step', { timeout: 3_000 * seeds }, () => {
   const lengths = [];
@@ -15,7 +15,8 @@ it('shows the marked steps, and nearly always the changed step', { timeout: 3_00
     if (outcome === undefined) continue;
     const { title, failure, changed } = outcome;
     const marked = failure.steps.filter(({ role }) => role !== undefined);
-    expect(marked.length, title).toBeGreaterThan(0);
+    if (failure.unanswered === undefined) expect(marked.length, title).toBeGreaterThan(0);
+    else expect(failure.trace.at(-2), title).toContain('(no valid answer)');
     for (const { at, node, role } of marked)
       expect(failure.trace.join('\n'), title).toMatch(new RegExp(`${(at / 1e6).toFixed(6)} +n${node} +${role} `));
     if (!failure.scenario.isLogical) expect.soft(findFalseStatements(failure), title).toEqual([]);
