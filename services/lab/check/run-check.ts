@@ -18,7 +18,7 @@ import { StartFailure } from '../failure.ts';
 import { type BuildResult, runBuild } from './build.ts';
 import type { Program } from './options.ts';
 import { createPool } from './pool.ts';
-import { type CheckObserver, type CheckPlan, checkStages, type StageResult } from './stages.ts';
+import { type CheckObserver, type CheckPlan, checkStages, countPassed, type StageResult } from './stages.ts';
 
 interface RunOptions extends CheckObserver {
   readonly jobs: number;
@@ -26,9 +26,10 @@ interface RunOptions extends CheckObserver {
   /** The folder of the program is a temporary one, so its path is removed from what the program prints. */
   readonly isCopy?: boolean;
   onBuild?(build: BuildResult): void;
+  onFurtherRun?(result: StageResult): void;
 }
 
-/** The results go to `onStage`. Resolves to false if the build fails or `signal` aborts the check. */
+/** The results go to `onStage`. Resolves to false if the build fails or `signal` aborts the stages. */
 export async function runCheck(plan: CheckPlan, program: Program, options: RunOptions): Promise<boolean> {
   const { jobs, signal, isCopy = false } = options;
   const { cwd } = program;
@@ -62,15 +63,22 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
     { ...program, command: spawnPlan.shell ? program.command : [spawnPlan.file, ...spawnPlan.args] },
     jobs,
   );
-  const aborted = Promise.withResolvers<boolean>();
-  const abort = (): void => aborted.resolve(false);
+  const aborted = Promise.withResolvers<undefined>();
+  const abort = (): void => aborted.resolve(undefined);
   signal.addEventListener('abort', abort);
   try {
     const stages = checkStages(plan, pool, {
       ...options,
       onStage: (result, all) => options.onStage?.(explain(result), all.map(explain)),
     });
-    return await Promise.race([stages.then(() => true), aborted.promise]);
+    const results = await Promise.race([stages, aborted.promise]);
+    if (results === undefined) return false;
+    if (plan.furtherRuns !== undefined && countPassed(results) === results.length) {
+      const further = { ...plan, stages: plan.furtherRuns, seeds: undefined, keepsGoing: false };
+      const onStage = (result: StageResult): void => options.onFurtherRun?.(explain(result));
+      await Promise.race([checkStages(further, pool, { ...options, onStage }), aborted.promise]);
+    }
+    return true;
   } finally {
     signal.removeEventListener('abort', abort);
     await pool.close();

@@ -16,6 +16,8 @@ export interface CheckPlan {
   /** Whether the stages after a failed one are checked too. */
   readonly keepsGoing: boolean;
   readonly shrinks: boolean;
+  /** These are played if every stage passes, until one of them fails. Each has its own number of seeds. */
+  readonly furtherRuns?: readonly Stage[];
 }
 
 export interface StageResult {

@@ -30,3 +30,9 @@ export const formatStage = (result: StageOutcome, all: readonly StageOutcome[]):
 
 export const formatPassed = (assignment: string, passed: number, stages: number): string =>
   `${assignment}: ${passed} of ${pluralise(stages, 'stage')} passed`;
+
+export const formatWarning = (furtherRun: string): string =>
+  `Warning: the program fails the further run ${furtherRun}. This does not change your mark.`;
+
+export const furtherRunsPassed = 'The further runs found no mistake.';
+export const furtherRunsStopped = 'The further runs were stopped before their end.';

@@ -3,9 +3,15 @@
 import { type Command, Option } from 'commander';
 import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
-import { formatFinding, formatStageLine } from '../../../../shared/teaching/assignments/result-lines.ts';
+import { furtherRunsOf } from '../../../../shared/teaching/assignments/further/runs.ts';
 import {
-  type Assignment,
+  formatFinding,
+  formatStageLine,
+  formatWarning,
+  furtherRunsPassed,
+  furtherRunsStopped,
+} from '../../../../shared/teaching/assignments/result-lines.ts';
+import {
   assignmentNames,
   exampleNames,
   type Failure,
@@ -18,7 +24,7 @@ import type { BuildResult } from '../../check/build.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
 import { feedInput } from '../../check/feed-input.ts';
-import { stageToJson } from '../../check/json.ts';
+import { failureToJson, stageToJson } from '../../check/json.ts';
 import {
   addSharedOptions,
   chooseSeed,
@@ -136,13 +142,27 @@ function listAssignments({ json }: Flags): void {
   );
 }
 
-function selectStages({ name, stages }: Assignment, typed: string | undefined): readonly Stage[] {
-  if (typed === undefined) return stages;
+/** `--stage` also takes a further run, so that a warning can be replayed. Only then does `--seeds` apply to it. */
+function selectRuns(
+  { assignment, path }: OpenedAssignment,
+  { stage: typed, seeds }: Flags,
+): Required<Pick<CheckPlan, 'stages' | 'furtherRuns'>> {
+  const { name, stages } = assignment;
+  const furtherRuns = path === undefined ? furtherRunsOf(assignment) : [];
+  if (typed === undefined) return { stages, furtherRuns };
   const names = stages.map((stage) => stage.name);
-  const found = matchName(typed, names);
+  const found =
+    matchName(typed, names) ??
+    matchName(
+      typed,
+      furtherRuns.map((run) => run.name),
+    );
   if (found === undefined)
     throw usageFailure(`${name} has no stage ${typed}${didYouMean(typed, names)}: use ${names.join(', ')}`);
-  return stages.filter((stage) => stage.name === found);
+  return {
+    stages: stages.filter((stage) => stage.name === found),
+    furtherRuns: furtherRuns.filter((run) => run.name === found).map((run) => ({ ...run, seeds: seeds ?? run.seeds })),
+  };
 }
 
 /** A failure is still printed if its files cannot be written, as in a read-only container. */
@@ -164,7 +184,8 @@ function createFailureWriter(folder: string): (failure: Failure) => FailureFiles
   };
 }
 
-async function check({ assignment, path }: OpenedAssignment, words: readonly string[], flags: Flags): Promise<void> {
+async function check(opened: OpenedAssignment, words: readonly string[], flags: Flags): Promise<void> {
+  const { assignment, path } = opened;
   const { json = false, timeLimit } = flags;
   const [junit, gradescope] = [flags.junit, flags.gradescope].map((path) =>
     path === undefined ? undefined : locateReportFile(path, process.cwd()),
@@ -173,9 +194,11 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
   // A report shows the run of a failure only if the seed is public: the default seed, or any seed with --reveal.
   const isPublic = flags.seed === undefined || flags.reveal === true;
   const keepsGoing = junit !== undefined || gradescope !== undefined;
+  const { stages, furtherRuns } = selectRuns(opened, flags);
   const plan: CheckPlan = {
     assignment,
-    stages: selectStages(assignment, flags.stage),
+    stages,
+    furtherRuns,
     firstSeed: chooseSeed(flags.seed ?? 1),
     seeds: flags.seeds,
     keepsGoing,
@@ -188,6 +211,8 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
   const filesByStage = new Map<Stage, FailureFiles | undefined>();
   let results = initialResults(plan);
   let build: BuildResult | undefined;
+  const furtherResults: StageResult[] = [];
+  const hasPassed = (): boolean => countPassed(results) === results.length;
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
     // The command has no path, because the student has installed Lockstep in a different place than the grader.
@@ -233,12 +258,27 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
       console.log(
         [formatStageLine(result, all), ...(failure === undefined ? [] : formatFailure(failure, result))].join('\n'),
       );
+    // The student need not wait for the further runs.
+    if (!json && hasPassed()) printSummary();
   }
 
-  function toJson(result: StageResult): object {
+  function printSummary(): void {
+    const seed = flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : '';
+    console.log(formatSummary(assignment.name, results) + seed);
+  }
+
+  function onFurtherRun(result: StageResult): void {
     const { stage, failure } = result;
+    furtherResults.push(result);
+    if (failure === undefined) return;
+    showProgress('');
+    filesByStage.set(stage, writeFiles(failure));
+    if (!json) console.log(['', formatWarning(stage.name), ...formatFailure(failure, result)].join('\n'));
+  }
+
+  function replayToJson({ stage, failure }: StageResult): object | undefined {
     const { suspectInput: _, ...files } = filesByStage.get(stage) ?? {};
-    return stageToJson(result, failure && { replay: formatReplayCommand(lockstep, failure, program, path), files });
+    return failure && { replay: formatReplayCommand(lockstep, failure, program, path), files };
   }
 
   writeReports();
@@ -252,6 +292,7 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
       onProgress: showProgress,
       onBuild,
       onStage,
+      onFurtherRun,
     });
     if (!hasFinished && !interrupted.aborted) stopReason = build?.problem ?? describeTimeLimit(timeLimit ?? 0);
   } catch (error) {
@@ -262,7 +303,13 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
   }
   // A program may have changed a report since the last stage. Now all programs have ended.
   writeReports(stopReason);
-  const ok = countPassed(results) === results.length;
+  // The replay of a further run has no stage that a failed build could fail.
+  const ok = hasPassed() && stopReason === undefined;
+  const warnings = furtherResults.flatMap((result) =>
+    result.failure === undefined
+      ? []
+      : { name: result.stage.name, failure: failureToJson(result.failure, replayToJson(result)) },
+  );
   const more = { stopReason, buildOutput: build?.output };
   if (json)
     console.log(
@@ -271,16 +318,16 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
         assignment: assignment.name,
         firstSeed: plan.firstSeed,
         ...scoreOf(results),
-        stages: results.map(toJson),
+        stages: results.map((result) => stageToJson(result, replayToJson(result))),
+        warnings,
         ...more,
       }),
     );
   else {
     if (stopReason !== undefined) console.log(printable(`Stopped: ${stopReason}`));
-    console.log(
-      formatSummary(assignment.name, results) +
-        (flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : ''),
-    );
+    if (!hasPassed()) printSummary();
+    else if (warnings.length === 0 && furtherResults.length < furtherRuns.length) console.log(furtherRunsStopped);
+    else if (warnings.length === 0 && stages.length === 0) console.log(furtherRunsPassed);
   }
   process.exitCode = interrupted.aborted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
 }

@@ -2,14 +2,19 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Position } from '../../../../shared/runtime/program/process.ts';
-import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
+import {
+  formatWarning,
+  furtherRunsPassed,
+  furtherRunsStopped,
+} from '../../../../shared/teaching/assignments/result-lines.ts';
+import type { Assignment, Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { pythonCommand } from '../../text/platform.ts';
 import { errorLineOf } from './error-line.ts';
 import { FailureDetails, PassedRuns } from './runs.tsx';
-import type { Check } from './work/checker.ts';
+import { type Check, isRunning } from './work/checker.ts';
 
 interface Props {
   readonly assignment: Assignment;
@@ -21,23 +26,56 @@ interface Props {
 
 export function Result({ assignment, argument, check, goToLine }: Props) {
   const status = check?.status;
-  const failure = status?.is === 'failed' ? status.failure : undefined;
+  const latest = check?.further?.status ?? status;
+  const failure = latest?.is === 'failed' ? latest.failure : undefined;
   const line = check && failure && errorLineOf(failure.output, check.request.program.main.name);
   const [tone, sentence] = summarise(assignment, argument, check);
+  const lineButton = line !== undefined && (
+    <button type="button" onClick={() => goToLine(line)}>
+      Go to line {line}
+    </button>
+  );
   return (
     <>
       <Stages assignment={assignment} check={check} />
       <div class={`error-box ${tone}`} role="status">
         <div>{sentence}</div>
-        {line !== undefined && (
-          <button type="button" onClick={() => goToLine(line)}>
-            Go to line {line}
-          </button>
-        )}
+        {status?.is === 'failed' && lineButton}
       </div>
+      {check?.further !== undefined && <FurtherRuns further={check.further}>{lineButton}</FurtherRuns>}
       {failure !== undefined && <FailureDetails failure={failure} />}
-      {status?.is === 'passed' && <PassedRuns runs={check?.passedRuns ?? []} />}
+      {status?.is === 'passed' && failure === undefined && <PassedRuns runs={check?.passedRuns ?? []} />}
     </>
+  );
+}
+
+const Finding = ({ failure: { invariant, message, hint } }: { readonly failure: Failure }) => (
+  <>
+    <p>
+      <b>{message}</b> <code>{invariant}</code>
+    </p>
+    {hint !== undefined && <p>{hint}</p>}
+  </>
+);
+
+function FurtherRuns({ further, children }: { readonly further: Check; readonly children: ComponentChildren }) {
+  const { status } = further;
+  if (status.is !== 'failed') {
+    const ending = status.is === 'passed' ? furtherRunsPassed : furtherRunsStopped;
+    return (
+      <p class="soft">{isRunning(further) ? 'Playing a few further runs, which do not change your mark…' : ending}</p>
+    );
+  }
+  const { stage, description } = status.failure.trial;
+  return (
+    <div class="error-box warn" role="alert">
+      <div>
+        <p>{formatWarning(`“${stage}”`)}</p>
+        <Finding failure={status.failure} />
+        <p class="soft">{description}</p>
+      </div>
+      {children}
+    </div>
   );
 }
 
@@ -144,20 +182,15 @@ function summarise(
         </>,
       ];
     }
-    case 'failed': {
-      const { invariant, message, hint } = status.failure;
+    case 'failed':
       return [
         'bad',
         <>
-          <p>
-            <b>{message}</b> <code>{invariant}</code>
-          </p>
-          {hint !== undefined && <p>{hint}</p>}
+          <Finding failure={status.failure} />
           <p class="soft">
             Stage “{stage?.name}”: {stage?.description}
           </p>
         </>,
       ];
-    }
   }
 }

@@ -1,5 +1,6 @@
 /** The built-in stages, which an assignment file names as `bully/start`. */
 import type { Workload } from '../../../runtime/program/protocol.ts';
+import { furtherPlansBySource } from '../further/runs.ts';
 import type { AssignmentName, Winner } from '../types.ts';
 import { clockStages } from './clock.ts';
 import { bullyStages, electionStages, ringStages } from './election.ts';
@@ -32,8 +33,12 @@ export const builtInStages: ReadonlyMap<string, BuiltInStage> = new Map(
   ),
 );
 
+/** Also finds a further run, which no assignment file can name. */
+export const findPlan = (source: string): StagePlan | undefined =>
+  builtInStages.get(source) ?? furtherPlansBySource.get(source);
+
 export function findBuiltInDraw(name: string): Draw {
-  const stage = builtInStages.get(name);
+  const stage = findPlan(name);
   if (stage === undefined) throw new Error(`there is no built-in stage ${name}`);
   return stage.draw;
 }

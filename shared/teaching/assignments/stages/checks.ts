@@ -27,7 +27,7 @@ import {
 import { checkMajoritySide, checkQuorum, checkTerms } from '../checks/terms.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import type { StageRules } from '../types.ts';
-import { builtInStages } from './built-in.ts';
+import { findPlan } from './built-in.ts';
 import type { StagePlan } from './stage.ts';
 
 type Checks = Partial<Pick<StagePlan, 'checks' | 'algorithmChecks'>>;
@@ -82,7 +82,7 @@ export const invariantsOfVersion2: Readonly<Record<Workload, readonly Assignment
 
 export function checksOf({ workload, source, invariants, messages }: StageRules): Required<Checks> {
   const parts: readonly Checks[] = [
-    (typeof source === 'string' && builtInStages.get(source)) || {},
+    (typeof source === 'string' && findPlan(source)) || {},
     ...invariants.flatMap((name) => checksByInvariant[workload][name] ?? []),
     { checks: messages === undefined ? [] : [checkMessageLimit(messages)] },
   ];

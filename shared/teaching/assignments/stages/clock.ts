@@ -18,7 +18,7 @@ import { crash, createNode, type DrawContext, drawTime, type Setup, type StagePl
  * Evenly spaced offsets have one right average, because their mean is also their median and their trimmed mean. But it
  * is also the middle between the outer clocks. So with `isUneven`, all followers are close to the far end.
  */
-function drawClocks(
+export function drawClocks(
   { random, cycle }: DrawContext,
   count: number,
   drift = 0,
@@ -59,13 +59,18 @@ const fastLinks = uniformDelay(milliseconds(1), milliseconds(3));
  * if it does not.
  */
 const slowLinks = uniformDelay(milliseconds(20), milliseconds(24));
-const maxDrift = 100;
+export const maxDrift = 100;
 /** Two clocks drift 14 ms apart in this time. */
-const driftTime = seconds(70);
+export const driftTime = seconds(70);
 const checkedTime = seconds(5);
 
 /** Without an election, the highest node leads for the whole run. */
-const base = { clock: 'program', delay: fastLinks, timeline: [], span: sum(convergenceTime, checkedTime) } as const;
+export const base = {
+  clock: 'program',
+  delay: fastLinks,
+  timeline: [],
+  span: sum(convergenceTime, checkedTime),
+} as const;
 
 const isLeaderDown = ({ cycle }: DrawContext): boolean => cycle([false, true]);
 

@@ -45,14 +45,14 @@ import {
  * not change.
  */
 const quietTime = sum(electionTime, seconds(3));
-const afterQuietTime = (random: Random, last: Duration = none): Duration =>
+export const afterQuietTime = (random: Random, last: Duration = none): Duration =>
   sum(last, quietTime, drawTime(random, 0, 1));
 
 /**
  * Each sender has its own constant delay. That varies the order of arrivals, and no message overtakes another on a
  * link. One message of the node `slow` takes longer than two messages of the others.
  */
-function drawCluster(
+export function drawCluster(
   random: Random,
   count: number,
   begins: 'by-itself' | 'when-told' = 'by-itself',
@@ -77,7 +77,7 @@ function drawCluster(
   };
 }
 
-const withFaults = (cluster: Setup, timeline: readonly TimelineEntry[]): Setup => ({
+export const withFaults = (cluster: Setup, timeline: readonly TimelineEntry[]): Setup => ({
   ...cluster,
   timeline,
   span: microseconds(Math.max(0, ...timeline.map(endOf)) + quietTime),
@@ -87,13 +87,13 @@ const withFaults = (cluster: Setup, timeline: readonly TimelineEntry[]): Setup =
 type FindLeader = (context: DrawContext, cluster: Setup) => number;
 
 const strongestNode: FindLeader = ({ winner }, { nodes }) => (winner === 'lowest' ? 1 : nodes.length);
-const rehearsedLeader: FindLeader = (context, cluster) =>
+export const rehearsedLeader: FindLeader = (context, cluster) =>
   context
     .rehearse(cluster)
     .steps.flatMap(({ actions }) => actions)
     .findLast((action) => action.type === 'leader')?.id ?? strongestNode(context, cluster);
 
-const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] =>
+export const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] =>
   idsUpTo(nodes.length).filter((id) => !ids.includes(id));
 
 type Rank = 'weakest' | 'middle' | 'strongest';

@@ -35,7 +35,7 @@ import {
 const stays = { short: [50, 100], long: [300, 400] } as const;
 
 /** Lockstep's own election does not start, but its failure detector runs. */
-function createSetup(
+export function createSetup(
   random: Random,
   count: number,
   entries: readonly TimelineEntry[],
@@ -60,7 +60,7 @@ function createSetup(
   };
 }
 
-const request = (id: number, at: Duration): TimelineEntry => ({ at, verb: 'enter', node: nameOf(id) });
+export const request = (id: number, at: Duration): TimelineEntry => ({ at, verb: 'enter', node: nameOf(id) });
 
 /** The nodes request in this order, `gap` apart. */
 const requestInTurn = (ids: readonly number[], from: Duration, gap: Duration): readonly TimelineEntry[] =>

@@ -14,12 +14,18 @@ export const checker = createChecker(
 
 storage.removals.subscribe(checker.clear);
 
-/** Also remembers whether the text passed. With `reportAs`, the check goes on after a stage has failed. */
-export async function checkProgram({ assignment, key }: Opened, program: Program, reportAs?: string): Promise<Check> {
+/**
+ * Also remembers whether the text passed. With `reportAs`, the check goes on after a stage has failed. Without it, a pass
+ * starts the further runs.
+ */
+export async function checkProgram(opened: Opened, program: Program, reportAs?: string): Promise<Check> {
+  const { assignment, key, furtherRuns = [] } = opened;
   const removals = storage.removals.peek();
   const check = await checker.start({ assignment, program, ...(reportAs !== undefined && { reportAs }) });
   const { is } = check.status;
   if (removals === storage.removals.peek() && (is === 'passed' || is === 'failed' || is === 'hung'))
     drafts.recordCheck(`${key}.${program.language}`, program.main.text, is === 'passed');
+  if (is === 'passed' && reportAs === undefined && furtherRuns.length > 0)
+    void checker.start({ assignment, program, furtherRuns });
   return check;
 }

@@ -1,0 +1,79 @@
+/** The further runs of the lock assignments. */
+import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
+import { programLimits } from '../../../runtime/program/protocol.ts';
+import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import { checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
+import { checkOwnPermission, checkPermission } from '../checks/mutex-algorithm.ts';
+import { endOf } from '../checks/periods.ts';
+import { createSetup, request } from '../stages/mutex.ts';
+import { crash, type Setup, type StagePlan } from '../stages/stage.ts';
+import { nameOf } from '../text.ts';
+
+const rules = { seeds: 1, checks: [checkExclusion, checkProgress], algorithmChecks: [] } as const;
+
+const addEntries = (setup: Setup, entries: readonly TimelineEntry[]): Setup => ({
+  ...setup,
+  timeline: [...setup.timeline, ...entries].toSorted((a, b) => a.at - b.at),
+  span: microseconds(Math.max(...entries.map(endOf)) + recoveryTime + waitLimit),
+});
+
+const maxStepsInPause = programLimits.stepsPerRun / 4;
+
+export const longPause: StagePlan = {
+  name: 'long-pause',
+  description: 'A node pauses for up to 70 s in the critical section, while another node wants to enter.',
+  ...rules,
+  draw({ random, rehearse }) {
+    // A coordinator is usually the lowest or the highest node, and must go on running.
+    const alone = createSetup(random, 3, [request(2, seconds(1))]);
+    const entry = rehearse(alone).steps.find(({ actions }) => actions.some(({ type }) => type === 'enter'));
+    if (entry === undefined) return alone;
+    const at = microseconds(entry.at + milliseconds(20));
+    const pauseFor = (lasts: Duration): Setup =>
+      addEntries(alone, [{ at, verb: 'pause', node: nameOf(2), lasts }, request(3, sum(at, milliseconds(100)))]);
+    // A node may ask again and again while it waits. A long pause must not take it over the limit on steps.
+    const sample = seconds(4);
+    const steps = rehearse(pauseFor(sample)).steps.filter((step) => at < step.at && step.at < at + sample);
+    const affordable = Math.floor((sample * maxStepsInPause) / steps.length);
+    return pauseFor(microseconds(Math.min(seconds(70), affordable)));
+  },
+};
+
+/** A reply to the request from before the crash would arrive before the reply to the new one. */
+export const waiterRestarts: StagePlan = {
+  name: 'waiter-restarts',
+  description: 'A waiting node restarts. It wants to enter again just as the other node leaves.',
+  ...rules,
+  algorithmChecks: [checkPermission, checkOwnPermission],
+  draw({ random, rehearse }) {
+    const entries = [
+      request(1, seconds(1)),
+      request(2, milliseconds(1_050)),
+      crash(2, milliseconds(1_130), milliseconds(20)),
+    ];
+    const setup = createSetup(random, 2, entries, 'long');
+    const exit = rehearse(setup).steps.find(({ input }) => input.type === 'release');
+    return exit === undefined ? setup : addEntries(setup, [request(2, microseconds(exit.at + milliseconds(1)))]);
+  },
+};
+
+/**
+ * The first node and the restarted node have the same timestamp, and n2 has raised the first node's clock. The two
+ * seeds cover both rules for a tie.
+ */
+export const repeatedRequest: StagePlan = {
+  name: 'repeated-request',
+  description: 'Two nodes wait for a node that is down. That node restarts, and at once wants to enter.',
+  ...rules,
+  seeds: 2,
+  draw({ random, cycle }) {
+    const first = cycle([3, 1]);
+    const restarted = cycle([1, 3]);
+    return createSetup(random, 3, [
+      crash(restarted, milliseconds(900), milliseconds(600)),
+      request(first, seconds(1)),
+      request(2, milliseconds(1_200)),
+      request(restarted, milliseconds(1_501)),
+    ]);
+  },
+};

@@ -1,0 +1,96 @@
+/** Programs that pass every stage: wrong ones that a further run must find, and unusual ones that it must not. */
+import { loadAssignment } from '../../services/lab/check/assignment.ts';
+import type { Launch } from '../../shared/runtime/program/process.ts';
+import { furtherRunsOf } from '../../shared/teaching/assignments/further/runs.ts';
+import { runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
+import type { Failure } from '../../shared/teaching/assignments/types.ts';
+
+type Edit = readonly [text: string, replacement: string];
+
+/** The files are in `should-warn/`. */
+export const warnedPrograms: readonly (readonly [assignment: string, file: string, furtherRun: string])[] = [
+  ['berkeley', 'berkeley-old-readings.mjs', 'follower-dies'],
+  ['bully', 'bully-follows-lower.mjs', 'leader-returns'],
+  ['bully', 'bully-no-second-timeout.mjs', 'unnoticed-crash'],
+  ['cristian', 'cristian-first-server.mjs', 'leader-changes'],
+  ['cristian', 'cristian-stays-server.mjs', 'leader-changes'],
+  ['majority-election', 'majority-election-own-vote-not-stored.mjs', 'candidate-restarts'],
+  ['mutex', 'mutex-lease.mjs', 'long-pause'],
+  ['ricart-agrawala', 'ricart-agrawala-keeps-deferred.mjs', 'waiter-restarts'],
+  ['ricart-agrawala', 'ricart-agrawala-repeats-with-clock.mjs', 'repeated-request'],
+  ['ring', 'ring-last-survivor.mjs', 'last-node'],
+  ['ring', 'ring-leader-variable-fixed.mjs', 'last-node'],
+  ['election', 'ring-leader-variable-fixed.mjs', 'two-leaders-die'],
+];
+
+const mendedLock = [
+  'should-warn/ricart-agrawala-repeats-with-clock.mjs',
+  ['stamp: this.lamport', 'stamp: this.stamp'],
+] as const;
+
+export const unusualPrograms: readonly (readonly [assignment: string, what: string, path: string, ...Edit[]])[] = [
+  ['bully', 'slow timers', 'solutions/bully.mjs', ['ok: 0.1, coordinator: 0.5', 'ok: 2, coordinator: 4.5']],
+  [
+    'bully',
+    'the shortest timers',
+    'solutions/bully.mjs',
+    ['ok: 0.1, coordinator: 0.5', 'ok: 0.031, coordinator: 0.08'],
+  ],
+  [
+    'bully',
+    'a wait of 10 s for the coordinator, which any suspicion ends',
+    'solutions/bully.mjs',
+    ['ok: 0.1, coordinator: 0.5', 'ok: 1, coordinator: 10'],
+    ['if (peer === this.leader) this.onElect();', 'this.awaited = null; this.onElect();'],
+  ],
+  [
+    'bully',
+    'a highest node that wins at once',
+    'solutions/bully.mjs',
+    ["this.waitFor('ok');", "this.waitFor('ok'); if (this.id === this.nodes.at(-1)) this.onTimer();"],
+  ],
+  [
+    'ring',
+    'a wait of 4 s before an election',
+    'solutions/ring.mjs',
+    [
+      'if (peer === this.leader) this.onElect();',
+      "if (peer === this.leader) this.setTimer('wait', 4); } onTimer() { this.onElect();",
+    ],
+  ],
+  ['cristian', 'a period of 14 s', 'solutions/cristian.mjs', ['period = 2', 'period = 14']],
+  ['cristian', 'a period of 50 ms', 'solutions/cristian.mjs', ['period = 2', 'period = 0.05']],
+  [
+    'berkeley',
+    'slow rounds',
+    'solutions/berkeley.mjs',
+    ['period = 3', 'period = 9'],
+    ['timeout = 0.25', 'timeout = 2'],
+  ],
+  [
+    'berkeley',
+    'half of each correction',
+    'solutions/berkeley.mjs',
+    ['period = 3', 'period = 1'],
+    ['this.adjust(by)', 'this.adjust(by / 2)'],
+  ],
+  ['mutex', 'a node that asks every 10 ms', 'should-pass/mutex-polls.mjs'],
+  ['mutex', 'a node that asks every 3 ms', 'should-pass/mutex-polls.mjs', ['0.01', '0.003']],
+  ['ricart-agrawala', 'a tie that the higher id wins', ...mendedLock, ['this.id < peer', 'this.id > peer']],
+  ['ricart-agrawala', 'a clock that starts anywhere', ...mendedLock, ['lamport = 0', 'lamport = 100 * this.id']],
+  [
+    'majority-election',
+    'slow timers',
+    'examples/majority-election.mjs',
+    ['1 + Math.random()', '2 + 2 * Math.random()'],
+  ],
+  ['token-ring', 'a long rest', 'examples/token-ring.mjs', ['0.05', '0.4']],
+];
+
+/** The failures in the further runs of a check from `firstSeed`. */
+export function warningsOf(name: string, launch: Launch, firstSeed = 1): readonly Failure[] {
+  const assignment = loadAssignment(name);
+  return furtherRunsOf(assignment)
+    .flatMap((run) => trialsOf(assignment, run, { firstSeed }))
+    .flatMap((trial) => runTrial(trial, launch).failure ?? []);
+}
