@@ -1,17 +1,25 @@
 /** Offers the other texts of a program. */
+import { useSignal } from '@preact/signals';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { FormDialog } from '../../components/widgets/form-dialog.tsx';
+import { adoptStyles } from '../../styles/adopt.ts';
+import styles from './other-texts.css?inline';
 import type { OtherText } from './work/drafts.ts';
 import { drafts } from './work/session.ts';
+
+adoptStyles(styles);
 
 interface Props {
   readonly programKey: string;
   readonly fileName: string;
   /** The text in the editor. */
   readonly text: string;
+  /** Puts a text into the editor. */
   readonly onShow: (text: string) => void;
 }
 
 export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
+  const shownKey = useSignal<string | undefined>(undefined);
   function swap(other: OtherText): void {
     if (!drafts.setAside(programKey, text)) {
       alert(
@@ -27,6 +35,7 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
   }
   const others = drafts.otherTextsOf(programKey);
   if (others.length === 0) return null;
+  const shown = others.find(({ key }) => key === shownKey.value);
   return (
     <div class="other-texts">
       {others.map((other, i) => (
@@ -34,7 +43,7 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
           <span>
             {fileName} has another text, with {pluralise(other.text.trimEnd().split('\n').length, 'line')}.
           </span>
-          <button type="button" onClick={() => swap(other)}>
+          <button type="button" onClick={() => (shownKey.value = other.key)}>
             Show the other text
           </button>
           <button type="button" onClick={() => remove(other)}>
@@ -42,6 +51,17 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
           </button>
         </p>
       ))}
+      {shown !== undefined && (
+        <FormDialog
+          title={`The other text of ${fileName}`}
+          submitLabel="Swap: make this my program"
+          submit={() => swap(shown)}
+          onClose={() => (shownKey.value = undefined)}
+        >
+          <pre tabIndex={0}>{shown.text}</pre>
+          <p>Your program is the text in the editor. Only that text is checked and graded. A swap keeps both texts.</p>
+        </FormDialog>
+      )}
     </div>
   );
 }

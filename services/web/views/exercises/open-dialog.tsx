@@ -14,6 +14,13 @@ export function hasOtherWork(work: SavedWork): boolean {
   return [...listWork(replaced), ...listWork(extra), ...listUnreadable()].length > 0;
 }
 
+export const MissingFiles = ({ work: { missing } }: { readonly work: SavedWork }) =>
+  missing === undefined ? null : (
+    <p class="work-note error-box warn" role="alert">
+      Missing from the zip file: {formatAll(missing)}. If you have renamed a file, give it its old name again.
+    </p>
+  );
+
 function Changes({ work }: { readonly work: SavedWork }) {
   const { replaced, extra } = compareWork(collectWork(stores), work);
   const unreadable = Object.keys(work.numbers).length > 0 ? listUnreadable() : [];
@@ -74,6 +81,7 @@ export function OpenDialog({ file, work, onOpen, onClose, children }: Props) {
       submit={() => onOpen(chosen.value)}
       onClose={onClose}
     >
+      <MissingFiles work={work} />
       <div class="opening">
         {offer('keep', 'Keep both: the work in this browser is mine')}
         <Changes work={work} />

@@ -10,7 +10,7 @@ import { FormDialog } from '../../components/widgets/form-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { droppedWork } from '../../data/storage/dropped-work.ts';
 import { storage } from '../../data/storage/storage.ts';
-import { hasOtherWork, OpenDialog } from './open-dialog.tsx';
+import { hasOtherWork, MissingFiles, OpenDialog } from './open-dialog.tsx';
 import { recoverFileNames } from './saved-work/programs.ts';
 import type { SavedWork } from './saved-work/zip-writer.ts';
 import { listUnreadable, stores } from './sheet.ts';
@@ -126,6 +126,7 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
         }}
       />
       <Note status={now} />
+      {now.is === 'opened' && <MissingFiles work={now.work} />}
       {now.is === 'opening' && (
         <OpenDialog {...now} onOpen={(opening) => open(now.work, opening)} onClose={cancel}>
           <SaveButton label="Save the browser’s work first" />

@@ -19,8 +19,7 @@ import type { SavedWork, WorkProgram } from './zip-writer.ts';
 /** Returns the text of a file in the folder of the work. */
 type ReadFile = (name: string) => string | undefined;
 
-/** The list of version 2. It has the texts of all programs but those of the lab record. */
-const hiddenList = '.lockstep-work.json';
+const { hiddenList } = savedWorkNames;
 /** Drive and Moodle put a download into a zip file of their own. */
 const maxZipDepth = 3;
 
@@ -77,28 +76,26 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 type Fields = Readonly<Record<string, unknown>>;
 /** The fields of a program that depend on the version. They are `undefined` if the list is damaged. */
 type Contents = Pick<WorkProgram, 'fileName' | 'text' | 'otherTexts' | 'isChosen'> | undefined;
-/** Throws a `Refusal` if the file is missing. */
-type RequireFile = (path: string) => string;
 
 const areTexts = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isText);
 
-function readVersion2(program: ProgramKey, { text, otherTexts }: Fields, requireFile: RequireFile): Contents {
+function readVersion2(program: ProgramKey, { text, otherTexts }: Fields, readText: ReadFile): Contents {
   if (!areTexts(otherTexts)) return undefined;
   return {
     fileName: isFromFolder(program.assignment) ? undefined : fileNameOf(program),
-    text: forEditor(isText(text) ? text : requireFile(fileNameOf(program))),
+    text: isText(text) ? forEditor(text) : readText(fileNameOf(program)),
     otherTexts: otherTexts.map(forEditor),
     isChosen: !isText(text),
   };
 }
 
-function readVersion3({ fileName, file, otherTexts, isChosen }: Fields, requireFile: RequireFile): Contents {
+function readVersion3({ fileName, file, otherTexts, isChosen }: Fields, readText: ReadFile): Contents {
   const isFileName = isText(fileName) && /^[^/\\]+\.(?:py|mjs)$/.test(fileName);
   if (!isFileName || !areTexts(otherTexts) || (file !== undefined && !isText(file))) return undefined;
   return {
     fileName,
-    text: file === undefined ? undefined : forEditor(requireFile(file)),
-    otherTexts: otherTexts.map((path) => forEditor(requireFile(path))),
+    text: file === undefined ? undefined : readText(file),
+    otherTexts: otherTexts.flatMap((path) => readText(path) ?? []),
     isChosen: isChosen === true,
   };
 }
@@ -114,18 +111,18 @@ function readList(name: string, read: ReadFile, inFiles: readonly WorkProgram[])
       : damaged;
   if (!areNumbers(list.tasks) || !Array.isArray(list.programs)) throw damaged;
   const used = new Set<string | undefined>();
-  const requireFile: RequireFile = (path) => {
+  const missing: string[] = [];
+  const readText: ReadFile = (path) => {
     const text = read(path);
-    if (text === undefined) throw new Refusal(`its file ${path} is missing`);
+    if (text === undefined) missing.push(path);
     used.add(path);
-    return text;
+    return text && forEditor(text);
   };
   const listed = list.programs.map((each: unknown): WorkProgram => {
     const fields = isObject(each) ? each : {};
     const program = isText(fields.key) ? parseProgramKey(fields.key) : undefined;
     if (program === undefined) throw damaged;
-    const contents =
-      name === hiddenList ? readVersion2(program, fields, requireFile) : readVersion3(fields, requireFile);
+    const contents = name === hiddenList ? readVersion2(program, fields, readText) : readVersion3(fields, readText);
     if (contents === undefined) throw damaged;
     return { ...program, key: fields.key as string, ...contents };
   });
@@ -136,8 +133,12 @@ function readList(name: string, read: ReadFile, inFiles: readonly WorkProgram[])
       text: added.find(({ key }) => key === program.key)?.text ?? program.text,
     })),
     ...added.filter(({ key }) => !listed.some((program) => program.key === key)),
-  ];
-  return { numbers: list.tasks, programs, assignments: toEntries(list.assignments) };
+  ].filter(({ text, otherTexts }) => text !== undefined || otherTexts.length > 0);
+  const work = { numbers: list.tasks, programs, assignments: toEntries(list.assignments) };
+  if (missing.length === 0) return work;
+  if (programs.length === 0 && Object.keys(list.tasks).length === 0)
+    throw new Refusal(`it does not have ${formatAll(missing)}, and has no other work`);
+  return { ...work, missing };
 }
 
 const noWork = (): Refusal => new Refusal('it has no numbers and no program for Lockstep');

@@ -23,6 +23,8 @@ export interface SavedWork {
   /** If several need one file name, the first is at the top of the zip file. */
   readonly programs: readonly WorkProgram[];
   readonly assignments: readonly Entry[];
+  /** The files that the list of an opened zip file names, but that it does not have. */
+  readonly missing?: readonly string[];
 }
 
 /** The page has them from the start, so that a student can still save after the cluster has stopped. */

@@ -105,8 +105,20 @@ it.each([
   ['no program', () => zipSync({ 'word/document.xml': strToU8('x') })],
   ['no program', () => zipSync({ 'bully.py': strToU8('import socket') })],
   ['several folders', () => zipSync({ ...inFolder('amal/'), ...inFolder('bea/') })],
-  ['bully.py is missing', () => zipSync(without('bully.py'))],
-  ['1-bully-py.txt is missing', () => zipSync(without('other-texts/1-bully-py.txt'))],
+  [
+    'does not have ring.py',
+    () =>
+      zipSync({
+        '.lockstep-work.json': strToU8(
+          JSON.stringify({
+            format: 'lockstep-work',
+            version: 2,
+            tasks: {},
+            programs: [{ key: 'ring.python', otherTexts: [] }],
+          }),
+        ),
+      }),
+  ],
   ['several zip files', () => zipSync({ 'a.zip': saved, 'b.zip': saved })],
   ['no program', () => [1, 2, 3].reduce((zip) => zipSync({ 'a.zip': zip }), saved)],
   ['damaged', () => withRest({ programs: [{ key: 'bully.python', fileName: '../bully.py', otherTexts: [] }] })],
@@ -186,3 +198,11 @@ describe('a file of a release has the programs that its browser had', () => {
     expect((await decodeAssignment(opened.assignments[0].value)).opened.key).toBe(opened.programs[0].assignment);
   });
 });
+
+it.each([
+  ['bully.py', work.programs.with(0, { ...work.programs[0], text: undefined })],
+  ['other-texts/1-bully-py.txt', work.programs.with(0, { ...work.programs[0], otherTexts: [] })],
+  ['bully.mjs', work.programs.toSpliced(1, 1)],
+])('without %s, it opens the rest, and names that file', async (name, programs) =>
+  expect(await read(zipSync(without(name)))).toEqual({ ...work, programs, missing: [name] }),
+);
