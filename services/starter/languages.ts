@@ -3,6 +3,9 @@
 export const languages = ['python', 'javascript', 'typescript'] as const;
 export type Language = (typeof languages)[number];
 
+/** The version of Python in the web UI. A test compares it with Pyodide's. */
+export const pagePython = '3.14';
+
 interface LanguageSettings {
   readonly title: string;
   readonly extension: string;

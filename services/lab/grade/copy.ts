@@ -11,6 +11,7 @@ import { reasonOf } from '../failure.ts';
 import { type Entry, type FileEntry, findFreeName, openZip, type Zip } from './entries.ts';
 import { formatNames, isPackageFolder, isZipName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
+import { isSavedList } from './saved-work.ts';
 
 export interface CopyLimits {
   readonly bytes: number;
@@ -102,7 +103,7 @@ export async function copySubmission(
       (isOwn ? own : packages).push({ path, zipDepth: parent.zipDepth, isOwn, list: entry.list });
     } else {
       await copyFile(entry, path);
-      if (!parent.isOwn || entry.name.startsWith('.')) return;
+      if (!parent.isOwn || (entry.name.startsWith('.') && !isSavedList(path))) return;
       if (target !== undefined && !isInnerLink) remarks.push(`${path} is a link to a file outside the submission`);
       if (isZipName(path)) zips.push({ path, zipDepth: parent.zipDepth + 1 });
       files.push(path);

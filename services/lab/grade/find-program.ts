@@ -11,7 +11,6 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
-import { savedWorkNames } from '../../../shared/simulation/formats/version.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { isFolder } from '../../common/files.ts';
 import { renamePath } from '../../common/held-files.ts';
@@ -25,21 +24,29 @@ import { decodeSourceFile, decodeText } from './code-pages.ts';
 import { stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, simplifyName } from './file-names.ts';
 import { areDifferentTasks, isNamedAfterAnotherLab } from './labs.ts';
-import { findSavedPrograms, type GradedAssignment, type SavedPrograms } from './saved-work.ts';
+import { isSavedList, type SavedPrograms, unpackSavedPrograms } from './saved-work.ts';
 
 export interface Commands {
   readonly command: ProgramCommand;
   readonly build?: string;
 }
 
-/**
- * `cwd` is the folder in which the commands run. `problem` says why there is none. `doubt` says why it may have the wrong
- * program, as a clause.
- */
-export type Found = ({ readonly cwd: string; readonly doubt?: string | undefined } | { readonly problem: string }) & {
-  readonly remarks: readonly string[];
-};
+export interface Arranged {
+  /** The folder in which the commands run. */
+  readonly cwd: string;
+  /** The files that may be the program, all with different texts. Each needs a copy and a check of its own. */
+  readonly candidates?: readonly string[];
+  /** Why this candidate may be for another task, as a clause. */
+  readonly doubt?: string | undefined;
+  /** Whether the program for this task is in another language than this candidate. */
+  readonly needsOtherCommand?: boolean;
+}
 
+/** `problem` says why the commands cannot run. */
+export type Found = (Arranged | { readonly problem: string }) & { readonly remarks: readonly string[] };
+
+/** Each candidate has its own time limit, so one submission must not have any number of them. */
+const maxSavedCandidates = 8;
 /** A larger file is data, and is not read. */
 export const maxSourceBytes = 2e6;
 const libraryLanguages: Readonly<Record<string, Language>> = {
@@ -55,15 +62,17 @@ const listWords = (command: ProgramCommand): readonly string[] => listTypedWords
 
 /**
  * `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. `skeletons` has
- * the texts that students start with.
+ * the texts that students start with. The copy is arranged for the candidate with the number `index`.
  */
 export function findProgram(
   root: string,
-  files: readonly string[],
+  submitted: readonly string[],
   commands: Commands,
   skeletons: readonly string[] = [],
-  assignment?: GradedAssignment,
+  assignment?: string,
+  index = 0,
 ): Found {
+  const files = submitted.filter((path) => !isSavedList(path));
   const wanted = findWantedFile(commands);
   const words = [commands.build ?? [], commands.command].flatMap(listWords);
   const remarks = files.flatMap((path) => convertToUtf8(root, path));
@@ -72,12 +81,8 @@ export function findProgram(
 
   function addLibrary(folder: string, program?: string): void {
     const language = libraryLanguages[posix.extname(wanted ?? '')];
-    if (
-      language !== undefined &&
-      files.some(
-        (path) => (isSourceName(simplifyName(path)) || path === program) && /\blockstep\b/.test(sourceOf(path)),
-      )
-    )
+    const sources = files.filter((path) => isSourceName(simplifyName(path))).concat(program ?? []);
+    if (language !== undefined && sources.some((path) => /\blockstep\b/.test(sourceOf(path))))
       remarks.push(...supplyLibrary(language, join(root, folder), root, files));
   }
 
@@ -96,45 +101,56 @@ export function findProgram(
   }
 
   const isPattern = wanted.includes('*');
-  const saved = findSavedPrograms(files, sourceOf, assignment);
+  const saved = unpackSavedPrograms(root, submitted, assignment);
   const isSkeleton = matchSkeletons(skeletons, sourceOf);
-  const inOtherLanguage = files.find(
+  const inOtherLanguage = [...files, ...saved.own].find(
     (path) => !isPattern && isInOtherLanguage(path, wanted, saved) && !isSkeleton(path),
   );
-  const isForOtherTask = (path: string): boolean =>
-    saved.others.includes(path)
-      ? saved.own.length > 0 || (inOtherLanguage !== undefined && simplifyName(path) !== simplifyName(wanted))
-      : inOtherLanguage !== undefined && !saved.own.includes(path) && isNamedAfterAnotherLab(path, wanted);
-  const usable = files.filter((path) => !isForOtherTask(path));
-  const namesakes = files.filter((path) => isForOtherTask(path) && simplifyName(path) === simplifyName(wanted));
-  const { candidates, unused } = isPattern
+  const isOtherLab = (path: string): boolean =>
+    inOtherLanguage !== undefined && !saved.others.includes(path) && isNamedAfterAnotherLab(path, wanted);
+  const byName = isPattern
     ? findByExtension(wanted, files)
-    : findOwnProgram(wanted, usable, sourceOf, isSkeleton);
-  const [found] = candidates;
+    : findOwnProgram(
+        wanted,
+        files.filter((path) => !isOtherLab(path)),
+        sourceOf,
+        isSkeleton,
+      );
+  const own = saved.own.filter((path) => !isPattern && posix.extname(path) === posix.extname(wanted));
+  // Of several files whose names fit equally well, saved work rules out those for other assignments.
+  const fitting = byName.candidates.filter((path, _, all) => all.length === 1 || !saved.others.includes(path));
+  const candidates = withoutCopies(
+    [...own.slice(0, maxSavedCandidates), ...(fitting.length === 1 ? fitting : [])],
+    sourceOf,
+  );
+  const found = candidates[index];
+  const hasWantedName = (path: string): boolean => simplifyName(path) === simplifyName(wanted);
   const isOwnFile = (path: string): boolean =>
-    (saved.own.includes(path) || simplifyName(path) === simplifyName(wanted)) && !isSkeleton(path);
-  if (inOtherLanguage !== undefined && !candidates.some(isOwnFile)) remarks.push(adviseOnLanguage(inOtherLanguage));
-  if (candidates.length > 1)
-    return { problem: `several files could be ${wanted}: ${formatNames(candidates, 10)}`, remarks };
+    (own.includes(path) || (hasWantedName(path) && !saved.others.includes(path))) && !isSkeleton(path);
+  const needsOtherCommand = inOtherLanguage !== undefined && ![...own, ...fitting].some(isOwnFile);
+  if (needsOtherCommand) remarks.push(adviseOnLanguage(inOtherLanguage));
+  if (found === undefined && fitting.length > 1)
+    return { problem: `several files could be ${wanted}: ${formatNames(fitting, 10)}`, remarks };
   if (found === undefined) {
     // The build may write the file. A file in a hidden folder is not listed.
-    if (commands.build !== undefined || (existsSync(join(root, wanted)) && !files.includes(wanted)))
-      return { cwd: root, remarks };
-    const others = files.filter((path) => !isLibrary(path) && posix.basename(path) !== savedWorkNames.list);
+    if (commands.build !== undefined || existsSync(join(root, wanted))) return { cwd: root, remarks };
+    const others = files.filter((path) => !isLibrary(path));
     const contents =
       files.length === 0
         ? ['the submission has no files']
         : others.length === 0
           ? []
           : [`the submission has ${formatNames(others)}`];
-    const problem = `there is no file ${wanted}${namesakes.length > 0 ? ' for this assignment' : ''}`;
-    return { problem, remarks: [...remarks, ...contents, ...adviseOnFormats(others)] };
+    return { problem: `there is no file ${wanted}`, remarks: [...remarks, ...contents, ...adviseOnFormats(others)] };
   }
 
   const folder = posix.dirname(found);
   if (isPattern ? folder !== posix.dirname(wanted) : found !== wanted)
     remarks.unshift(isPattern ? `the program was found in ${folder}` : `${found} was used as ${wanted}`);
-  if (unused.length + namesakes.length > 0) remarks.push(`not used: ${formatNames([...unused, ...namesakes])}`);
+  const unused = [...byName.unused, ...own.slice(maxSavedCandidates), ...saved.otherTexts].filter(
+    (path) => !candidates.includes(path),
+  );
+  if (unused.length > 0) remarks.push(`not used: ${formatNames([...new Set(unused)])}`);
   addLibrary(folder, found);
   const beside = files.filter(
     (path) => posix.dirname(path) === folder && !isLibrary(path) && (isPattern || path !== found),
@@ -147,14 +163,19 @@ export function findProgram(
     // Zip files from Windows have no permissions.
     chmodSync(program, 0o755);
   }
-  const isDoubtful = saved.others.includes(found)
-    ? simplifyName(found) !== simplifyName(wanted)
-    : !saved.own.includes(found) && areDifferentTasks(found, wanted);
-  const doubt = isDoubtful
+  const cwd = placeFolder(root, folder, posix.dirname(wanted));
+  const isForOtherTask = saved.others.includes(found);
+  if (isForOtherTask && needsOtherCommand)
+    return { cwd, remarks, candidates, needsOtherCommand, doubt: `${found} was saved for another task` };
+  const isGuess = !own.includes(found) && !hasWantedName(found) && (isForOtherTask || areDifferentTasks(found, wanted));
+  const doubt = isGuess
     ? `${found} may be for another task. If it is not, rename it to ${posix.basename(wanted)}, and grade again`
     : undefined;
-  return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks, doubt };
+  return { cwd, remarks, candidates, doubt };
 }
+
+const withoutCopies = (paths: readonly string[], sourceOf: (path: string) => string): readonly string[] =>
+  [...Map.groupBy(paths, sourceOf).values()].flatMap((copies) => copies.slice(0, 1));
 
 /** Whether the file is the task's own program, in another language than the command's. */
 function isInOtherLanguage(path: string, wanted: string, saved: SavedPrograms): boolean {

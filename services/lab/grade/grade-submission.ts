@@ -11,19 +11,19 @@ import { withTemporaryFolder } from '../temporary-folder.ts';
 import { copySubmission } from './copy.ts';
 import type { FileEntry } from './entries.ts';
 import { isDocument, isOtherArchive, isZipName } from './file-names.ts';
-import { findProgram, maxSourceBytes, resolveOuterPaths } from './find-program.ts';
+import { type Arranged, findProgram, maxSourceBytes, resolveOuterPaths } from './find-program.ts';
 import type { Submission } from './platforms.ts';
-import type { GradedAssignment } from './saved-work.ts';
+import { describeVersions, findOlderPythonError, type OlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
 
 interface GradeOptions {
   readonly jobs: number;
+  /** For each candidate. */
   readonly timeLimitMs: number;
   readonly interrupted: AbortSignal;
   /** The files beside the submission. */
   readonly looseFiles: readonly FileEntry[];
   readonly skeletons: readonly string[];
-  readonly assignment: GradedAssignment;
   onProgress(text: string): void;
 }
 
@@ -33,24 +33,71 @@ interface Ending {
   readonly stopReason: string | undefined;
 }
 
+/** The check of one of the files that may be the program. */
+interface Attempt extends Grade, Ending {
+  readonly remarks: readonly string[];
+  /** Those of the whole submission. */
+  readonly candidates: readonly string[];
+  readonly mayBeForOtherTask: boolean;
+}
+
 /** A class may share a file beside its submissions, such as `../lockstep.mjs`. */
 const canBeShared = ({ name, bytes }: FileEntry): boolean =>
   bytes <= maxSourceBytes && !isZipName(name) && !isOtherArchive(name) && !isDocument(name);
 
-/** Never rejects: an error in one submission ends only the check of that submission. */
+/**
+ * Checks each file that may be the program, and takes the best score. Never rejects: an error in one submission ends only
+ * the check of that submission.
+ */
 export async function gradeSubmission(
   submission: Submission,
   plan: CheckPlan,
   program: Program,
   options: GradeOptions,
 ): Promise<Grade & Ending> {
-  const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, assignment, onProgress } = options;
+  const first = await gradeCandidate(submission, 0, plan, program, options);
+  const { candidates } = first;
+  if (candidates.length <= 1) return first;
+  const attempts = [first];
+  while (attempts.length < candidates.length && !options.interrupted.aborted)
+    attempts.push(await gradeCandidate(submission, attempts.length, plan, program, options));
+  return chooseBest(attempts, candidates);
+}
+
+/** Of equal scores, the first counts. A score that is not full is uncertain if that of another candidate is. */
+function chooseBest(attempts: readonly Attempt[], candidates: readonly string[]): Grade & Ending {
+  const pointsIn = ({ results }: Attempt): number => scoreOf(results).score;
+  const nameOf = (attempt: Attempt): string => candidates[attempts.indexOf(attempt)] as string;
+  const best = attempts.reduce((a, b) => (pointsIn(b) > pointsIn(a) ? b : a));
+  const { score, maxScore } = scoreOf(best.results);
+  const scores = attempts.map((attempt) => `${nameOf(attempt)} has ${pointsIn(attempt)}/${maxScore}`);
+  const remarks = [`the best score counts: ${scores.join(', ')}`, ...best.remarks];
+  const uncertain = attempts.find(({ whyNoMark, mayBeForOtherTask }) => whyNoMark !== undefined && !mayBeForOtherTask);
+  if (score === maxScore || best.whyNoMark !== undefined || uncertain === undefined) return { ...best, remarks };
+  const whyNoMark = `${nameOf(uncertain)} may be the better program, but ${uncertain.whyNoMark}`;
+  return {
+    ...best,
+    whyNoMark,
+    remarks: [...remarks, whyNoMark],
+    olderPython: uncertain.olderPython ?? best.olderPython,
+  };
+}
+
+async function gradeCandidate(
+  submission: Submission,
+  index: number,
+  plan: CheckPlan,
+  program: Program,
+  options: GradeOptions,
+): Promise<Attempt> {
+  const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
   const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeLimitMs)]);
   const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
   let results = initialResults(plan);
   let build: BuildResult | undefined;
-  let programDoubt: string | undefined;
+  let arranged: Arranged | undefined;
+  let olderPython: OlderPythonError | undefined;
 
   async function check(root: string): Promise<Ending> {
     mkdirSync(root);
@@ -58,27 +105,26 @@ export async function gradeSubmission(
     const copy = await copySubmission(submission, root, signal);
     remarks.push(...copy.remarks);
     if (signal.aborted) return timedOut;
-    const found = findProgram(root, copy.files, program, skeletons, assignment);
+    const found = findProgram(root, copy.files, program, skeletons, plan.assignment.name, index);
     remarks.push(...found.remarks);
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
-    programDoubt = found.doubt;
+    arranged = found;
     const { folder } = submission;
     const commands = folder !== undefined && {
       command: resolveOuterPaths(program.command, folder),
       ...(program.build !== undefined && { build: resolveOuterPaths(program.build, folder) }),
     };
-    const hasFinished = await runCheck(
-      plan,
-      { ...program, ...commands, cwd: found.cwd },
-      {
-        jobs,
-        signal,
-        onProgress,
-        isCopy: true,
-        onBuild: (result) => (build = result),
-        onStage: (_, all) => (results = all),
-      },
-    );
+    const inCopy = { ...program, ...commands, cwd: found.cwd };
+    const hasFinished = await runCheck(plan, inCopy, {
+      jobs,
+      signal,
+      onProgress,
+      isCopy: true,
+      onBuild: (result) => (build = result),
+      onStage: (_, all) => (results = all),
+    });
+    const outputs = results.flatMap(({ failure }) => failure?.output ?? []);
+    olderPython = findOlderPythonError(outputs, inCopy.command, inCopy.cwd);
     if (hasFinished) return { outcome: 'checked', stopReason: undefined };
     return build?.problem === undefined ? timedOut : { outcome: 'not-started', stopReason: build.problem };
   }
@@ -92,13 +138,20 @@ export async function gradeSubmission(
     },
   );
   const { score, maxScore } = scoreOf(results);
-  const doubt = score < maxScore ? (submission.doubt ?? programDoubt) : undefined;
+  const doubt = score < maxScore ? (submission.doubt ?? arranged?.doubt) : undefined;
   if (doubt !== undefined) remarks.push(doubt);
+  const versions = olderPython && describeVersions(olderPython.version);
+  if (versions !== undefined) remarks.push(versions);
+  const versionDoubt =
+    olderPython?.mayBeVersion && score < maxScore ? `its error may come from the version: ${versions}` : undefined;
   // The cause may be on the lecturer's side, such as a missing module.
   const failsAtStart = score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
   return {
-    whyNoMark: doubt ?? ending.stopReason ?? (failsAtStart ? 'the program could not start' : undefined),
-    hasRun: ending.outcome !== 'not-started' && !failsAtStart,
+    whyNoMark: doubt ?? versionDoubt ?? ending.stopReason ?? (failsAtStart ? 'the program could not start' : undefined),
+    hasRun: ending.outcome !== 'not-started' && !failsAtStart && !arranged?.needsOtherCommand,
+    candidates: arranged?.candidates ?? [],
+    mayBeForOtherTask: arranged?.doubt !== undefined,
+    olderPython,
     submission: submission.name,
     results,
     remarks,

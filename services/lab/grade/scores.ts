@@ -4,6 +4,7 @@ import { printable } from '../../../shared/core/text/printable.ts';
 import { textField } from '../../../shared/simulation/exports/csv.ts';
 import type { Stage } from '../../../shared/teaching/assignments/types.ts';
 import { pointsOf, type StageResult, scoreOf } from '../check/stages.ts';
+import type { OlderPythonError } from './python-version.ts';
 
 export interface Grade {
   readonly submission: string;
@@ -14,17 +15,19 @@ export interface Grade {
   readonly whyNoMark?: string | undefined;
   /** Whether the command started the program. If not, it may be in another language. */
   readonly hasRun: boolean;
+  readonly olderPython?: OlderPythonError | undefined;
   readonly remarks?: readonly string[];
   readonly buildOutput?: string;
 }
 
 /** The reason why the check stopped, or else the first failure. The remarks on the submission follow in brackets. */
-export function noteOf({ results, stopReason, remarks = [] }: Grade): string {
+export function noteOf({ results, stopReason, olderPython, remarks = [] }: Grade): string {
   const failure = results.find((result) => result.failure !== undefined)?.failure;
   const finding =
     stopReason ??
     (failure && `${failure.trial.stage}, seed ${failure.trial.seed}: ${failure.invariant}: ${failure.message}`);
-  const about = remarks.join('; ');
+  const error = olderPython === undefined || finding?.includes(olderPython.line) ? [] : [olderPython.line];
+  const about = [...error, ...remarks].join('; ');
   return printable(finding === undefined ? about : about === '' ? finding : `${finding} (${about})`);
 }
 

@@ -4,10 +4,11 @@ import { isAscii } from 'node:buffer';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
 import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { programOf } from '../../../starter/kit.ts';
-import { languages } from '../../../starter/languages.ts';
+import { languages, pagePython } from '../../../starter/languages.ts';
 import { openAssignment, readStarterFile } from '../../check/assignment.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
@@ -46,6 +47,10 @@ const defaultTimeLimitMs = 300_000;
 const excelAdvice =
   'To see the accents in Excel, open the scores with Data > From Text/CSV, and choose "65001: Unicode (UTF-8)".';
 
+/** `versions` has one item for each program. */
+const formatPythonWarning = (versions: readonly string[]): string =>
+  `Warning: ${pluralise(versions.length, 'program')} ended with an error under Python ${versions[0]}. The web UI has Python ${pagePython}. If your students used it, grade again with Python ${pagePython} or newer.`;
+
 const examples = `
 Examples:
   npx lockstep grade bully submissions --csv scores.csv -- python3 bully.py
@@ -82,7 +87,7 @@ export function registerGrade(program: Command): void {
     )
     .option(
       '--time-limit <duration>',
-      'real time for one submission; an unfinished check gives no mark (default: 5min)',
+      'real time for one program; an unfinished check gives no mark (default: 5min)',
       parseTimeoutOption,
     );
   addSharedOptions(command, 'random').action(gradeAll);
@@ -90,7 +95,7 @@ export function registerGrade(program: Command): void {
 
 async function gradeAll(typed: string, path: string, words: readonly string[], flags: Flags): Promise<void> {
   const { json = false, reveal = false, timeLimit = defaultTimeLimitMs } = flags;
-  const { assignment, path: assignmentPath } = openAssignment(typed);
+  const { assignment } = openAssignment(typed);
   const { name } = assignment;
   const submitted = existsSync(path) ? realpathSync(path) : path;
   const csv = flags.csv === undefined ? undefined : locateReportFile(flags.csv, submitted);
@@ -148,6 +153,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
 
   // Only summaries are retained, to save memory: each failure in a full result holds the whole history of a run.
   const summaries: object[] = [];
+  const olderPythons: string[] = [];
   let hasStartedAny = false;
   const marks: Mark[] = [];
   // If the mark of an earlier run stays, so does its report. Only the filled gradebook tells whether it does.
@@ -172,7 +178,6 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         interrupted,
         looseFiles,
         skeletons,
-        assignment: { name, isFromFolder: assignmentPath !== undefined },
         onProgress,
       });
       showProgress('');
@@ -210,7 +215,9 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         buildOutput,
       });
       hasStartedAny ||= outcome !== 'not-started';
+      if (grade.olderPython !== undefined) olderPythons.push(grade.olderPython.version);
     }
+    if (olderPythons.length > 0) tell(formatPythonWarning(olderPythons));
     if (uploads !== undefined && hasStartedAny && !interrupted.aborted) {
       const written = uploads.write(marks);
       for (const { each, file, report } of postponed) if (!written.unchanged.has(each)) writeReport(file, report);

@@ -1,5 +1,5 @@
 /** Random work is saved, graded and opened, with the stores of a browser in memory. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
@@ -98,10 +98,10 @@ it('each program is a file, which grade finds', () =>
         mkdirSync(dirname(join(root, path)), { recursive: true });
         writeFileSync(join(root, path), content);
       }
-      const graded = { name: opened.assignment.name, isFromFolder: folders.includes(opened) };
       const paths = files.map(([path]) => path);
-      const { cwd, doubt } = findProgram(root, paths, { command: ['start', name] }, [], graded);
-      expect([readFileSync(join(cwd, name), 'utf8'), doubt]).toEqual([text, undefined]);
+      const { candidates, doubt } = findProgram(root, paths, { command: ['start', name] }, [], opened.assignment.name);
+      expect(candidates).toContain(pathsOf(text)[0]);
+      expect(doubt).toBeUndefined();
     }
   }));
 
