@@ -1,8 +1,9 @@
 /** Reads the list in a student's saved work, which says for which assignment each program was written. */
-import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isObject, parseJson } from '../../../shared/core/json.ts';
 import { savedWorkFormat, savedWorkNames } from '../../../shared/simulation/formats/version.ts';
+import { removeFile } from '../../common/held-files.ts';
 import { type Language, programNameOf } from '../../starter/languages.ts';
 import { findFreeName } from './entries.ts';
 
@@ -57,7 +58,7 @@ function readVersion3(root: string, list: string, name: string | undefined): rea
  */
 function unpackVersion2(root: string, list: string, name: string | undefined, files: Set<string>): readonly Listed[] {
   const entries = readEntries(join(root, list));
-  rmSync(join(root, list));
+  removeFile(join(root, list));
   mkdirSync(join(root, list));
   function unpack(fileName: string, text: string): string {
     const path = findFreeName(posix.join(list, fileName), (each) => files.has(each), posix.extname(fileName));

@@ -85,6 +85,13 @@ describe('with JavaScript', () => {
     await button('Code').click();
   });
 
+  it('keeps the pass, and warns about a failure in a further run', async () => {
+    await code.write(
+      readFileSync('test/programs/should-warn/bully-follows-lower.mjs', 'utf8').replace(/'\.\..*\//, "'./"),
+    );
+    expect(await code.check()).toMatch(/Your program passed.*Warning.*leader-returns.*election\.highest.*n3 restarts/s);
+  });
+
   it('fails as `lockstep check` does, with a global variable and random numbers', async () => {
     const text = bullyInJavaScript
       .replace('class Bully', 'let count = 0;\nclass Bully')

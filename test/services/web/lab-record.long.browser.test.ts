@@ -162,7 +162,7 @@ it.each(['afb936a7', '87fdd1d8'])('opens the zip file of %s whole', async (commi
   await expectLecturersProgram(page);
   await codeViewOf(page).choose('ring', 'JavaScript');
   await press(page, 'Show the other text');
-  await codeViewOf(page).editor.getByText('Zoë’s text from another tab').waitFor();
+  await page.getByRole('dialog').getByText('Zoë’s text from another tab').waitFor();
 });
 
 it.each(['afb936a7', '87fdd1d8'])('shows the programs that the editor of %s stored', async (commit) => {

@@ -1,8 +1,10 @@
 /** `grade` enters only the marks that are certain, and a second run loses none. */
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { pagePython } from '../../../../services/starter/languages.ts';
 import { importCanvasGrades } from '../../../programs/importers.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
@@ -37,6 +39,15 @@ const moodle = (...marks) =>
 const canvas = (...marks) =>
   `Student,ID,Section,Lab (7)\nPoints Possible,,,10\n${marks.map((mark, i) => `Student ${i},${311 + i},A,${mark}\n`).join('')}`;
 const ana = 'Ana_1_assignsubmission_file';
+
+/** Saved work of version 2, with `ring.py` for Lockstep's own assignment, and a text for `lab`. */
+const savedWork = (folder, named, own) => ({
+  [`${folder}/ring.py`]: named,
+  [`${folder}/.lockstep-work.json`]: JSON.stringify({
+    format: 'lockstep-work',
+    programs: [{ key: 'ring.python' }, { key: 'folder.lab.0123456789abcdef.python', text: own, otherTexts: ['old'] }],
+  }),
+});
 
 function createClass(gradebook: string, files) {
   const { folder, lockstep, read } = createWorkspace({ 'lab/assignment.yaml': lab, 'grades.csv': gradebook });
@@ -111,6 +122,62 @@ describe.runIf(hasPython)('a class', () => {
       reports: [],
     });
     expect(read(`feedback/${ana}.txt`)).toMatch(/^lab: no mark/);
+  });
+
+  test('gets the better mark of two programs, and none if the better one may not have run', async () => {
+    const { grade } = createClass(moodle('', ''), {
+      ...savedWork(ana, right, wrong),
+      ...savedWork('Bea_2_assignsubmission_file', `import not_installed\n${right}`, wrong),
+    });
+    const { out, err, filled } = await grade();
+    expect(filled).toBe(moodle(10, ''));
+    expect(out).toMatch(/Ana.*lab\.py has 0\/3, ring\.py has 3\/3.*not used: .*other-text/);
+    expect(err).toMatch(/Bea.* gets no mark.*ring\.py may be the better program/);
+  });
+
+  test('gets no mark from an error that an older Python can cause', async () => {
+    const failsLater = (line) =>
+      right
+        .replace('run(P)', `    def on_timer(self, name): ${line}\nrun(P)`)
+        .replace('self.follow(2)', 'self.set_timer("t", 1)');
+    const { folder, grade, read } = createClass(moodle('', ''), {
+      [`${ana}/ring.py`]: failsLater('import math; math.newer'),
+      'Bea_2_assignsubmission_file/ring.py': failsLater('{}["secret"]'),
+    });
+    writeFiles(folder, {
+      older:
+        'import sys\nsys.path[0] = "."\nprint("Python 3.9.1") if sys.argv[1] == "--version" else exec(open(sys.argv[1]).read())',
+    });
+    const { out, err, filled } = await grade(
+      ['--reports', 'feedback'],
+      [python, '-S', join(folder, 'older'), 'ring.py'],
+    );
+    expect(filled).toBe(moodle('', 0));
+    for (const line of ["no attribute 'newer'", "KeyError: 'secret'"])
+      expect(out).toMatch(new RegExp(`${line}.*3\\.9.*${pagePython}`));
+    expect(err.match(/^Warning: .*/gm)).toEqual([expect.stringContaining('2 programs')]);
+    expect(read(`feedback/${ana}.txt`)).not.toContain('newer');
+  });
+
+  test.skipIf(process.platform === 'win32')('in Gradescope is graded by the documented script', () => {
+    const { folder, read } = createWorkspace({
+      'lab/assignment.yaml': lab,
+      'results/.keep': '',
+      ...savedWork('submission', wrong, right),
+    });
+    const [, documented] = /`run_autograder`.*?```bash\n(.*?)```/s.exec(
+      readFileSync('docs/reference/grading.md', 'utf8'),
+    );
+    const script = documented
+      .replace('cd /autograder', 'cd .')
+      .replace('lockstep grade bully', `"${process.execPath}" "${resolve('services/lab/lockstep.cjs')}" grade ./lab`)
+      .replaceAll(`python${pagePython}`, python)
+      .replace('bully.py', 'ring.py');
+    expect(spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8' })).toMatchObject({ status: 0 });
+    expect(JSON.parse(read('results/results.json'))).toMatchObject({
+      score: 3,
+      output: expect.stringContaining('3 of 3 points'),
+    });
   });
 
   test('with semicolons is uploaded with that separator', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { findProgram } from '../../../../services/lab/grade/find-program.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
+import { drawWork, markOf } from '../../../programs/drafts-and-solutions.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 
 /** `listed` gives the assignment of each file, as saved work does. A program's text is its path. */
@@ -15,13 +16,12 @@ function grade(paths, { listed = undefined, wanted = 'ring.py', skeletons = [] }
     ...(listed && { 'lockstep-work.json': JSON.stringify({ format: 'lockstep-work', programs }) }),
   };
   writeFiles(root, files);
-  const assignment = { name: 'ring', isFromFolder: false };
   const { cwd, remarks, doubt } = findProgram(
     root,
     Object.keys(files),
     { command: ['start', wanted] },
     skeletons,
-    assignment,
+    'ring',
   );
   return { used: cwd && readFileSync(join(cwd, wanted), 'utf8'), note: remarks.join('; '), doubt };
 }
@@ -31,8 +31,6 @@ it.each([
   [['lab/myBully.py', 'lab/vector_clock.py', 'lab/token_ring.py', 'lab/ring.mts'], {}, undefined, '-- node ring.mts'],
   [['bully.mjs', 'ring.py'], { wanted: 'ring.mjs' }, undefined, '-- python3 ring.py'],
   [['bully.py', 'Ring.java'], {}, undefined, 'Ring.java needs another command'],
-  [['lab.py', 'ring.mjs'], { listed: { 'lab.py': 'lab', 'ring.mjs': 'ring' } }, undefined, '-- node ring.mjs'],
-  [['ring.py', 'ring.mjs'], { listed: { 'ring.py': 'lab', 'ring.mjs': 'ring' } }, undefined, '-- node ring.mjs'],
   [['main.py', 'bully.py', 'ring.mjs'], {}, 'main.py', '-- node ring.mjs'],
   [['ring.py', 'ring.mjs'], { skeletons: ['ring.py\n'] }, 'ring.py', '-- node ring.mjs'],
 ])('of %j, it uses no program of another task, and names the other command', (paths, options, used, command) =>
@@ -54,3 +52,26 @@ it('doubts a program that was saved for another assignment, unless it has the na
 
 it('advises no other language if that file is only the skeleton', () =>
   expect(grade(['ring.mjs'], { skeletons: ['ring.mjs\n'] }).note).not.toContain('another command'));
+
+it.each(['lab.py', 'ring.py'])('doubts %s of another task, if the own program is in another language', (file) =>
+  expect(grade([file, 'ring.mjs'], { listed: { [file]: 'lab', 'ring.mjs': 'ring' } })).toEqual({
+    used: file,
+    note: expect.stringContaining('-- node ring.mjs'),
+    doubt: expect.stringContaining('another task'),
+  }),
+);
+
+it('runs the best program of random saved work, and no text twice', () => {
+  for (let seed = 1; seed <= 60; seed++) {
+    const { files, wanted, deserved } = drawWork(seed);
+    function arrange(index) {
+      const root = temporaryFolder();
+      writeFiles(root, files);
+      return findProgram(root, Object.keys(files), { command: ['start', wanted] }, [], 'ring', index);
+    }
+    const { candidates = [] } = arrange(0);
+    const texts = candidates.map((_, index) => readFileSync(join(arrange(index).cwd, wanted), 'utf8'));
+    expect(Math.max(0, ...texts.map(markOf)), `seed ${seed}`).toBeGreaterThanOrEqual(deserved);
+    expect(texts).toEqual([...new Set(texts)]);
+  }
+});
