@@ -1,8 +1,8 @@
 /** Programs that pass every stage: wrong ones that a further run must find, and unusual ones that it must not. */
 import { loadAssignment } from '../../services/lab/check/assignment.ts';
 import type { Launch } from '../../shared/runtime/program/process.ts';
-import { furtherRunsOf } from '../../shared/teaching/assignments/further/runs.ts';
 import { runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
+import { furtherRunsOf } from '../../shared/teaching/assignments/stages/further-runs.ts';
 import type { Failure } from '../../shared/teaching/assignments/types.ts';
 
 type Edit = readonly [text: string, replacement: string];

@@ -3,7 +3,6 @@
 import { type Command, Option } from 'commander';
 import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
-import { furtherRunsOf } from '../../../../shared/teaching/assignments/further/runs.ts';
 import {
   formatFinding,
   formatStageLine,
@@ -11,6 +10,7 @@ import {
   furtherRunsPassed,
   furtherRunsStopped,
 } from '../../../../shared/teaching/assignments/result-lines.ts';
+import { furtherRunsOf } from '../../../../shared/teaching/assignments/stages/further-runs.ts';
 import {
   assignmentNames,
   exampleNames,

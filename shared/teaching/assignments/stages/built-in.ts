@@ -1,9 +1,9 @@
 /** The built-in stages, which an assignment file names as `bully/start`. */
 import type { Workload } from '../../../runtime/program/protocol.ts';
-import { furtherPlansBySource } from '../further/runs.ts';
 import type { AssignmentName, Winner } from '../types.ts';
 import { clockStages } from './clock.ts';
 import { bullyStages, electionStages, ringStages } from './election.ts';
+import { furtherPlansBySource } from './further-runs.ts';
 import { lamportStages, vectorStages } from './logical.ts';
 import { mutexStages, ricartAgrawalaStages } from './mutex.ts';
 import type { Draw, StagePlan } from './stage.ts';

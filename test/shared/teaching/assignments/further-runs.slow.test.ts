@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
-import { furtherRunsOf } from '../../../../shared/teaching/assignments/further/runs.ts';
+import { furtherRunsOf } from '../../../../shared/teaching/assignments/stages/further-runs.ts';
 import { assignmentNames, exampleNames } from '../../../../shared/teaching/assignments/types.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { unusualPrograms, warnedPrograms, warningsOf } from '../../../programs/further-runs.ts';

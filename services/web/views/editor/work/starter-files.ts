@@ -1,6 +1,6 @@
 /** The assignments and files that `lockstep new` offers, built into the Code view. */
 import { readAssignmentFolder } from '../../../../../shared/teaching/assignments/folder/reader.ts';
-import { furtherRunsOf } from '../../../../../shared/teaching/assignments/further/runs.ts';
+import { furtherRunsOf } from '../../../../../shared/teaching/assignments/stages/further-runs.ts';
 import { type Assignment, assignmentNames, exampleNames } from '../../../../../shared/teaching/assignments/types.ts';
 import { builtInAssignment, libraryOf, programOf, type StarterFile, taskOf } from '../../../../starter/kit.ts';
 import type { Opened } from '../assignment/opened.ts';

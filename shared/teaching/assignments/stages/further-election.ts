@@ -4,10 +4,10 @@ import { constantDelay } from '../../../runtime/faults/delay.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { checkAgreement } from '../checks/election.ts';
 import { checkTerms } from '../checks/terms.ts';
-import { afterQuietTime, drawCluster, othersOf, rehearsedLeader, withFaults } from '../stages/election.ts';
-import { crash, type Setup, type StagePlan, shuffle } from '../stages/stage.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
+import { afterQuietTime, drawCluster, othersOf, rehearsedLeader, withFaults } from './election.ts';
+import { crash, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 const rules = { seeds: 1, checks: [checkAgreement], algorithmChecks: [] } as const;
 

@@ -1,8 +1,8 @@
 /** The further runs of the clock assignments. In the stages, clocks do not drift while a node is down. */
 import { microseconds, sum } from '../../../core/time.ts';
 import { type ClockTarget, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
-import { base, drawClocks, driftTime, maxDrift } from '../stages/clock.ts';
-import { crash, createNode, drawTime, type StagePlan } from '../stages/stage.ts';
+import { base, drawClocks, driftTime, maxDrift } from './clock.ts';
+import { crash, createNode, drawTime, type StagePlan } from './stage.ts';
 
 const rulesFor = (target: ClockTarget): Pick<StagePlan, 'seeds' | 'checks' | 'algorithmChecks'> => ({
   seeds: 1,

@@ -3,11 +3,12 @@
  * released stage never becomes stricter, so a failure in these runs is only a warning. A run has only faults that the
  * task tells the student to expect, or its description says so. Remove a run that a correct program fails.
  */
-import type { StagePlan } from '../stages/stage.ts';
+
 import type { Assignment, Stage } from '../types.ts';
-import { followerDies, leaderChanges } from './clock.ts';
-import { candidateRestarts, lastNode, leaderReturns, twoLeadersDie, unnoticedCrash } from './election.ts';
-import { longPause, repeatedRequest, waiterRestarts } from './mutex.ts';
+import { followerDies, leaderChanges } from './further-clock.ts';
+import { candidateRestarts, lastNode, leaderReturns, twoLeadersDie, unnoticedCrash } from './further-election.ts';
+import { longPause, repeatedRequest, waiterRestarts } from './further-mutex.ts';
+import type { StagePlan } from './stage.ts';
 
 const plansByAssignment: ReadonlyMap<string, readonly StagePlan[]> = new Map([
   ['cristian', [leaderChanges('leader')]],

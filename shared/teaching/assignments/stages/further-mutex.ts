@@ -5,9 +5,9 @@ import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
 import { checkOwnPermission, checkPermission } from '../checks/mutex-algorithm.ts';
 import { endOf } from '../checks/periods.ts';
-import { createSetup, request } from '../stages/mutex.ts';
-import { crash, type Setup, type StagePlan } from '../stages/stage.ts';
 import { nameOf } from '../text.ts';
+import { createSetup, request } from './mutex.ts';
+import { crash, type Setup, type StagePlan } from './stage.ts';
 
 const rules = { seeds: 1, checks: [checkExclusion, checkProgress], algorithmChecks: [] } as const;
 
