@@ -32,7 +32,7 @@ export const formatPassed = (assignment: string, passed: number, stages: number)
   `${assignment}: ${passed} of ${pluralise(stages, 'stage')} passed`;
 
 export const formatWarning = (furtherRun: string): string =>
-  `Warning: the program fails the further run ${furtherRun}. This does not change your mark.`;
+  `Warning: the program fails the further run ${furtherRun}. This run does not count for your mark.`;
 
 export const furtherRunsPassed = 'The further runs found no mistake.';
 export const furtherRunsStopped = 'The further runs were stopped before their end.';

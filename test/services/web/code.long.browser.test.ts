@@ -89,7 +89,7 @@ describe('with JavaScript', () => {
     await code.write(
       readFileSync('test/programs/should-warn/bully-follows-lower.mjs', 'utf8').replace(/'\.\..*\//, "'./"),
     );
-    expect(await code.check()).toMatch(/Your program passed.*Warning.*leader-returns.*election\.highest.*n3 restarts/s);
+    expect(await code.check()).toMatch(/Your program passed.*Warning.*leader-returns.*election\.highest.*restarts/s);
   });
 
   it('fails as `lockstep check` does, with a global variable and random numbers', async () => {

@@ -40,7 +40,7 @@ export const twoLeadersDie: StagePlan = {
 
 export const leaderReturns: StagePlan = {
   name: 'leader-returns',
-  description: 'The leader crashes. Just before a lower node wins, it restarts, and is asked to start an election.',
+  description: 'The leader crashes, and restarts just before a lower node wins the election.',
   ...rules,
   draw({ random, rehearse }) {
     const at = afterQuietTime(random);

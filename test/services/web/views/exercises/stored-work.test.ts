@@ -100,7 +100,7 @@ it('each program is a file, which grade finds', () =>
       }
       const paths = files.map(([path]) => path);
       const { candidates, doubt } = findProgram(root, paths, { command: ['start', name] }, [], opened.assignment.name);
-      expect(candidates).toContain(pathsOf(text)[0]);
+      expect(candidates.map((path) => `/${path}`)).toContain(pathsOf(text)[0]);
       expect(doubt).toBeUndefined();
     }
   }));
