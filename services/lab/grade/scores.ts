@@ -22,11 +22,14 @@ export interface Grade {
 
 /** The reason why the check stopped, or else the first failure. The remarks on the submission follow in brackets. */
 export function noteOf({ results, stopReason, olderPython, remarks = [] }: Grade): string {
-  const failure = results.find((result) => result.failure !== undefined)?.failure;
+  const failed = results.find((result) => result.failure !== undefined);
+  const failure = failed?.failure;
   const finding =
     stopReason ??
     (failure && `${failure.trial.stage}, seed ${failure.trial.seed}: ${failure.invariant}: ${failure.message}`);
-  const error = olderPython === undefined || finding?.includes(olderPython.line) ? [] : [olderPython.line];
+  // The failure of a program that cannot start already names its error.
+  const isNamed = stopReason === undefined && failed?.startOutput !== undefined;
+  const error = olderPython === undefined || isNamed ? [] : [olderPython.line];
   const about = [...error, ...remarks].join('; ');
   return printable(finding === undefined ? about : about === '' ? finding : `${finding} (${about})`);
 }

@@ -52,7 +52,8 @@ test('a messy class gets the scores of its tidy copy, from a folder and from a z
     );
     expect({ code, err }).toEqual({
       code: 0,
-      err: expect.stringMatching(/^Read as .*\n(?:.*names are encoded.*\n)?$/),
+      // The warning depends on this machine's Python.
+      err: expect.stringMatching(/^Read as .*\n(?:.*names are encoded.*\n)?(?:Warning: 8 programs .* Python .*\n)?$/),
     });
     const describe = ({ submission, score, stages }) =>
       `${/1\d\d/.exec(submission)} ${score} ${stages.map(({ status }) => status)}`;
