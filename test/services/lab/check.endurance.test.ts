@@ -169,7 +169,9 @@ describe('grade', () => {
       'python3',
       'bully.py',
     );
-    expect({ code, err }).toEqual({ code: 0, err: 'Read as a plain folder with 4 submissions.\n' });
+    expect(code).toBe(0);
+    // The warning depends on this machine's Python.
+    expect(err).toMatch(/^Read as a plain folder with 4 submissions\.\n(?:Warning: 1 program .* Python .*\n)?$/);
     const rows = out.split('\n').slice(1, -1);
     expect(rows.map((row) => row.split(',', 2).join())).toEqual([
       "'=crashes,0",
