@@ -58,6 +58,8 @@ export class MessageRows {
   #reported: ReportedMessage[] = [];
   #batches: Batch[] = [];
   #budget = maxPerSecond;
+  /** The end of the last batch that was dropped, and the time at which the last dropped message was sent. */
+  #dropped = { uptoUs: 0, sentUs: 0 };
 
   /** `id` is the event's number in the console's history. */
   addEvent(event: ConsoleEvent, id: number): void {
@@ -127,12 +129,17 @@ export class MessageRows {
     for (const { from, to } of reported.slice(allowed)) more.set(`${from}/${to}`, (more.get(`${from}/${to}`) ?? 0) + 1);
     this.#batches.push({ uptoUs: atUs, reported: reported.slice(0, allowed), more });
     this.#reported = [];
-    if ((this.#batches[0]?.uptoUs ?? atUs) < atUs - 1.1 * retentionUs)
-      this.#batches = this.#batches.filter(({ uptoUs }) => uptoUs >= atUs - retentionUs);
+    if ((this.#batches[0]?.uptoUs ?? atUs) < atUs - 1.1 * retentionUs) this.#dropBefore(atUs - retentionUs);
+  }
+
+  #dropBefore(sinceUs: number): void {
+    const count = this.#batches.findIndex(({ uptoUs }) => uptoUs >= sinceUs);
+    for (const { uptoUs, reported } of this.#batches.splice(0, count))
+      this.#dropped = { uptoUs, sentUs: Math.max(this.#dropped.sentUs, ...reported.map(({ sentUs }) => sentUs)) };
   }
 
   /** Returns the messages reported after `sinceUs`, as many as fit into one frame, or `undefined` if there are none. */
-  after(sinceUs: number): Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'> | undefined {
+  after(sinceUs: number): Omit<MessagesFrame, 'v' | 'seq' | 'type'> | undefined {
     const batches: Batch[] = [];
     let size = 0;
     // Search from the end, because most viewers lack only the newest batch.
@@ -160,7 +167,8 @@ export class MessageRows {
     const more = batches.flatMap((batch) =>
       [...batch.more].flatMap(([link, n]) => [...link.split('/').map(Number), n]),
     );
-    return { uptoUs: last.uptoUs, kinds, rows: reported.flatMap(row), more };
+    const frame = { uptoUs: last.uptoUs, kinds, rows: reported.flatMap(row), more };
+    return sinceUs < this.#dropped.uptoUs ? { ...frame, droppedUntilUs: this.#dropped.sentUs } : frame;
   }
 }
 

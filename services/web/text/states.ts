@@ -25,3 +25,6 @@ export const clockStateOf = (
   state: StateView | undefined,
 ): NodeView['clock']['status'] | Exclude<NodeView['state'], 'running'> =>
   node.state === 'running' ? shownStatusOf(node, state) : node.state;
+
+/** Each view says this once, at an instant for which the page has no snapshot. */
+export const partlyKnownText = 'This page has no full record of this time. It shows only what is known.';

@@ -411,6 +411,8 @@ export interface MessagesFrame {
   readonly rows: readonly number[];
   /** Three numbers for each link with omitted messages: sender, receiver and count. */
   readonly more: readonly number[];
+  /** Set if the console no longer has all requested messages: those sent up to this time may be missing. */
+  readonly droppedUntilUs?: number;
 }
 
 /** Sent to viewers that have requested it. Later frames have only the parts that changed. */

@@ -19,13 +19,15 @@ export interface Bar {
   readonly label: string;
   /** For a `leads` bar: the full term, with its node and incarnation. */
   readonly term?: string | null | undefined;
+  /** For a `wanted` bar: the Lamport time of the request. */
+  readonly timestamp?: number | undefined;
   /** For an `up` bar: the process that ran. */
   readonly incarnation?: number | null;
   /** For an `up` bar that begins with the start of its process, and not with the first sign of it. */
   readonly hasStart?: boolean;
   /** For an `up` bar that has ended: the node's state after it. */
   stateAfter?: NodeState | undefined;
-  /** For an `up` bar that ends only because the node's next events are missing. */
+  /** For a bar that ends only because the node's next events are missing. */
   isEndUnknown?: boolean;
 }
 
@@ -41,7 +43,8 @@ export interface SavedBars {
 }
 
 /** An event of a node, or a note of the console. */
-interface BarEvent extends Partial<Readonly<Record<'gap' | 'leader' | 'term' | 'round' | 'token' | 'state', unknown>>> {
+interface BarEvent
+  extends Partial<Readonly<Record<'gap' | 'leader' | 'term' | 'round' | 'token' | 'state' | 'timestamp', unknown>>> {
   readonly kind: HistoryEvent['kind'] | Note;
   readonly node: number;
   readonly incarnation: number;
@@ -77,12 +80,18 @@ export class Bars {
     this.#silences.clear();
   }
 
-  /** Continues from the bars of another instance. Bars that ended before those begin stay. */
-  restore({ lanes, silences }: SavedBars): void {
+  /**
+   * Continues from the bars of another instance. Earlier bars stay. If the other instance no longer has the end of one,
+   * it lasts up to and including `knownUntilUs`.
+   */
+  restore({ lanes, silences }: SavedBars, knownUntilUs = Number.POSITIVE_INFINITY): void {
+    const cutOff = (bar: Bar): Bar => ({ ...bar, toUs: Math.max(bar.fromUs, knownUntilUs) + 1, isEndUnknown: true });
     for (const { node, kind, bars } of lanes) {
-      const earlier = this.bars(node, kind).filter(
-        ({ fromUs, toUs }) => fromUs < (bars[0]?.fromUs ?? 0) && toUs <= (bars[0]?.fromUs ?? 0),
-      );
+      const [first] = bars;
+      if (first === undefined) continue;
+      const earlier = this.bars(node, kind)
+        .map((bar) => (Number.isFinite(bar.toUs) ? bar : cutOff(bar)))
+        .filter(({ fromUs, toUs }) => fromUs < first.fromUs && toUs <= first.fromUs);
       const restored = bars.map((bar) => ({ ...bar, node, kind, toUs: bar.toUs ?? Number.POSITIVE_INFINITY }));
       this.#setLane(node, kind, [...earlier, ...restored]);
     }
@@ -153,7 +162,7 @@ export class Bars {
         this.#close(node, 'round', trueUs);
         break;
       case 'mutex.requested':
-        this.open(node, 'wanted', trueUs, '');
+        this.#markRequested(node, trueUs, event.timestamp as number);
         break;
       case 'mutex.entered':
         this.#close(node, 'wanted', trueUs);
@@ -221,6 +230,12 @@ export class Bars {
     this.endAll(node, atUs);
     const toUs = Number.POSITIVE_INFINITY;
     this.#push({ kind: 'up', node, fromUs: atUs, toUs, label: '', hasStart: true, incarnation });
+  }
+
+  /** After a switch of the lock, a waiting node makes a new request. */
+  #markRequested(node: number, atUs: number, timestamp: number): void {
+    this.#close(node, 'wanted', atUs);
+    this.#push({ kind: 'wanted', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', timestamp });
   }
 
   /** Starts a bar, unless the node has one with this label already. */

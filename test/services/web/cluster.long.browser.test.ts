@@ -106,9 +106,10 @@ it('shows the same numbers as the API for the same instant', async () => {
   await navigate('view=overview');
 });
 
-it('warns that its numbers are from a later time, at an instant before the page was opened', async () => {
+it('shows no numbers for an instant before the page was opened', async () => {
   await navigate('view=overview&at=1');
-  await page.locator('.now .sentence', { hasText: 'The numbers are from a later time' }).waitFor();
+  await page.locator('.now .sentence', { hasText: 'no full record' }).waitFor();
+  expect(await page.locator('.inspector dd').count()).toBe(0);
   await goLive();
   await page.locator('.now .sentence', { hasText: 'master is the leader' }).waitFor();
 });

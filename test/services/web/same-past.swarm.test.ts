@@ -2,9 +2,11 @@
  * Every page shows the same past, whenever it was opened. The monitor, the console's stream, the page's connection and
  * its store are the real ones. The oracle for the leaders is the simulator's true history.
  */
+
 import { expect, it } from 'vitest';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { overlapsOf } from '../../../services/web/data/analysis/overlaps.ts';
+import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { groupByCause } from '../../../services/web/views/verdicts/effects.ts';
 import { incidentsAt } from '../../../services/web/views/verdicts/incidents.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
@@ -13,6 +15,8 @@ import { stream } from '../../../shared/core/random.ts';
 import { recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
 import { recordProcessFault } from '../../../shared/monitor/commands/process-commands.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
+import { deliverRequest } from '../../../shared/simulation/simulator/inject.ts';
+import { compareViews, viewsAt } from '../../helpers/swarm/shown-past.ts';
 import { swarm } from '../../helpers/swarm/swarm.ts';
 import { Page, startConsoleWithStream } from '../../helpers/swarm/viewers.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
@@ -31,6 +35,7 @@ const barSpansUs = {
 };
 /** The bars may show two leaders for this long by mistake, because the console knows only a node's last report. */
 const toleranceUs = 200_000;
+const instantsPerRun = 30;
 
 const nameIn = (cluster, id) => cluster.boxes.get(id).node.name;
 
@@ -78,7 +83,7 @@ const faults = {
   },
 };
 
-function createCluster(seed, members) {
+function createCluster(seed, members, lock = {}) {
   const nodes = clusterOf(members).map(({ offsetMs, driftPpm, id, name, role }) => ({
     id,
     name,
@@ -86,7 +91,7 @@ function createCluster(seed, members) {
     offset: 1_000 * offsetMs,
     drift: driftPpm,
   }));
-  const cluster = new WatchedCluster(seed, { nodes });
+  const cluster = new WatchedCluster(seed, { nodes, mutex: { ...homeScenario.mutex, ...lock } });
   cluster.defersLinkFaults = true;
   // This test needs the true history, but no verdicts on it.
   cluster.oracle = { observe: () => undefined };
@@ -99,6 +104,7 @@ function openPage(cluster, isOperator) {
   let page;
   cluster.after(0, () => (page = new Page(cluster, isOperator)));
   cluster.run(0.01);
+  page.store.wantsMessages.value = true;
   return page;
 }
 
@@ -172,6 +178,11 @@ function comparePages(cluster, watcher, others, story) {
   const expected = pastOf(watcher, cluster, atUs);
   for (const [i, page] of others.entries())
     expect(pastOf(page, cluster, atUs), `page ${i} ${context}`).toEqual(expected);
+  const random = stream(atUs, 'instants');
+  for (let left = instantsPerRun; left > 0; left -= 1)
+    compareViews(watcher, others, Math.round(1e6 + (atUs - 1e6) * random()), context);
+  compareViews(watcher, others, atUs, context);
+  expect(viewsAt(watcher, atUs).isWhole, `the present is known ${context}`).toBe(true);
   return shown.some((span) => lengthOf(span) > toleranceUs);
 }
 
@@ -179,7 +190,7 @@ function play(seed) {
   const random = stream(seed, 'pages');
   const pick = (list) => list[Math.floor(random() * list.length)];
   const members = seed % 4 === 0 ? 10 : 5;
-  const cluster = createCluster(seed, members);
+  const cluster = createCluster(seed, members, { algorithm: lockNames[seed % lockNames.length] });
   const ids = Array.from({ length: members }, (_, i) => i + 1);
   const story = [`${members} members`];
   const tell = (text) => story.push(`${cluster.sim.now() / 1e6} s: ${text}`);
@@ -258,4 +269,29 @@ it('a leader has no bar for the time of which the console lost its events', () =
   expect(comparePages(cluster, watcher, [late], [])).toBe(false);
   const leadsAt = (seconds) => late.store.lanes.at(5, 'leads', seconds * 1e6) !== undefined;
   expect([4, 13, 25, 44].map(leadsAt)).toEqual([true, false, false, true]);
+});
+
+it('a late page draws a crash, but not the partition that came after it', () => {
+  const cluster = createCluster(1, 5);
+  cluster.after(3, () => faults.kill(cluster, 1, 100));
+  cluster.after(5, () => faults.partition(cluster, 5, 100));
+  const late = openPage(cluster.run(8));
+  const { exact, isWhole } = viewsAt(late, 4e6);
+  expect(exact).toMatchObject({ links: [], 'kmc runs': false, 'master leads': true });
+  expect(isWhole).toBe(false);
+  expect(viewsAt(late, 6e6).exact.links).toHaveLength(6);
+});
+
+it('a late page has the timestamps of requests that have waited for more than a minute', () => {
+  const cluster = createCluster(1, 4, { algorithm: 'ricart-agrawala', think: 'off' });
+  const watcher = openPage(cluster.run(0.2));
+  cluster.after(3, () => cluster.kill(4));
+  for (const id of [3, 2, 1]) cluster.after(8 - id, () => deliverRequest(cluster.sim, { verb: 'enter' }, id));
+  const late = openPage(cluster.run(72));
+  const { atUs } = cluster.run(1).monitor.snapshot;
+  compareViews(watcher, [late], atUs, '');
+  expect(viewsAt(late, atUs).exact.queue).toMatchObject({
+    order: 'timestamp',
+    waiting: [3, 2, 1].map((node) => ({ node, timestamp: expect.any(Number) })),
+  });
 });

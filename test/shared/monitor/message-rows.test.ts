@@ -1,5 +1,7 @@
 /** The message rows for the web UI: their content, when they are sent, and which are omitted under load. */
+
 import { beforeEach, describe, expect, it } from 'vitest';
+import { Messages } from '../../../services/web/data/history/messages.ts';
 import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
 import { messageColumns, messageRowOutcomes } from '../../../shared/monitor/frames/message-outcomes.ts';
 import { MessageRows } from '../../../shared/monitor/message-rows.ts';
@@ -133,4 +135,15 @@ it('sends a whole burst, but under sustained load omits the most frequent kinds 
     ...Array.from({ length: 39 }, () => 'bully.election'),
   ]);
   expect(rows.after(0)?.more).toEqual([1, 2, 61]);
+});
+
+it('tells a page that was away which messages it will never get', () => {
+  const page = new Messages();
+  for (const second of [1, 10, 80, 81]) {
+    received(1, 2, second * 1e6, second);
+    rows.tick(second * 1e6);
+    if (second !== 10) page.addFrame(rows.after(page.uptoUs));
+  }
+  expect(page.lacks(9e6, 11e6)).toBe(true);
+  expect(page.lacks(11e6, 81e6)).toBe(false);
 });

@@ -50,12 +50,16 @@ export function starLinks({ nodes, leader }: Pick<StateView, 'nodes' | 'leader'>
 }
 
 /** Returns the edges of the token's tree, if Raymond's algorithm is running. */
-export const treeOf = (state: WithSetup, hello: WithStructure): readonly Pair[] =>
+export const treeOf = (state: WithSetup | undefined, hello: WithStructure): readonly Pair[] =>
   usesTopology('tree', state) ? (hello?.structure.tree ?? []) : [];
 
 /**
  * Returns a member's quorum, if Maekawa's algorithm is running. Any two quorums share a member, which grants one
  * request at a time.
  */
-export const quorumOf = (state: WithSetup, hello: WithStructure, member: number | undefined): readonly number[] =>
+export const quorumOf = (
+  state: WithSetup | undefined,
+  hello: WithStructure,
+  member: number | undefined,
+): readonly number[] =>
   usesTopology('quorums', state) && member !== undefined ? (hello?.structure.quorums[member] ?? []) : [];

@@ -2,7 +2,7 @@
  * The dialog that injects a fault into a node's raw clock: a step, a drift or a freeze. The algorithms are not
  * notified.
  */
-import { useSignal } from '@preact/signals';
+import { untracked, useSignal } from '@preact/signals';
 import { driftCommand, freezeCommand, type OperatorCommand, stepCommand } from '../../data/control/commands.ts';
 import { requestCommand } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
@@ -20,9 +20,9 @@ export function ClockDialog({ node, onClose }: { readonly node: string; readonly
   const value = useSignal<number>(faults.step.initial);
   const { limit } = faults[fault.value];
   function buildCommand(): OperatorCommand | undefined {
-    const view = store.shown.peek()?.nodes.find(({ name }) => name === node);
+    const view = untracked(store.stateToActOn)?.nodes.find(({ name }) => name === node);
     if (fault.value === 'freeze') return freezeCommand(node);
-    if (fault.value === 'step') return stepCommand(node, value.value, store.shown.peek());
+    if (fault.value === 'step') return stepCommand(node, value.value, untracked(store.stateToActOn));
     return view && driftCommand(view, value.value);
   }
   return (

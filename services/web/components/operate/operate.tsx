@@ -90,7 +90,7 @@ export function Operate() {
             label="More faults"
             isBusy={isAnyWorking(['scramble', 'delay', 'lose', 'duplicate', 'nemesis', 'scenario'])}
           >
-            <SendButton commands={store.shown.value?.leader ? [scrambleCommand] : []}>Scramble clocks</SendButton>
+            <SendButton commands={store.stateToActOn()?.leader ? [scrambleCommand] : []}>Scramble clocks</SendButton>
             <button type="button" onClick={() => (openDialog.value = { kind: 'links' })}>
               Links
             </button>
@@ -121,7 +121,7 @@ function requestAll(commands: readonly OperatorCommand[]): void {
 }
 
 function killLeaderCommands(): readonly OperatorCommand[] {
-  const leader = store.shown.value?.leader;
+  const leader = store.stateToActOn()?.leader;
   return leader ? [killCommand(leader)] : [];
 }
 
@@ -130,7 +130,7 @@ function killLeaderCommands(): readonly OperatorCommand[] {
  * does.
  */
 function electionCommands(): readonly OperatorCommand[] {
-  const members = (store.shown.value?.nodes ?? []).filter(({ role, up }) => role === 'member' && up);
+  const members = (store.stateToActOn()?.nodes ?? []).filter(({ role, up }) => role === 'member' && up);
   const initiator = members.find(({ name }) => name === selectedNode()) ?? members[0];
   return initiator === undefined ? [] : [electCommand(initiator.name)];
 }
@@ -138,7 +138,7 @@ function electionCommands(): readonly OperatorCommand[] {
 /** The commands that apply to the selected node in its current state. */
 function NodeCommands({ node, openClockDialog }: { readonly node: string; readonly openClockDialog: () => void }) {
   const duration = useSignal<string>('5s');
-  const state = store.shown.value;
+  const state = store.stateToActOn();
   const shown = state?.nodes.find(({ name }) => name === node);
   const isNodePaused = shown?.state === 'paused';
   const resumable = operatorCapabilities.value?.resume !== 'line';

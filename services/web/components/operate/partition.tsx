@@ -1,5 +1,5 @@
 /** The partition dialog. Each node has a checkbox that moves it to the other side. */
-import { useSignal } from '@preact/signals';
+import { untracked, useSignal } from '@preact/signals';
 import { faultDurations, partitionCommand } from '../../data/control/commands.ts';
 import { requestCommand } from '../../data/control/operator.ts';
 import { countLinksBetween, defaultSecondSide } from '../../data/control/sides.ts';
@@ -15,7 +15,7 @@ export function PartitionDialog({
 }) {
   const nodes = store.hello.value?.cluster ?? [];
   const secondSide = useSignal<readonly string[]>(
-    initialSide ?? defaultSecondSide(nodes, store.shown.peek()?.leader ?? null),
+    initialSide ?? defaultSecondSide(nodes, untracked(store.stateToActOn)?.leader ?? null),
   );
   const duration = useSignal('30s');
   const oneWay = useSignal(false);

@@ -3,9 +3,9 @@
 import { type StatusLine as StatusSummary, statusLineOf } from '../../data/analysis/status-line.ts';
 import { showsClocks } from '../../data/state/display.ts';
 import { store, utcOffsetMinutes } from '../../data/state/model.ts';
-import { usePlayhead } from '../../data/state/use-playhead.ts';
 import { describeSetup } from '../../text/algorithms.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
+import { partlyKnownText } from '../../text/states.ts';
 import { replaySlowly } from '../input/actions.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
@@ -14,19 +14,10 @@ const disconnected: StatusSummary = {
   tone: 'warn',
 };
 
-/**
- * Snapshots of the cluster's state exist only from the time at which the web UI was opened. Events and messages are
- * available for earlier times too.
- */
-const noSnapshot: StatusSummary = {
-  text: 'Only events and messages are available for this time. The numbers are from a later time.',
-  tone: 'plain',
-};
-
 /** Returns the status sentence for the displayed time. */
 export function currentStatusSentence(): StatusSummary | undefined {
   const state = store.shown.value;
-  if (state === undefined) return undefined;
+  if (state === undefined) return store.partial.value && { text: partlyKnownText, tone: 'plain' };
   const atUs = store.shownUs();
   const waitingSince = (id: number): number | undefined => store.lanes.at(id, 'wanted', atUs)?.fromUs;
   return store.connection.value.is === 'reconnecting'
@@ -49,11 +40,7 @@ function RunningAlgorithms() {
 }
 
 export function StatusPanel() {
-  const isBeforeFirstSnapshot = usePlayhead(
-    (atUs) => store.playback.motion.peek() !== 'live' && atUs < store.snapshots.sinceUs,
-    [],
-  );
-  const sentence = isBeforeFirstSnapshot ? noSnapshot : currentStatusSentence();
+  const sentence = currentStatusSentence();
   const changes = store.notable.value;
   const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;

@@ -15,15 +15,17 @@ import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf }
  */
 const renderKey = computed(() => {
   const { leader, setup, faults, nodes } = store.shown.value ?? {};
-  return JSON.stringify([leader, setup, faults, nodes?.map(({ up }) => up)]);
+  return JSON.stringify([leader, setup, faults ?? store.partial.value?.faults, nodes?.map(({ up }) => up)]);
 });
 
 export function Links({ layout: { positions, radius } }: { readonly layout: Layout }) {
   renderKey.value;
   const state = store.shown.peek();
-  if (state === undefined) return null;
-  const members = state.nodes.filter(({ role }) => role === 'member');
-  const faulty = findFaultyLinks(state.faults, members);
+  const faults = (state ?? store.partial.peek())?.faults;
+  const hello = store.hello.value;
+  if (faults === undefined || hello === undefined) return null;
+  const members = hello.cluster.filter(({ role }) => role === 'member');
+  const faulty = findFaultyLinks(faults, members);
   const connects = ({ pair: [a, b] }: FaultyLink, [c, d]: Pair): boolean =>
     (a === c && b === d) || (a === d && b === c);
   const endpointsOf = ([a, b]: Pair): readonly [Point, Point] | undefined => {
@@ -37,11 +39,12 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
       const [from, to] = segment;
       return [<line key={`${kind} ${i}`} class={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />];
     });
-  const hello = store.hello.value;
   const selectedMember = members.find(({ name }) => name === store.selected.value);
   const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => positions.get(id) ?? []);
   const ring = ringsOf(state, hello).flatMap(ringLinks);
-  const star = starLinks(state).filter(([, to]) => ring.length === 0 || members.every(({ id }) => id !== to));
+  const star = (state ? starLinks(state) : []).filter(
+    ([, to]) => ring.length === 0 || members.every(({ id }) => id !== to),
+  );
   const degradations = [...new Set(faulty.flatMap(({ is, text }) => (is === 'worse' ? [text] : [])))];
   return (
     <>

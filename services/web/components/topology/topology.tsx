@@ -8,7 +8,7 @@ import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { HelloFrame, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { type NodeActivity, shownActivityOf } from '../../data/analysis/activity.ts';
+import { activityOf, type NodeActivity, shownActivityOf } from '../../data/analysis/activity.ts';
 import { showsClocks } from '../../data/state/display.ts';
 import { allNodes, store } from '../../data/state/model.ts';
 import { sectionsAt, usePlayhead } from '../../data/state/use-playhead.ts';
@@ -69,6 +69,8 @@ export function Topology() {
   );
 }
 
+type Activity = NodeActivity['is'] | 'not-known';
+
 interface TopologyNodeProps {
   readonly node: HelloFrame['cluster'][number];
   readonly layout: Layout;
@@ -76,8 +78,13 @@ interface TopologyNodeProps {
 
 function TopologyNode({ node: { id, name, role }, layout: { positions, radius } }: TopologyNodeProps) {
   const shownNode = (): NodeView | undefined => store.shown.peek()?.nodes.find((node) => node.id === id);
-  const activity = usePlayhead((atUs) => shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs)), [id]);
-  const isLeader = usePlayhead(() => isLeading(shownNode()), [id]);
+  const knownNode = () => store.partial.peek()?.nodes.find((node) => node.id === id);
+  function activityAt(atUs: number): Activity {
+    if (store.partial.peek() === undefined) return shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs));
+    return knownNode() === undefined ? 'not-known' : activityOf(store.lanes, id, atUs).is;
+  }
+  const activity = usePlayhead(activityAt, [id]);
+  const isLeader = usePlayhead(() => knownNode()?.leads ?? isLeading(shownNode()), [id]);
   const isInside = usePlayhead((atUs) => store.lanes.at(id, 'held', sectionsAt(atUs)) !== undefined, [id]);
   const position = positions.get(id);
   if (position === undefined) return null;
@@ -115,21 +122,27 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
  * The status label of a node. It is a computed signal, because snapshots arrive several times a second and the label
  * rarely changes.
  */
-function StatusLabel({ id, activity }: { readonly id: number; readonly activity: NodeActivity['is'] }) {
+function StatusLabel({ id, activity }: { readonly id: number; readonly activity: Activity }) {
   const labelIn = (state: StateView | undefined): string => {
+    if (activity !== 'idle' && activity !== 'down') return activityWords[activity];
     const view = state?.nodes.find((node) => node.id === id);
-    return view === undefined ? '' : formatStatus(activity, view, state);
+    if (view !== undefined && activity === 'idle') return describeIdle(view, state);
+    const known = view ?? store.partial.value?.nodes.find((node) => node.id === id);
+    return known === undefined ? '' : stateWords[known.state];
   };
   return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, activity]).value}</span>;
 }
 
-function formatStatus(activity: NodeActivity['is'], node: NodeView, state: StateView | undefined): string {
+const activityWords = {
+  electing: stateWords.electing,
+  inside: stateWords.held,
+  wanting: stateWords.wanted,
+  leading: 'leader',
+  'not-known': 'not known',
+} as const;
+
+function describeIdle(node: NodeView, state: StateView | undefined): string {
   const { role, leader } = node;
-  if (activity === 'down') return stateWords[node.state];
-  if (activity !== 'idle')
-    return { electing: stateWords.electing, inside: stateWords.held, wanting: stateWords.wanted, leading: 'leader' }[
-      activity
-    ];
   if (role === 'ledger') return state?.ledger?.value == null ? 'no value yet' : `value ${state.ledger.value}`;
   if (leader === null) return 'no leader';
   return showsClocks.value ? stateWords[clockStateOf(node, state)] : `follows ${leader}`;

@@ -37,6 +37,11 @@ export class Curves {
     this.#backlog = [...this.#backlog.filter(({ atUs }) => atUs < firstUs && atUs > oldestUs), ...added];
   }
 
+  /** Call this before the snapshots are cleared, if the curves are to stay. */
+  copySnapshots(): void {
+    this.#backlog = this.between(0, Number.POSITIVE_INFINITY);
+  }
+
   clearBacklog(): void {
     this.#backlog = [];
   }

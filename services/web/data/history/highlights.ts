@@ -29,6 +29,12 @@ class Timeline<T extends { readonly fromUs: number }> {
     return this.#items.findLast(({ fromUs }) => fromUs <= atUs);
   }
 
+  /** As `at`, for a time in which the page may have missed some. Only the newest is sure to have had no successor. */
+  newestAt(atUs: number): T | undefined {
+    const newest = this.#items.at(-1);
+    return newest !== undefined && newest.fromUs <= atUs ? newest : undefined;
+  }
+
   clear(): void {
     this.#items = [];
   }

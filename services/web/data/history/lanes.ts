@@ -81,10 +81,10 @@ export class Lanes extends Bars {
     super.addEvent(event);
   }
 
-  override restore(saved: SavedBars): void {
+  override restore(saved: SavedBars, knownUntilUs?: number): void {
     this.version += 1;
     this.restores += 1;
-    super.restore(saved);
+    super.restore(saved, knownUntilUs);
   }
 
   /** Takes over the console's list. That has a limit, so the earlier faults of a long simulated run stay. */

@@ -34,6 +34,8 @@ export class Messages {
   runs = 0;
   /** The number of messages that each frame omitted, with the frame's end time. */
   #omitted: readonly (readonly [uptoUs: number, n: number])[] = [];
+  /** The spans whose messages the console had dropped before this page asked for them. */
+  #gaps: readonly { readonly afterUs: number; readonly untilUs: number }[] = [];
 
   /** The send time of the oldest message, or 0 if there is none. */
   get firstUs(): number {
@@ -45,7 +47,18 @@ export class Messages {
     return this.#uptoUs;
   }
 
-  addFrame({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
+  /** Whether some messages of a span are no longer known. */
+  lacks(fromUs: number, toUs: number): boolean {
+    return fromUs < this.firstUs || this.#gaps.some(({ afterUs, untilUs }) => fromUs <= untilUs && afterUs < toUs);
+  }
+
+  addFrame({ uptoUs, kinds, rows, more, droppedUntilUs }: Omit<MessagesFrame, 'v' | 'seq' | 'type'>): void {
+    if (droppedUntilUs !== undefined)
+      this.#gaps = [
+        ...this.#gaps.filter(({ untilUs }) => untilUs >= this.firstUs),
+        // The outcome of a message that was then in transit is lost too.
+        { afterUs: this.#uptoUs - maxDelayUs, untilUs: droppedUntilUs },
+      ];
     for (let i = 0; i < rows.length; i += messageColumns.length) {
       const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, outcomeIndex = 0] = rows.slice(
         i,
@@ -78,6 +91,7 @@ export class Messages {
     this.runs += 1;
     this.all.clear();
     this.#omitted = [];
+    this.#gaps = [];
     this.#uptoUs = 0;
   }
 

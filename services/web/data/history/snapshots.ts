@@ -15,11 +15,17 @@ const secondUs = 1_000_000;
 /** The first snapshot of a run is no later than this. */
 const firstSnapshotUs = 250_000;
 
+/** A connected page has a snapshot at least this often, even if it is hidden and a paused node holds the instant back. */
+const maxIntervalUs = 4_000_000;
+
 const timeOf = ({ atUs }: TimedState): number => atUs;
 
 export class SnapshotHistory {
   readonly #older = new Series(timeOf, 20);
   readonly #recent = new Series(timeOf, 30);
+
+  /** The times between two snapshots in which the page was away. */
+  #gaps: readonly { readonly afterUs: number; readonly untilUs: number }[] = [];
 
   /** The earliest time covered. It is 0 if the run's first snapshot is still retained. */
   get sinceUs(): number {
@@ -27,8 +33,20 @@ export class SnapshotHistory {
     return firstUs > firstSnapshotUs ? firstUs : 0;
   }
 
+  /** Every instant from this one on has a snapshot. */
+  get completeSinceUs(): number {
+    return this.#gaps.at(-1)?.untilUs ?? this.sinceUs;
+  }
+
   get last(): TimedState | undefined {
     return this.#recent.get(this.#recent.length - 1);
+  }
+
+  /** Call this before `push` if snapshots can be lost, as those of a live cluster can. */
+  noteGapBefore(untilUs: number): void {
+    const afterUs = this.last?.atUs;
+    if (afterUs !== undefined && untilUs - afterUs > maxIntervalUs)
+      this.#gaps = [...this.#gaps.filter((gap) => gap.untilUs > this.sinceUs), { afterUs, untilUs }];
   }
 
   push(snapshot: TimedState): void {
@@ -44,11 +62,16 @@ export class SnapshotHistory {
   clear(): void {
     this.#older.clear();
     this.#recent.clear();
+    this.#gaps = [];
   }
 
-  /** Returns the newest snapshot at or before `atUs`, or the oldest one if all are later. */
+  /**
+   * Returns the newest snapshot at or before `atUs`, or `undefined` if the state at that time is not known. A run
+   * begins with its first snapshot.
+   */
   at(atUs: number): TimedState | undefined {
-    return this.between(atUs, atUs)[0];
+    const isInGap = this.#gaps.some(({ afterUs, untilUs }) => afterUs < atUs && atUs < untilUs);
+    return isInGap || Math.max(0, atUs) < this.sinceUs ? undefined : this.between(atUs, atUs)[0];
   }
 
   /** Returns the snapshots in a span of true time, plus the last one before it and the first one after it. */

@@ -4,14 +4,17 @@
  *
  * Snapshots are a tenth of a second or more apart, and they show a crash late. The space-time diagram is drawn from
  * bars (the time spans of each node's activities), which are exact. So this file corrects the last snapshot: it takes
- * the running nodes, the leaders and the active faults from the bars at that instant.
+ * the running nodes, the leaders and the active faults from the bars at that instant. For a time without a snapshot,
+ * nothing else is known.
  */
+
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
 import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
 import { newestLeaderOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type {
   ConsoleEventOf,
   FaultView,
+  HelloFrame,
   NodeView,
   StateView,
   VerdictView,
@@ -19,20 +22,50 @@ import type {
 import { unknownClock } from '../../../../shared/monitor/snapshot.ts';
 import { type BarSource, drawnBarAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
+import type { RareEvents } from './rare-events.ts';
+import { retentionUs } from './series.ts';
 import type { TimedState } from './snapshots.ts';
 
 export interface StateSource extends BarSource {
   readonly events: Events;
+  readonly rare: RareEvents;
 }
 
-/** Returns the snapshot's own state object if it needs no correction. */
+/** What the bars say about a time without a snapshot. */
+export interface PartialState {
+  /** Only the nodes whose state is known. */
+  readonly nodes: readonly (Pick<NodeView, 'id' | 'name' | 'state'> & { readonly leads: boolean })[];
+  readonly faults: readonly FaultView[];
+}
+
+/** The bars are complete only for the last minutes before `nowUs`. */
+export function partialStateAt(
+  source: StateSource,
+  cluster: HelloFrame['cluster'],
+  atUs: number,
+  nowUs: number,
+): PartialState {
+  if (atUs < nowUs - retentionUs) return { nodes: [], faults: [] };
+  const nodes = cluster
+    .filter(({ id }) => source.lanes.knows(id, atUs))
+    .map(({ id, name }) => ({
+      id,
+      name,
+      state: drawnBarAt(source, id, 'up', atUs) === undefined ? stateAfterStop(source, id, atUs) : 'running',
+      leads: drawnBarAt(source, id, 'leads', atUs) !== undefined,
+    }));
+  return { nodes, faults: faultsAt(source, atUs) };
+}
+
+/** The snapshot must not be later than `atUs`. Returns its own state object if that needs no correction. */
 export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedState, atUs: number): StateView {
   const elected = source.events.between(snapshotUs + 1, atUs).filter((event) => event.kind === 'election.elected');
   const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
   const highest = newestLeaderOf({ nodes });
   const leader = highest?.name ?? null;
   const term = highest?.term ?? null;
-  const faults = faultsAt(source, state.faults, atUs);
+  const active = faultsAt(source, atUs);
+  const faults = numbersOf(active) === numbersOf(state.faults) ? state.faults : active;
   const hasSameNodes = nodes.every((node, i) => node === state.nodes[i]);
   const outdated = state.verdicts.find((verdict) => isOutdated(source, verdict, atUs));
   if (hasSameNodes && leader === state.leader && faults === state.faults && outdated === undefined) return state;
@@ -68,7 +101,7 @@ function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
     return node.up || node.leader !== null
       ? {
           ...node,
-          state: node.up ? stateAfterStop(source, node, atUs) : node.state,
+          state: node.up ? stateAfterStop(source, node.id, atUs) : node.state,
           up: false,
           leader: null,
           term: null,
@@ -82,21 +115,17 @@ function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
   return { ...running, leader: leads === undefined ? null : node.name, term: leads?.term ?? null };
 }
 
-/** A snapshot shows a stop or a silence within this time. */
-const noticedWithinUs = 3_000_000;
+const stateKinds: ReadonlySet<string> = new Set(['node.started', 'node.stopped', 'node.silent', 'node.heard']);
 
-function stateAfterStop({ events }: StateSource, { id }: NodeView, atUs: number): NodeState {
-  const note = events
-    .between(atUs - noticedWithinUs, atUs)
-    .findLast(({ node, kind }) => node === id && kind === 'node.silent');
-  return (note && notedState(note)) ?? 'down';
+function stateAfterStop({ rare }: StateSource, id: number, atUs: number): NodeState {
+  const last = rare.incidentsAt(atUs).findLast(({ node, kind }) => node === id && stateKinds.has(kind));
+  return (last?.kind === 'node.silent' && notedState(last)) || 'down';
 }
 
-/** The list of faults arrives only once a second, so a snapshot can lack a fault, or list one that has ended. */
-function faultsAt({ lanes }: BarSource, listed: readonly FaultView[], atUs: number): readonly FaultView[] {
-  const missing = [...lanes.faults.values()].flatMap(({ fault, fromUs, toUs }) =>
-    fromUs <= atUs && atUs < toUs && !listed.some(({ id }) => id === fault.id) ? [fault] : [],
-  );
-  const lasting = listed.filter(({ id }) => atUs < (lanes.faults.get(id)?.toUs ?? Number.POSITIVE_INFINITY));
-  return missing.length === 0 && lasting.length === listed.length ? listed : [...lasting, ...missing];
-}
+/** Oldest first. A snapshot's own list arrives only once a second. */
+const faultsAt = ({ lanes }: BarSource, atUs: number): readonly FaultView[] =>
+  [...lanes.faults.values()]
+    .flatMap(({ fault, fromUs, toUs }) => (fromUs <= atUs && atUs < toUs ? [fault] : []))
+    .sort((a, b) => a.id - b.id);
+
+const numbersOf = (faults: readonly FaultView[]): string => faults.map(({ id }) => id).join();

@@ -42,7 +42,8 @@ export interface Playback {
   settle(nowMs: number): void;
 }
 
-export function createPlayback(time: TrueTimeEstimator): Playback {
+/** Live mode shows no instant before `earliestUs`, so a page that has just connected waits there for a moment. */
+export function createPlayback(time: TrueTimeEstimator, earliestUs = (): number => 0): Playback {
   const motion = signal<PlaybackMode>('live');
   const speed = signal(1);
   const moved = signal(0);
@@ -53,7 +54,7 @@ export function createPlayback(time: TrueTimeEstimator): Playback {
   let endUs = Number.POSITIVE_INFINITY;
   let afterwards: 'live' | 'still' = 'live';
 
-  const live = (nowMs: number): number => time.at(nowMs) - liveDelayUs;
+  const live = (nowMs: number): number => Math.max(earliestUs(), time.at(nowMs) - liveDelayUs);
 
   function at(nowMs: number): number {
     switch (motion.peek()) {

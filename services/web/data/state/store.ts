@@ -27,8 +27,8 @@ import { Lanes } from '../history/lanes.ts';
 import { type LogEntry, LogHistory, type StoredEntry } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
 import { RareEvents } from '../history/rare-events.ts';
-import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
-import { stateAt } from '../history/state-at.ts';
+import { SnapshotHistory } from '../history/snapshots.ts';
+import { type PartialState, partialStateAt, stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
@@ -48,10 +48,14 @@ const maxNotable = 3;
 export interface Store {
   readonly hello: ReadonlySignal<HelloFrame | undefined>;
   /**
-   * The displayed state, at the playhead's instant; `undefined` before the first frame. Its numbers are those of the
+   * The displayed state, at the playhead's instant; `undefined` if it is not known. Its numbers are those of the
    * last snapshot.
    */
   readonly shown: ReadonlySignal<StateView | undefined>;
+  /** Takes the place of `shown` at an instant for which the page has no snapshot. */
+  readonly partial: ReadonlySignal<PartialState | undefined>;
+  /** The state for which commands and lessons are offered: the displayed one if it is known, or else the present. */
+  readonly stateToActOn: () => StateView | undefined;
   /** The instant of the displayed numbers. */
   readonly shownUs: () => number;
   readonly log: ReadonlySignal<readonly LogEntry[]>;
@@ -90,9 +94,10 @@ export interface Store {
 }
 
 /** A run that is simulated in the browser passes its own playback factory. */
-export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playback = createPlayback): Store {
+export function createStore(playbackFactory: typeof createPlayback = createPlayback): Store {
   const hello = signal<HelloFrame | undefined>(undefined);
   const shown = signal<StateView | undefined>(undefined);
+  const partial = signal<PartialState | undefined>(undefined);
   const log = signal<readonly LogEntry[]>([]);
   const notable = signal<readonly StoredEntry[]>([]);
   const announcement = signal('');
@@ -101,8 +106,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const follower = signal<string | undefined>(undefined);
   const selected = computed(() => chosen.value ?? follower.value);
   const time = createTrueTimeEstimator();
-  const playback = playbackFactory(time);
   const snapshots = new SnapshotHistory();
+  const playback = playbackFactory(time, () => snapshots.completeSinceUs);
   const curves = new Curves(snapshots);
   const messages = new Messages();
   const lanes = new Lanes();
@@ -116,7 +121,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
 
   let latest: StateView | undefined;
   let updatedMs = Number.NEGATIVE_INFINITY;
-  let displayed: TimedState | undefined;
+  let shownUs = 0;
   let moved = 0;
   /** The numbers of the newest event and the newest transition from this console. */
   let lastSeq = 0;
@@ -143,17 +148,16 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
 
   /**
    * Handles a restarted console. Its past replaces that of the previous one, so that this page shows the same as a page
-   * that is opened now. On another machine, or after a reboot, true time restarts too.
+   * that is opened now. Only the curves go on, unless true time restarts too: on another machine, or after a reboot.
    */
   function handleNewConsole(sameClock: boolean): void {
+    if (sameClock) curves.copySnapshots();
+    else curves.clearBacklog();
     lastSeq = 0;
     lastTransition = 0;
     latest = undefined;
     logHistory = new LogHistory();
-    for (const part of [messages, lanes, events.all, rare, highlights, setups]) part.clear();
-    if (sameClock) return;
-    snapshots.clear();
-    curves.clearBacklog();
+    for (const part of [messages, lanes, events.all, rare, highlights, setups, snapshots]) part.clear();
   }
 
   function addState(received: StateView, atUs: number, nowMs: number): void {
@@ -167,11 +171,12 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     follower.value ??= (
       state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
     )?.name;
+    if (!isSimulatedRun()) snapshots.noteGapBefore(atUs);
     snapshots.push({ atUs, state });
     setups.add(state.setup, atUs);
     // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
     // either, because it delivers hundreds of snapshots at a time.
-    if (isVisible.peek() && !isSimulatedRun() && (displayed === undefined || playback.motion.peek() !== 'live'))
+    if (isVisible.peek() && !isSimulatedRun() && (shown.peek() === undefined || playback.motion.peek() !== 'live'))
       updateDisplay(nowMs);
   }
 
@@ -191,7 +196,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   /** The backlog's bars already include its events. A page that returns has some of those events. */
   function addBacklog(backlog: BacklogView): void {
     for (const event of backlog.events) if (event.seq > lastSeq) recordEvent(event);
-    lanes.restore(backlog.bars);
+    lanes.restore(backlog.bars, snapshots.last?.atUs);
     lastSeq = backlog.lastSeq;
   }
 
@@ -213,30 +218,26 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   function updateDisplay(nowMs: number, minIntervalMs = 0): void {
     playback.settle(nowMs);
     const atUs = playback.at(nowMs);
+    if (snapshots.last === undefined) return;
     const snapshot = snapshots.at(atUs);
-    if (snapshot === undefined) return;
     const motion = playback.motion.peek();
-    // Just after the page opens, live mode is at an instant before the first snapshot. There may be no events for that
-    // instant, so use the snapshot's time.
-    const state = stateAt(
-      { lanes, messages, events },
-      snapshot,
-      motion === 'live' ? Math.max(atUs, snapshot.atUs) : atUs,
-    );
-    const before = displayed?.state ?? state;
-    const stateChanges = transitionsBetween(before, state);
-    const isRare = moved !== playback.moved.peek() || stateChanges.length > 0 || outlineOf(before) !== outlineOf(state);
-    if (
-      displayed !== undefined &&
-      !isRare &&
-      nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0)
-    )
+    const source = { lanes, messages, events, rare };
+    const state = snapshot && stateAt(source, snapshot, Math.max(atUs, snapshot.atUs));
+    const known = state ? undefined : partialStateAt(source, hello.peek()?.cluster ?? [], atUs, snapshots.last.atUs);
+    const before = shown.peek();
+    const stateChanges = before && state ? transitionsBetween(before, state) : [];
+    const isRare =
+      moved !== playback.moved.peek() ||
+      stateChanges.length > 0 ||
+      (before && outlineOf(before)) !== (state && outlineOf(state));
+    if (!isRare && nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0))
       return;
     updatedMs = nowMs;
     moved = playback.moved.peek();
-    displayed = { atUs: snapshot.atUs, state };
+    shownUs = snapshot?.atUs ?? atUs;
     batch(() => {
       shown.value = state;
+      partial.value = known;
       log.value = logHistory.at(atUs);
       notable.value = rare.notableAt(atUs, maxNotable);
       if (isSimulatedRun()) announce(stateChanges);
@@ -246,6 +247,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   return {
     hello,
     shown,
+    partial,
+    stateToActOn: () => shown.value ?? (partial.value && latest),
     log,
     notable,
     announcement,
@@ -259,7 +262,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     rare,
     highlights,
     setups,
-    shownUs: () => displayed?.atUs ?? 0,
+    shownUs: () => shownUs,
     chosen,
     selected,
     time,

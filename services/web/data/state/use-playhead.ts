@@ -32,6 +32,7 @@ export function usePlayhead<T extends string | number | boolean>(
  */
 export function useInstant(): number {
   store.shown.value;
+  store.partial.value;
   usePlayhead((atUs) => (store.playback.motion.peek() === 'live' ? -1 : store.events.all.countUpTo(atUs)), []);
   return store.playback.at(performance.now());
 }

@@ -44,8 +44,7 @@ export function Clocks() {
     return () => removeEventListener('click', selectClickedClock);
   }, []);
   const state = store.shown.value;
-  if (state === undefined) return null;
-  const details = (
+  const details = state && (
     <>
       <ClockTable />
       <ClockTracking />
@@ -55,12 +54,12 @@ export function Clocks() {
   return (
     <PartView
       part="clock"
-      problem={problemOf(state)}
+      problem={state && problemOf(state)}
       summary="each clock’s numbers and error bound, messages and events"
       details={details}
     >
-      <ClockPicture hasStatusBar />
-      <LastCorrection state={state} />
+      {state && <ClockPicture hasStatusBar />}
+      {state && <LastCorrection state={state} />}
     </PartView>
   );
 }
@@ -69,7 +68,8 @@ export function Clocks() {
 function describeContext(correction: Correction, state: StateView, apartUs: number): string {
   if (correction.kind === 'refusal') return '';
   if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
-  const then = store.snapshots.at(correction.event.trueUs - 1)?.state ?? state;
+  const then = store.snapshots.at(correction.event.trueUs - 1)?.state;
+  if (then === undefined) return '';
   if (then.nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2))
     return 'A clock was still slewing, and the adjustment counts that slew as done.';
   if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';

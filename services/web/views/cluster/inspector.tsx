@@ -83,8 +83,7 @@ const ClockFacts = ({ clock }: Pick<NodeView, 'clock'>) => (
 );
 
 function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly view: NodeView }) {
-  const state = store.shown.value;
-  const quorum = state === undefined ? [] : quorumOf(state, store.hello.value, id);
+  const quorum = quorumOf(store.shown.value, store.hello.value, id);
   return (
     <>
       <Fact term="leader" tooltip="The leader, according to this node.">

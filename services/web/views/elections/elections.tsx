@@ -22,8 +22,6 @@ const maxElections = 10;
 
 export function Elections() {
   const state = store.shown.value;
-  if (state === undefined) return null;
-  const leaders = leadersOf(state);
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -33,26 +31,33 @@ export function Elections() {
   return (
     <PartView
       part="election"
-      problem={findLeaderProblem(state)}
+      problem={state && findLeaderProblem(state)}
       summary="messages to scale, earlier elections and events"
       details={details}
     >
       <LastElection />
       <Picture
         name="leaders"
-        title={`${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`}
+        title={state ? describeLeadership(state) : 'The leaders'}
         sentence="A bar shows who led."
         button={
-          <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
-            Kill the leader
-          </CommandButton>
+          state && (
+            <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
+              Kill the leader
+            </CommandButton>
+          )
         }
       >
         <BarTimeline kinds={['leads']} exclusive="leads" />
       </Picture>
-      <Counts state={state} />
+      {state && <Counts state={state} />}
     </PartView>
   );
+}
+
+function describeLeadership(state: StateView): string {
+  const leaders = leadersOf(state);
+  return `${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`;
 }
 
 /** The last election's messages, beside the formula's. */

@@ -44,7 +44,7 @@ const LessonList = () => (
 );
 
 function LessonEntry({ lesson }: { readonly lesson: Lesson }) {
-  const state = isSimulated ? undefined : store.shown.value;
+  const state = isSimulated ? undefined : store.stateToActOn();
   const obstacle = state && obstacleOf(lesson, state);
   return (
     <li>

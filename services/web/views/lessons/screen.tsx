@@ -102,7 +102,7 @@ const Frame = ({
 
 /** Explains why the lesson has not started. */
 function Obstacle({ lesson }: { readonly lesson: Lesson }) {
-  const state = store.shown.value;
+  const state = store.stateToActOn();
   const obstacle = isSimulated || state === undefined ? undefined : obstacleOf(lesson, state);
   if (store.connection.value.is === 'refused')
     return <p class="main">Access denied. Open the URL that the console printed at start-up.</p>;

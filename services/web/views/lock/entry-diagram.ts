@@ -14,7 +14,7 @@ import { familyOf } from '../../styles/message-style.ts';
 import { messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { type Entry, hasEnded, hasEntered, type Scene } from './scene.ts';
+import { type Entry, hasEnded, hasEntered, knowsRequest, type Scene } from './scene.ts';
 
 type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'shown'>;
 
@@ -86,8 +86,8 @@ export const messagesOf = (
   lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
 
 /** Messages reach the page later than events, above all when the view has just opened. */
-export const knowsMessagesOf = ({ messages }: Source, { requestUs, endUs }: Entry): boolean =>
-  messages.firstUs <= requestUs && endUs < messages.uptoUs;
+export const knowsMessagesOf = ({ messages }: Source, entry: Entry): boolean =>
+  knowsRequest(entry) && !messages.lacks(entry.requestUs, entry.endUs + sameStepUs) && entry.endUs < messages.uptoUs;
 
 /** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
 function describeMessages(messages: readonly Message[]): string {
@@ -162,7 +162,7 @@ export function entryDiagramOf(
     return [{ node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text }];
   });
   const marks: readonly Mark[] = [
-    { node: subject.node, atUs: subject.requestUs, kind: 'step', text: 'asks' },
+    { node: subject.node, atUs: subject.requestUs, kind: 'step', text: knowsRequest(subject) ? 'asks' : 'enters' },
     ...source.events.between(fromUs, toUs).flatMap(({ node, kind, trueUs }): readonly Mark[] => {
       const text = eventTexts[kind];
       return text === undefined ? [] : [{ node, atUs: trueUs, kind: 'step', text }];
@@ -185,7 +185,8 @@ export function entryDiagramOf(
 export function describeEntry(entry: Entry, name: string, messages: readonly Message[] | undefined): string {
   if (!hasEntered(entry)) return `${name} still waits for the lock, which it requested`;
   const wait = formatTimeSpan(entry.enterUs - entry.requestUs);
-  const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
+  const when = entry.enterUs === entry.requestUs ? 'at once' : `after ${wait}`;
+  const entered = knowsRequest(entry) ? `${name} entered ${when}` : `${name} entered`;
   if (!hasEnded(entry)) return `${entered}, and is still inside`;
   if (entry.isCutShort) return `${entered}, and went down while it was inside`;
   if (messages === undefined) return entered;

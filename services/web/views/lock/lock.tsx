@@ -36,18 +36,9 @@ export function Lock() {
     store.wantsMessages.value = true;
   }, []);
   const state = store.shown.value;
-  if (state?.mutex == null) return <p class="waiting">This cluster runs no lock.</p>;
-  return <RunningLock state={state} algorithm={state.mutex.algorithm} />;
-}
-
-interface LockProps {
-  readonly state: StateView;
-  readonly algorithm: string;
-}
-
-function RunningLock({ state, algorithm }: LockProps) {
   const nowUs = useInstant();
-  const entries = entriesUpTo(store, state, nowUs);
+  if (state?.mutex === null) return <p class="waiting">This cluster runs no lock.</p>;
+  const entries = state ? entriesUpTo(store, state, nowUs) : [];
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -56,7 +47,7 @@ function RunningLock({ state, algorithm }: LockProps) {
           Critical sections <span class="soft">pale while a node waits, red for a violation</span>
         </h2>
         <BarTimeline kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
-        <Ledger state={state} />
+        {state && <Ledger state={state} />}
       </section>
       <MessageCounts families={['lock', 'ledger']} />
       <Quorums />
@@ -65,21 +56,23 @@ function RunningLock({ state, algorithm }: LockProps) {
   return (
     <PartView
       part="lock"
-      problem={lockProblemOf(state, entries, nowUs, nameOf)}
+      problem={state && lockProblemOf(state, entries, nowUs, nameOf)}
       summary="all entries to scale, the ledger, messages and events"
       details={details}
     >
-      <LockPictures state={state} algorithm={algorithm} entries={entries} nowUs={nowUs} />
+      {state && <LockPictures state={state} algorithm={state.mutex.algorithm} entries={entries} nowUs={nowUs} />}
     </PartView>
   );
 }
 
-function LockPictures({
-  state,
-  algorithm,
-  entries: allEntries,
-  nowUs,
-}: LockProps & { readonly entries: readonly Entry[]; readonly nowUs: number }) {
+interface LockProps {
+  readonly state: StateView;
+  readonly algorithm: string;
+  readonly entries: readonly Entry[];
+  readonly nowUs: number;
+}
+
+function LockPictures({ state, algorithm, entries: allEntries, nowUs }: LockProps) {
   // Only a lock that serves requests by their timestamps has this invariant.
   const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
   const switchUs = store.setups.lastUs('mutex', nowUs);
@@ -188,6 +181,9 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
       </div>
       <p class="key">
         <span>time → (not to scale)</span>
+        {store.messages.lacks(subject.requestUs, Math.min(subject.endUs, nowUs)) && (
+          <span>some messages are not known</span>
+        )}
         {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waits" />}
         {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="for another entry" />}
         {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}

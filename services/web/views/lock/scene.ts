@@ -2,7 +2,7 @@
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import type { Lanes } from '../../data/history/lanes.ts';
+import type { Bar, Lanes } from '../../data/history/lanes.ts';
 import type { Store } from '../../data/state/store.ts';
 
 const never = Number.POSITIVE_INFINITY;
@@ -16,7 +16,7 @@ export interface Entry {
   readonly endUs: number;
   /** Whether it ended because the node crashed. */
   readonly isCutShort: boolean;
-  /** The Lamport time of the request. */
+  /** The Lamport time of the request; `undefined` if the request is not known. `requestUs` is then `enterUs`. */
   readonly timestamp: number | undefined;
 }
 
@@ -49,37 +49,27 @@ function wentDown(lanes: Lanes, node: number, atUs: number): boolean {
 }
 
 /** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
-export function entriesUpTo(
-  { lanes, events }: Pick<Store, 'lanes' | 'events'>,
-  state: StateView,
-  nowUs: number,
-): readonly Entry[] {
+export function entriesUpTo({ lanes }: Pick<Store, 'lanes'>, state: StateView, nowUs: number): readonly Entry[] {
   const known = (us: number): number => (us > nowUs ? never : us);
   const entries = state.nodes.flatMap(({ id }) => {
-    const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
-      lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
-    );
-    const entry = (requestUs: number, enterUs: number, endUs: number): Entry => {
-      const request = events
-        .between(requestUs, requestUs)
-        .filter((event) => event.kind === 'mutex.requested')
-        .find(({ node }) => node === id);
-      return {
-        node: id,
-        requestUs,
-        enterUs,
-        endUs: known(endUs),
-        isCutShort: endUs <= nowUs && wentDown(lanes, id, endUs),
-        timestamp: request?.timestamp,
-      };
-    };
+    const recent = (kind: Bar['kind']): readonly Bar[] =>
+      lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries);
+    const entry = ({ fromUs, timestamp }: Bar, enterUs: number, endUs: number): Entry => ({
+      node: id,
+      requestUs: fromUs,
+      enterUs,
+      endUs: known(endUs),
+      isCutShort: endUs <= nowUs && wentDown(lanes, id, endUs),
+      timestamp,
+    });
+    const waitBefore = ({ fromUs }: Bar): Bar | undefined =>
+      lanes.between(id, 'wanted', fromUs - 1, fromUs).findLast(({ toUs }) => toUs === fromUs);
+    const holds = recent('held');
     return [
-      ...(holds ?? []).map(({ fromUs, toUs }) =>
-        entry(waits?.find((wait) => wait.toUs === fromUs)?.fromUs ?? fromUs, fromUs, toUs),
-      ),
-      ...(waits ?? [])
-        .filter(({ toUs }) => !holds?.some(({ fromUs }) => fromUs === toUs))
-        .map(({ fromUs, toUs }) => entry(fromUs, never, toUs)),
+      ...holds.map((hold) => entry(waitBefore(hold) ?? hold, hold.fromUs, hold.toUs)),
+      ...recent('wanted')
+        .filter(({ toUs }) => !holds.some(({ fromUs }) => fromUs === toUs))
+        .map((wait) => entry(wait, never, wait.toUs)),
     ];
   });
   return entries.sort((a, b) => a.requestUs - b.requestUs);
@@ -87,13 +77,21 @@ export function entriesUpTo(
 
 const isInside = ({ enterUs, endUs }: Entry, atUs: number): boolean => enterUs <= atUs && atUs < endUs;
 
+export const knowsRequest = (entry: Entry): entry is Entry & { readonly timestamp: number } =>
+  entry.timestamp !== undefined;
+
+function queueOf(waiting: readonly Entry[], isByTimestamp: boolean): Pick<Scene, 'waiting' | 'order'> {
+  if (waiting.every(hasEntered)) return { order: 'entry', waiting: waiting.toSorted((a, b) => a.enterUs - b.enterUs) };
+  if (isByTimestamp && waiting.every(knowsRequest))
+    return { order: 'timestamp', waiting: waiting.toSorted((a, b) => a.timestamp - b.timestamp || a.node - b.node) };
+  return { order: 'request', waiting };
+}
+
 function sceneOf(entries: readonly Entry[], atUs: number, subject: Entry | undefined, isByTimestamp: boolean): Scene {
-  const waiting = entries.filter(
-    ({ requestUs, enterUs, endUs }) => requestUs <= atUs && atUs < Math.min(enterUs, endUs),
+  const { waiting, order } = queueOf(
+    entries.filter(({ requestUs, enterUs, endUs }) => requestUs <= atUs && atUs < Math.min(enterUs, endUs)),
+    isByTimestamp,
   );
-  const order = waiting.every(hasEntered) ? 'entry' : isByTimestamp ? 'timestamp' : 'request';
-  if (order === 'entry') waiting.sort((a, b) => a.enterUs - b.enterUs);
-  if (order === 'timestamp') waiting.sort((a, b) => (a.timestamp ?? 0) - (b.timestamp ?? 0) || a.node - b.node);
   const inside = entries.filter((entry) => isInside(entry, atUs));
   const last = entries
     .filter(hasEntered)

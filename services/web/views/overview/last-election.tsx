@@ -31,9 +31,11 @@ const maxRingSize = 12;
 
 export function LastElection() {
   const atUs = useCoarseInstant();
-  const election = store.highlights.elections.at(atUs);
   const showsStartUp = useSignal(false);
   const state = store.shown.value;
+  const { elections } = store.highlights;
+  const election = state ? elections.at(atUs) : elections.newestAt(atUs);
+  if (election === undefined && store.partial.value !== undefined) return null;
   const isChecked = election !== undefined && election.fromUs !== state?.elections.last?.beganUs;
   if (state?.elections.next === 'unchecked' && !isChecked)
     return (

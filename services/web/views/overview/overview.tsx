@@ -1,4 +1,5 @@
 /** The Overview: three pictures, and one line each for the lock and the verdicts. */
+
 import type { ComponentChildren } from 'preact';
 import { Notices } from '../../components/operate/notices.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
@@ -8,6 +9,7 @@ import { recording } from '../../data/playback/run-progress.ts';
 import { openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { placeOf, shellCommandFor } from '../../text/commands.ts';
+import { partlyKnownText } from '../../text/states.ts';
 import { ClockPicture } from './clocks.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
@@ -17,8 +19,12 @@ import { lockLineOf, verdictLineOf } from './summary-lines.ts';
 export const Overview = () => (
   <div class="overview">
     <Note />
-    <ClockPicture />
-    <LeaderPicture />
+    {store.partial.value === undefined && (
+      <>
+        <ClockPicture />
+        <LeaderPicture />
+      </>
+    )}
     <LastElection />
     <Summary />
   </div>
@@ -39,6 +45,8 @@ function Note() {
       )}
     </p>
   );
+  if (store.partial.value !== undefined)
+    return note(partlyKnownText, isSimulated ? undefined : ['Go live', resumePlayback]);
   if (store.connection.value.is === 'reconnecting')
     return note(
       <>

@@ -41,6 +41,7 @@ export const Picture = ({ name, title, ageUs, sentence, button, children }: Prop
  */
 export function useCoarseInstant(): number {
   store.shown.value;
+  store.partial.value;
   store.playback.moved.value;
   // The displayed state stays the same while a paused node holds back the snapshots.
   usePlayhead((atUs) => Math.floor((atUs - store.shownUs()) / 1e6), []);

@@ -9,7 +9,8 @@ const outcomes = ['attempted', 'delivered', 'dropped', 'unanswered'] as const;
 const algorithmOf = (kind: string): string => kind.slice(0, kind.indexOf('.'));
 
 export function MessageCounts({ families }: { readonly families: readonly Family[] }) {
-  const { messages = {}, setup } = store.shown.value ?? {};
+  if (store.shown.value === undefined) return null;
+  const { messages, setup } = store.shown.value;
   const isRunning = (kind: string): boolean => Object.values(setup ?? {}).includes(algorithmOf(kind));
   const positionOf = (kind: string): number => Object.keys(senderOf(kind)?.purposes ?? {}).indexOf(kind);
   const kinds = Object.entries(messages)

@@ -9,6 +9,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import type { Part } from '../../data/history/log.ts';
 import { openView, store } from '../../data/state/model.ts';
+import { partlyKnownText } from '../../text/states.ts';
 import { EventLog } from './event-log.tsx';
 import { describeFaults, partStatusOf } from './part-status.ts';
 import './part-view.css';
@@ -57,7 +58,14 @@ export function PartView({ part, problem, summary, details, children }: Props) {
 
 function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
   const state = store.shown.value;
-  if (state === undefined) return null;
+  if (state === undefined)
+    return store.partial.value === undefined ? null : (
+      <div class="part-status plain">
+        <p>
+          <statusIcons.plain /> <strong>{partlyKnownText}</strong>
+        </p>
+      </div>
+    );
   const { tone, text, hasVerdicts } = partStatusOf(state, part, problem);
   const Icon = statusIcons[tone];
   return (

@@ -8,6 +8,7 @@ import { statusIcons } from '../../components/widgets/icons.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
 import { rewordFinding } from '../../text/algorithms.ts';
 import type { Tone } from '../../text/event-sentences.ts';
+import { partlyKnownText } from '../../text/states.ts';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { verdictLineOf } from '../overview/summary-lines.ts';
 import { type Effects, groupByCause } from './effects.ts';
@@ -22,7 +23,9 @@ export function Verdicts() {
   const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
   const { undecided, atRisk, held } = splitByStanding(verdicts);
   const problems = problemsOf(verdicts);
-  const { text, tone } = verdictLineOf({ ...store.shown.value, verdicts, checkDelayUs });
+  const { text, tone } = store.partial.value
+    ? { text: partlyKnownText, tone: 'plain' as const }
+    : verdictLineOf({ ...store.shown.value, verdicts, checkDelayUs });
   const Icon = statusIcons[tone];
   const risks = atRisk.map(describeCauseOf);
   const doubts = undecided.map(describeCauseOf);
@@ -127,11 +130,11 @@ function Invariants({ tone, text, verdicts, isOpen = false }: InvariantsProps) {
 const maxIncidents = 10;
 
 function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
-  const status = currentStatusSentence();
+  const status = store.shown.value && currentStatusSentence();
   return (
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>
-      {incidents.length === 0 && (
+      {status && incidents.length === 0 && (
         <p class="soft">No fault and no change of leader was recorded in the last ten minutes.</p>
       )}
       <ol>
@@ -143,10 +146,12 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
             {text}
           </li>
         ))}
-        <li class="present">
-          <span>Now</span>
-          {status?.text}
-        </li>
+        {status && (
+          <li class="present">
+            <span>Now</span>
+            {status.text}
+          </li>
+        )}
       </ol>
     </section>
   );

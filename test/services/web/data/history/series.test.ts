@@ -77,5 +77,21 @@ it('keeps every snapshot for two minutes, and one a second for ten', () => {
     8_999, 7_805, 7_000, 3_000,
   ]);
   expect(snapshots.sinceUs).toBeGreaterThan(270e6);
-  expect(snapshots.at(0)?.atUs).toBe(snapshots.sinceUs);
+  expect(snapshots.at(snapshots.sinceUs - 1)).toBeUndefined();
+});
+
+it('has no snapshot for the time in which the page was away', () => {
+  const snapshots = new SnapshotHistory();
+  for (const atUs of [10e6, 11e6, 30e6]) {
+    snapshots.noteGapBefore(atUs);
+    snapshots.push({ atUs, state: {} as StateView });
+  }
+  expect([9, 10.5, 11, 11.1, 29, 31].map((s) => snapshots.at(s * 1e6)?.atUs)).toEqual([
+    undefined,
+    10e6,
+    11e6,
+    undefined,
+    undefined,
+    30e6,
+  ]);
 });
