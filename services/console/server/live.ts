@@ -118,7 +118,8 @@ const framesPerSecond = 20;
 const maxMalformedFrames = 3;
 const slowBytes = 64 * 1024;
 const maxBufferedBytes = 1024 * 1024;
-const eventsPerFrame = 500;
+/** The same for every rate. Otherwise the events of a hidden page would fall behind its snapshots. */
+const eventsPerSecond = 5_000;
 /** A viewer that lacks more events than this gets the backlog in their place. */
 const maxEventsBehind = 6_000;
 /**
@@ -367,7 +368,7 @@ export function serveLive({
   }
 
   function sendEvents(): void {
-    const encoded = new Map<number, ReturnType<typeof encodeEventPage>>();
+    const encoded = new Map<string, ReturnType<typeof encodeEventPage>>();
     for (const viewer of viewers) {
       if (!isDue(viewer)) continue;
       if (needsBacklog(viewer)) {
@@ -375,8 +376,9 @@ export function serveLive({
         continue;
       }
       if (viewer.cursor >= monitor.history.newest) continue;
-      const page = encoded.get(viewer.cursor) ?? encodeEventPage(viewer.cursor);
-      encoded.set(viewer.cursor, page);
+      const key = `${viewer.cursor} ${viewer.hz}`;
+      const page = encoded.get(key) ?? encodeEventPage(viewer);
+      encoded.set(key, page);
       viewer.unsent.push(...page.frames);
       viewer.cursor = page.next;
     }
@@ -398,8 +400,11 @@ export function serveLive({
     }
   }
 
-  function encodeEventPage(cursor: number): { readonly frames: readonly EncodedFrame[]; readonly next: number } {
-    const { events, next } = monitor.history.after(cursor, eventsPerFrame);
+  function encodeEventPage({ cursor, hz }: Viewer): {
+    readonly frames: readonly EncodedFrame[];
+    readonly next: number;
+  } {
+    const { events, next } = monitor.history.after(cursor, Math.ceil(eventsPerSecond / Math.max(1, hz)));
     const shown = eventsForViewers(events);
     return { frames: shown.length === 0 ? [] : [encode({ type: 'events', events: shown })], next };
   }
