@@ -43,7 +43,7 @@ function hostsOf(nodes: readonly NodeRecord[]): readonly HostView[] {
 }
 
 const maxError = (errors: readonly (number | null)[]): number | null =>
-  errors.includes(null) ? null : Math.max(...errors.map((error) => error ?? 0));
+  errors.every((error) => error !== null) ? Math.max(...errors) : null;
 
 /** Groups the running nodes by build. More than one build means that the cluster is being upgraded. */
 function buildsOf(nodes: readonly NodeRecord[], up: ReadonlySet<number>): readonly BuildView[] {
