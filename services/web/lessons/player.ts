@@ -2,13 +2,18 @@
  * Plays a lesson, on the live cluster or on a simulated one: sends the commands of each part, and moves forward and
  * back between the steps.
  */
+
 import { computed, effect, untracked } from '@preact/signals';
-import { lessonName, openView, store, view } from '../data/state/model.ts';
-import { isSimulated } from '../data/state/simulated.ts';
+import { operatorCapabilities } from '../data/control/operator.ts';
+import { assignment, lessonName, openView, store, view } from '../data/state/model.ts';
+import { onNavigation } from '../data/state/navigation.ts';
+import { isSimulated, lessonQuery } from '../data/state/simulated.ts';
+import { formatUrlState } from '../data/state/url-state.ts';
 import { lessons } from './index.ts';
 import { assignRoles, type Explanation, explainPart, type Lesson, type LessonCluster, obstacleOf } from './lesson.ts';
-import { liveCluster, restoreProgress, storeProgress } from './live.ts';
+import { liveCluster, resumedCluster } from './live.ts';
 import { isLessonListOpen, type LessonProgress, lessonProgress } from './progress.ts';
+import { readProgress, saveProgress } from './saved-progress.ts';
 
 const { snapshots } = store;
 const pollIntervalMs = 150;
@@ -25,14 +30,23 @@ function poll(attempt: () => boolean): void {
   if (!attempt()) pollTimer = window.setTimeout(() => poll(attempt), pollIntervalMs);
 }
 
+/** Loads the page again with the same view and lesson, because a page is either live or simulated. */
+function reopenWith(query: string): void {
+  const fragment = formatUrlState({ view: view.peek(), lesson: lessonName.peek(), assignment: assignment.peek() });
+  location.replace(location.pathname + query + fragment);
+}
+
 /** Starts a lesson as soon as its cluster is suitable. */
 async function startLesson(lesson: Lesson): Promise<void> {
+  if (!isSimulated && operatorCapabilities.peek() === null) return reopenWith(lessonQuery);
   const simulate = isSimulated ? await (await import('./simulated.ts')).prepareSimulation(lesson) : undefined;
   if (requestedLesson.peek() !== lesson) return;
-  const [restored, chosen] = simulate ? [undefined, simulate()] : (restoreProgress(lesson) ?? [undefined, liveCluster]);
+  const saved = readProgress(lesson);
+  const chosen = simulate?.() ?? (saved ? resumedCluster : liveCluster);
   cluster = chosen;
   store.wantsMessages.value = true;
-  if (restored !== undefined) return showStep(restored);
+  // The live cluster has had the earlier commands. A simulation gets them again, up to the saved step.
+  if (saved !== undefined && !isSimulated) return showStep(saved);
   poll(() => {
     const start = chosen.knownUs() === undefined ? undefined : snapshots.at(chosen.startUs());
     const roles =
@@ -43,8 +57,8 @@ async function startLesson(lesson: Lesson): Promise<void> {
       start: start.state,
       roles,
       steps: [],
-      predictions: {},
-      index: 0,
+      predictions: saved?.predictions ?? {},
+      index: saved?.index ?? 0,
       partIndex: 0,
       commands: 'unsent',
       sinceUs: start.atUs,
@@ -124,7 +138,7 @@ function showStep(wanted: LessonProgress): void {
   clearTimeout(pollTimer);
   const progress = sendCommands(wanted);
   lessonProgress.value = progress;
-  if (!isSimulated) storeProgress(progress);
+  saveProgress(progress);
   const { lesson, roles, partIndex, commands, sinceUs, before } = progress;
   const part = lesson.parts[partIndex];
   if (part === undefined || (part.commands !== undefined && commands === 'unsent')) return;
@@ -147,6 +161,16 @@ effect(() => {
     cluster?.close();
     cluster = undefined;
     lessonProgress.value = undefined;
-    if (lesson !== undefined) void startLesson(lesson);
+    // The browser's history gets the new entry only after this effect.
+    queueMicrotask(() => {
+      if (lesson !== undefined) void startLesson(lesson);
+      else if (lessonName.peek() === undefined && location.search === lessonQuery) reopenWith('');
+    });
   });
+});
+
+// A link to the running lesson makes a new entry, and the lesson goes on there.
+onNavigation(() => {
+  const progress = lessonProgress.peek();
+  if (progress !== undefined) saveProgress(progress);
 });

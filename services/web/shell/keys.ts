@@ -3,7 +3,7 @@
 import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from '../components/input/actions.ts';
 import { selectMessage } from '../components/input/message-selection.ts';
 import { speeds } from '../data/playback/playback.ts';
-import { clocks, isLecture, lessonName, openView, showsExplanations, store, view } from '../data/state/model.ts';
+import { clocks, lessonName, openView, showsExplanations, store, toggleLecture, view } from '../data/state/model.ts';
 import { views } from '../data/state/url-state.ts';
 import { isLessonListOpen } from '../lessons/progress.ts';
 
@@ -43,7 +43,7 @@ const handlers: Readonly<Record<string, () => unknown>> = {
   '-': () => zoomDiagram(2),
   z: zoomToLastElection,
   Escape: () => void selectMessage(undefined),
-  l: () => (isLecture.value = !isLecture.peek()),
+  l: toggleLecture,
   q: () => (isLessonListOpen.value = true),
   w: startWorstCase,
   PageDown: () => (shouldScroll() ? false : void loadLessonPlayer().then((player) => player.nextStep())),

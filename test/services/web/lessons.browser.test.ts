@@ -25,15 +25,19 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 const verdict = () => page.locator('.lesson .verdict');
 const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
 
-it('opens the URL of a story, and lets a viewer without the token wait for the operator', async () => {
+it('opens the URL of a story for a viewer without the token on a simulated cluster, and then returns', async () => {
   await page.goto(`${lab.url.replace(/#.*/, '')}#view=room&story=worst`);
   await button('13 to 24').click();
-  await said('Wait for the cluster’s operator');
+  await said('Rule 2.');
   await expect.poll(() => page.url()).toContain('lesson=worst');
+  expect(await page.locator('.lesson h2').textContent()).toContain('simulated');
+  await button('Close').click();
+  await page.locator('.line.live', { hasText: 'live' }).waitFor();
 });
 
 it('says if a lesson is unknown, or needs another cluster', async () => {
-  await goTo('lesson=cellar');
+  await page.goto('about:blank');
+  await page.goto(`${lab.url}&lesson=cellar`);
   await said('There is no lesson with the name “cellar”');
   await goTo('lesson=bully');
   await said('This lesson needs ten nodes');

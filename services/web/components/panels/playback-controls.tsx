@@ -6,7 +6,7 @@ import { describeAge, describeDuration } from '../../../../shared/core/text/dura
 import { speeds } from '../../data/playback/playback.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { everyFrame } from '../../data/state/animation.ts';
-import { isLecture, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { isLecture, store, toggleLecture, utcOffsetMinutes } from '../../data/state/model.ts';
 import * as format from '../../text/format.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
@@ -52,7 +52,7 @@ export function PlaybackControls() {
         type="button"
         class="lecture-switch"
         aria-pressed={isLecture.value}
-        onClick={() => (isLecture.value = !isLecture.peek())}
+        onClick={toggleLecture}
         title="Larger text, for a projector (key: l)"
       >
         Lecture

@@ -5,6 +5,7 @@ import { assignHues, ledgerHue } from '../../styles/hues.ts';
 import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
+import { storage } from '../storage/storage.ts';
 import { onNavigation, pushFragment, replaceFragment } from './navigation.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
@@ -34,8 +35,10 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 export const prefersReducedMotion = (): boolean => reducedMotion.matches;
 
 export const view = signal<View>('home');
+const lectureKey = 'lockstep.lecture';
 /** Lecture mode shows less content at a larger size, for a projector. */
-export const isLecture = signal(false);
+export const isLecture = computed(() => storage.tab.read(lectureKey) === 'on');
+export const toggleLecture = (): void => void storage.tab.write(lectureKey, isLecture.peek() ? 'off' : 'on');
 /** The name of the current lesson. It is part of the URL, so a copied URL opens the same lesson. */
 export const lessonName = signal<string | undefined>(undefined);
 /** The assignment in the Code view, as the URL names it. */

@@ -18,6 +18,10 @@ export function setShowsOwnNumbers(isSet: boolean): void {
   if (isSet !== showsOwnNumbers()) history.replaceState({ ...history.state, showsOwnNumbers: isSet }, '');
 }
 
+/** The progress of this entry's lesson. The browser keeps it through a reload, Back and Forward. */
+export const savedLesson = (): string | undefined => history.state?.lesson;
+export const saveLesson = (lesson: string): void => history.replaceState({ ...history.state, lesson }, '');
+
 type Listener = (fragment: string, isSameVisit: boolean) => void;
 const listeners: Listener[] = [];
 

@@ -10,3 +10,6 @@ export const isStaticSite = import.meta.env.MODE === 'site';
 export const hasServedHistory = !isStaticSite && query.has('history');
 export const isSimulated =
   isStaticSite || hasServedHistory || query.has('simulated') || parseUrlState(location.hash).run !== undefined;
+
+/** The query of a page that has left the live cluster for one lesson, and returns to it afterwards. */
+export const lessonQuery = '?simulated=lesson';

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { operatorCapabilities } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { lessons } from '../../lessons/index.ts';
@@ -43,9 +44,14 @@ const LessonList = () => (
   </div>
 );
 
+/** What the live cluster lacks for a lesson. Only an operator's lessons run there. */
+export function liveObstacleOf(lesson: Lesson): string | undefined {
+  const state = isSimulated || operatorCapabilities.value === null ? undefined : store.stateToActOn();
+  return state && obstacleOf(lesson, state);
+}
+
 function LessonEntry({ lesson }: { readonly lesson: Lesson }) {
-  const state = isSimulated ? undefined : store.stateToActOn();
-  const obstacle = state && obstacleOf(lesson, state);
+  const obstacle = liveObstacleOf(lesson);
   return (
     <li>
       {obstacle === undefined ? (

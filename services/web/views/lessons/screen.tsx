@@ -8,17 +8,16 @@ import { useFocus } from '../../components/input/focus.ts';
 import { Notices } from '../../components/operate/notices.tsx';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
-import { operatorCapabilities } from '../../data/control/operator.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { lessonName, store } from '../../data/state/model.ts';
 import { isSimulated, isStaticSite } from '../../data/state/simulated.ts';
-import { type Lesson, obstacleOf, type Part, type Step } from '../../lessons/lesson.ts';
+import type { Lesson, Part, Step } from '../../lessons/lesson.ts';
 import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart } from '../../lessons/player.ts';
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
 import { chapterUrls } from '../../text/chapters.ts';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { keyNames } from '../../text/platform.ts';
-import { SimulationLink } from './list.tsx';
+import { liveObstacleOf, SimulationLink } from './list.tsx';
 
 /** The URL of the section that names each lesson, if one does. The build finds them. */
 declare const LESSON_SECTIONS: Readonly<Record<string, string>>;
@@ -102,8 +101,7 @@ const Frame = ({
 
 /** Explains why the lesson has not started. */
 function Obstacle({ lesson }: { readonly lesson: Lesson }) {
-  const state = store.stateToActOn();
-  const obstacle = isSimulated || state === undefined ? undefined : obstacleOf(lesson, state);
+  const obstacle = liveObstacleOf(lesson);
   if (store.connection.value.is === 'refused')
     return <p class="main">Access denied. Open the URL that the console printed at start-up.</p>;
   return obstacle === undefined ? (
@@ -131,7 +129,7 @@ function Progress(progress: LessonProgress) {
   return (
     <Frame
       title={lesson.titleFor?.(roles) ?? lesson.title}
-      position={`${index + 1} of ${total}`}
+      position={`${index + 1} of ${total}${isSimulated ? ' · simulated cluster' : ''}`}
       chapterUrl={LESSON_SECTIONS[lesson.name] ?? chapterUrls[lesson.topic]}
       canGoBack={index > 0}
       nextLabel={isEnd ? 'Done' : isWaiting ? 'Waiting…' : step === undefined ? 'Try again' : stepLabel}
@@ -209,7 +207,7 @@ const overdueMs = 20_000;
 /** Shows what the lesson waits for. */
 function AwaitedPart({
   part,
-  progress: { lesson, roles, commands },
+  progress: { roles, commands },
 }: {
   readonly part: Part;
   readonly progress: LessonProgress;
@@ -219,19 +217,12 @@ function AwaitedPart({
     const timer = setTimeout(() => (isOverdue.value = true), overdueMs);
     return () => clearTimeout(timer);
   }, []);
-  const isWatching = part.commands !== undefined && operatorCapabilities.value === null;
   return (
     <>
       <p class="main plain">
-        <statusIcons.plain /> {isWatching || commands === 'refused' ? 'This has not happened yet: ' : ''}
+        <statusIcons.plain /> {commands === 'refused' ? 'This has not happened yet: ' : ''}
         {part.preview(roles)}
       </p>
-      {isWatching && (
-        <p>
-          Wait for the cluster’s operator to do this, or{' '}
-          <SimulationLink lesson={lesson}>play the lesson on a simulated cluster</SimulationLink>.
-        </p>
-      )}
       {isOverdue.value && (
         <div class="options">
           <button type="button" onClick={skipPart}>
