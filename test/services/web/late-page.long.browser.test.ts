@@ -14,3 +14,31 @@ it('says what a switch changed, although the page was opened after it', async ()
   await show('Verdicts');
   expect(await page.getByText(/\(change 1\)/).textContent()).toContain('switched to mutex=raymond (change 1)');
 });
+
+it('draws only what is known of a time before it was opened, and says so once in each view', async () => {
+  const { lab, page, show, end } = await visitSimulated();
+  onTestFinished(end);
+  async function inject(verb, args) {
+    await page.request.post(new URL('/api/commands', lab.url).href, {
+      headers: { authorization: 'Bearer operator' },
+      data: { id: verb, verb, args },
+      failOnStatusCode: true,
+    });
+    lab.fastForward(9);
+  }
+  await inject('kill', ['mobile']);
+  const atUs = lab.nowUs() - 5e6;
+  await inject('partition', ['kmc,mit,tapmi/sols,master']);
+  await page.goto('about:blank');
+  await page.goto(`${lab.url}&view=cluster&at=${atUs}`);
+  await page.locator('.node.down', { hasText: 'mobile' }).waitFor();
+  expect(await page.locator('.node.leads .name').allTextContents()).toEqual(['master']);
+  expect(await page.locator('.links .cut, .inspector dd').count()).toBe(0);
+  for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'Cluster']) {
+    await show(view);
+    await page.getByText('no full record').waitFor();
+  }
+  await page.locator('.to-live').click();
+  await page.locator('.inspector dd').first().waitFor();
+  expect(await page.locator('.links .cut').count()).toBe(6);
+});

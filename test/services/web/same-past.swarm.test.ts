@@ -295,3 +295,12 @@ it('a late page has the timestamps of requests that have waited for more than a 
     waiting: [3, 2, 1].map((node) => ({ node, timestamp: expect.any(Number) })),
   });
 });
+
+it('a late page knows that a node was expected to start', () => {
+  const cluster = createCluster(1, 5);
+  const watcher = openPage(cluster.run(0.2));
+  cluster.after(3, () => cluster.killByCommand(1));
+  cluster.after(4, () => cluster.monitor.activeFaults.end(() => true));
+  const late = openPage(cluster.run(6));
+  expect([watcher, late].map((page) => viewsAt(page, 5e6).sampled['kmc is'])).toEqual(['starting', 'starting']);
+});

@@ -18,7 +18,11 @@ export function explainWithCause(event: ConsoleEvent): string | undefined {
     .findLast(
       ({ to, sentUs, delayUs, outcome }) => to === node && sentUs + delayUs === trueUs && outcome === 'received',
     );
-  return explainEvent(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
+  return explainEvent(event, {
+    nameOf,
+    cause,
+    setup: store.shown.peek()?.setup ?? store.setups.setupAt(trueUs) ?? null,
+  });
 }
 
 export function RecentEvents() {

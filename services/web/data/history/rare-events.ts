@@ -10,6 +10,7 @@ const maxItems = 5_000;
 
 export class RareEvents {
   readonly #incidents = new Series<ConsoleEvent>(({ trueUs }) => trueUs, blockSize);
+  readonly #transitions = new Series<NumberedTransition>(({ atUs }) => atUs, blockSize);
   readonly #notable = new Series<StoredEntry>(({ atUs }) => atUs, blockSize);
 
   /** `entry` is the event's line in the log. Every process has a start, so the line about its state is enough. */
@@ -22,8 +23,16 @@ export class RareEvents {
   }
 
   /** A new leader has its own event, whose time is exact. */
-  addTransition({ kind }: NumberedTransition, entry: StoredEntry): void {
-    if (kind !== 'new-leader') this.#addNotable(entry);
+  addTransition(transition: NumberedTransition, entry: StoredEntry): void {
+    this.#transitions.insert(transition);
+    this.#transitions.prune(transition.atUs - retentionUs, maxItems);
+    if (transition.kind !== 'new-leader') this.#addNotable(entry);
+  }
+
+  /** Whether the console expected the node to start. No event says so. */
+  isStarting(name: string, atUs: number): boolean {
+    const changes = this.#transitions.between(atUs - retentionUs, atUs).filter((one) => one.kind === 'node-state');
+    return changes.findLast((change) => change.name === name)?.state === 'starting';
   }
 
   /** Returns the starts, stops, pauses, faults, switches and new leaders up to `atUs`, oldest first. */
@@ -39,6 +48,7 @@ export class RareEvents {
 
   clear(): void {
     this.#incidents.clear();
+    this.#transitions.clear();
     this.#notable.clear();
   }
 

@@ -51,7 +51,7 @@ export function partialStateAt(
     .map(({ id, name }) => ({
       id,
       name,
-      state: drawnBarAt(source, id, 'up', atUs) === undefined ? stateAfterStop(source, id, atUs) : 'running',
+      state: drawnBarAt(source, id, 'up', atUs) === undefined ? stateAfterStop(source, { id, name }, atUs) : 'running',
       leads: drawnBarAt(source, id, 'leads', atUs) !== undefined,
     }));
   return { nodes, faults: faultsAt(source, atUs) };
@@ -101,7 +101,7 @@ function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
     return node.up || node.leader !== null
       ? {
           ...node,
-          state: node.up ? stateAfterStop(source, node.id, atUs) : node.state,
+          state: node.up ? stateAfterStop(source, node, atUs) : node.state,
           up: false,
           leader: null,
           term: null,
@@ -117,7 +117,8 @@ function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
 
 const stateKinds: ReadonlySet<string> = new Set(['node.started', 'node.stopped', 'node.silent', 'node.heard']);
 
-function stateAfterStop({ rare }: StateSource, id: number, atUs: number): NodeState {
+function stateAfterStop({ rare }: StateSource, { id, name }: Pick<NodeView, 'id' | 'name'>, atUs: number): NodeState {
+  if (rare.isStarting(name, atUs)) return 'starting';
   const last = rare.incidentsAt(atUs).findLast(({ node, kind }) => node === id && stateKinds.has(kind));
   return (last?.kind === 'node.silent' && notedState(last)) || 'down';
 }
