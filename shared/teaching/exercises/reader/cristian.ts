@@ -140,16 +140,18 @@ function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duratio
   return us;
 }
 
-const isRequestLabel = (label: string): boolean => /req|send|forward|\b(?:out|up)|^client\b.*\bserver/i.test(label);
+const isRequestLabel = (label: string): boolean =>
+  /req|(?<!server.*)send|forward|\b(?:out|up)|^client\b.*\bserver/i.test(label);
 const isReplyLabel = (label: string): boolean => /rep|resp|return|back|\bdown|^server\b.*\bclient/i.test(label);
 
 /** The request's delay comes first, unless the labels say otherwise. */
 function orderMinDelays(form: Form, values: Values, clients: readonly string[] = []): Values {
   const labels = values.entries.map(({ label = '' }) => label);
   const [first = '', second] = labels;
-  const name = labels.find(
-    (label) => clients.length > 1 && clients.includes(toName(label).toUpperCase().replaceAll(' ', '-')),
-  );
+  const owners = labels.map((label) => toName(label).toUpperCase().replaceAll(' ', '-'));
+  const name = clients.length > 1 ? labels[owners.findIndex((owner) => clients.includes(owner))] : undefined;
+  const isSameForAll = clients.every((client) => owners.includes(client)) && new Set(values.texts).size === 1;
+  if (name !== undefined && isSameForAll) return values;
   if (name !== undefined) throw new InputError('min-delay', { kind: 'delay-of-client', name });
   if (second === undefined) {
     if (isRequestLabel(first) || isReplyLabel(first))

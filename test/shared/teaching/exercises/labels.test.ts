@@ -39,6 +39,12 @@ it.each([
   [{ t0: 'T1=10, T3=50', t1: 'T2=40, T4=70', 'server-time': '500, 600' }, '610', /by their position/],
   [{ ...oneExchange, 'min-delay': 'reply=2, request=8' }, '507', /^$/],
   [{ ...oneExchange, 'min-delay': 'server to client=2, client to server=8' }, '507', /^$/],
+  [
+    { ...oneExchange, 'min-delay': 'server receives=8, server sends=2' },
+    '507',
+    /receives is read as the delay of the request/,
+  ],
+  [{ ...oneExchange, 'min-delay': 'receive=2, send to server=8' }, '507', /^$/],
   [{ ...oneExchange, 'min-delay': 'x=8, y=2' }, '507', /x is read as the delay of the request/],
   [{ ...oneExchange, 'min-delay': 'reply=2' }, '510', /used for both directions/],
 ])('cristian answers %j', (input, newTime, remarks) => {
@@ -59,6 +65,9 @@ it.each([
     { clients },
     /name and an offset.*NAME=-3s/,
   ]),
+  ['cristian', { ...oneExchange, clients: 'A, B, C', 'min-delay': 'A=2, B=2' }, /A is a client/],
+  ['berkeley', { clocks: 'A=0, B slow=3' }, /name and an offset/],
+  ['berkeley', { clocks: 'A=100, B slow by=3' }, /name and an offset/],
   ['berkeley', { clocks: 'A=0, B behind=3s' }, /name and an offset/],
   ['berkeley', { clocks: '2 -> 0\n3 -> +25\n4 -> -10' }, /3 values with labels, write "2=0, 3=\+25, 4=-10"/],
   ['berkeley', { clocks: '2, 0\n3, +25\n4, -10' }, /3 values with labels/],
@@ -81,6 +90,18 @@ it.each([
   ['mutex', { algorithm: 'token-ring', requests: '4 then 2' }, /at the same time, not one after another/],
   ['mutex', { requests: '4 -> 2' }, /at the same time/],
 ])('says how %s reads %j', (name, input, remark) => expect(remarksOf(prepare(name, input))).toMatch(remark));
+
+it('takes one minimum delay that is given for each client', () => {
+  const input = { ...table('20ms,40ms', '10:00:00'), clients: 'MOBILE=10:00:05,LAPTOP=09:59:58' };
+  const { result, task } = solve('cristian', { ...input, 'min-delay': 'MOBILE=5ms, LAPTOP=5ms' });
+  expect(result).toEqual(solve('cristian', { ...input, 'min-delay': '5ms' }).result);
+  expect(remarksOf(task)).not.toContain('request');
+});
+
+it('takes "slow" as a part of the name if the numbers are the values of the clocks', () => {
+  const { clocks } = solve('berkeley', { clocks: 'Master=100, PC slow=95, B=110' }).result;
+  expect(clocks[1]).toMatchObject({ name: 'PC-SLOW', offsetUs: -5e6 });
+});
 
 it('calls the clocks that drift by their names', () =>
   expect(calculations.drift.solve({ rates: 'B=+20ppm, A=-5ppm', limit: '1s' }).working[0]).toMatch(
