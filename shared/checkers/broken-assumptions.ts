@@ -21,13 +21,13 @@ export interface BrokenAssumption {
   /** `forever` while the assumption is still broken. */
   readonly until: TrueTime;
   readonly description: Text;
-  /** The description at a later time, if another fault can have taken over as the reason. */
-  readonly describeAt?: (at: TrueTime) => Text;
   readonly proof: readonly HistoryEvent[];
   /** The start of a real cluster, or its first election. It can explain a violation, but puts no invariant at risk. */
   readonly isClusterStart?: boolean;
-  /** For a clock fault: by how much it shifts the time, or by how much its rate exceeds what is assumed. */
-  readonly size?: { readonly us: number } | { readonly ppm: number };
+  /** Set if this is a fault itself, and not an effect of one. All records of one fault have the same key. */
+  readonly fault?: string | undefined;
+  /** For a wrong rate: by how much it exceeds what is assumed. */
+  readonly excessPpm?: number;
 }
 
 /** Describes which broken assumptions could explain a violation at time `at`. */
@@ -46,8 +46,6 @@ export interface Cause {
   readonly assumptions?: readonly Assumption[];
   /** Excludes the records that the violation cannot depend on, although they concern its nodes. */
   readonly canDependOn?: (broken: BrokenAssumption) => boolean;
-  /** How badly the `size` of a fault fits that of the violation, or `undefined` if it has none. */
-  readonly misfitOf?: (broken: BrokenAssumption) => number | undefined;
 }
 
 export const forever = Number.POSITIVE_INFINITY as TrueTime;
@@ -63,7 +61,9 @@ export const isInferredRestart = ({ assumption, from, until, proof }: BrokenAssu
     ({ seq, kind }) => seq === 0 && (kind === 'node.started' || (assumption === 'no-crash' && from === until)),
   );
 
-const sizeOf = ({ size = { us: 0 } }: BrokenAssumption): number => ('us' in size ? size.us : size.ppm);
+/** A new fault, or a rate that has grown much, must not hide behind the description of the record before it. */
+const isDescribedBy = ({ fault, excessPpm = 0 }: BrokenAssumption, last: BrokenAssumption): boolean =>
+  fault === last.fault && excessPpm <= 2 * (last.excessPpm ?? excessPpm);
 
 export class BrokenAssumptions {
   /** How long after its end a broken assumption can still cause a violation. */
@@ -92,8 +92,7 @@ export class BrokenAssumptions {
     const earlier = (byNodes.get(key) ?? []).filter(({ until }) => later(until, assumptionRetention) >= broken.from);
     const last = earlier.at(-1);
     const isClose = last !== undefined && broken.from - last.until <= mergeGap && last.from - broken.until <= mergeGap;
-    // A much larger fault must not hide behind the description of a small one, which it ends.
-    const isSame = isClose && sizeOf(broken) <= 2 * sizeOf(last);
+    const isSame = isClose && isDescribedBy(broken, last);
     if (isClose && !isSame) earlier.splice(-1, 1, { ...last, until: Math.min(last.until, broken.from) as TrueTime });
     // Prefer the record that has events as evidence. An inferred restart also replaces the crash inferred with it.
     const isBetter = last?.proof.every(({ seq }) => seq === 0 && isInferredRestart(broken)) && broken.proof.length > 0;
@@ -124,24 +123,14 @@ export class BrokenAssumptions {
   /**
    * Finds a broken assumption that matches the cause. An assumption that is still broken at `at` is preferred.
    * Otherwise the order of `assumptions` decides. Within one assumption, the nodes in `involved` come first, in order.
-   * But a fault whose size fits the violation better replaces that choice.
    */
   findExplanation(
     assumptions: readonly Assumption[],
-    { since, at, of, about, canDependOn, misfitOf }: Cause,
+    cause: Cause,
     involved: readonly NodeId[] = [],
     counts: (broken: BrokenAssumption) => boolean = () => true,
   ): BrokenAssumption | undefined {
-    const concerns = (broken: BrokenAssumption): boolean =>
-      broken.of.length === 0 ||
-      ((of === undefined || broken.of.every((id) => of.includes(id))) &&
-        (about === undefined || broken.of.some((id) => about.includes(id))));
-    const matches = (b: BrokenAssumption): boolean =>
-      b.from <= at &&
-      later(b.until, this.#aftermath) >= since &&
-      concerns(b) &&
-      counts(b) &&
-      (canDependOn?.(b) ?? true);
+    const matches = (broken: BrokenAssumption): boolean => this.#canExplain(broken, cause) && counts(broken);
     const closeness = ({ of: ids }: BrokenAssumption): number =>
       ids.filter((id) => involved.includes(id)).length + (ids.length > 0 && ids[0] === involved[0] ? 0.5 : 0);
     // Every invariant asks at every snapshot, and nearly always in vain, so the search allocates little.
@@ -156,27 +145,28 @@ export class BrokenAssumptions {
     const real = found.filter((broken) => !isInferredRestart(broken));
     const isEffect = ({ assumption }: BrokenAssumption): boolean =>
       consequences.includes(assumption) && assumption !== real[0]?.assumption;
-    const first = real.find((broken) => broken.until >= at && !isEffect(broken)) ?? real[0] ?? found[0];
-    return misfitOf === undefined ? first : findBestFit(first as BrokenAssumption, real, misfitOf);
+    return real.find((broken) => broken.until >= cause.at && !isEffect(broken)) ?? real[0] ?? found[0];
+  }
+
+  /** Every broken assumption that matches the cause. */
+  listExplanations(assumptions: readonly Assumption[], cause: Cause): readonly BrokenAssumption[] {
+    return assumptions
+      .flatMap((assumption) => [...(this.#records.get(assumption)?.values() ?? [])].flat())
+      .filter((broken) => this.#canExplain(broken, cause));
   }
 
   findFirst(assumption: Assumption): BrokenAssumption | undefined {
     return [...(this.#records.get(assumption)?.values() ?? [])][0]?.[0];
   }
-}
 
-/** Returns `first`, unless it has a size and that of another fault fits better, or as well and lasted longer. */
-export function findBestFit(
-  first: BrokenAssumption,
-  others: readonly BrokenAssumption[],
-  misfitOf: NonNullable<Cause['misfitOf']>,
-): BrokenAssumption {
-  function isBetter(other: BrokenAssumption, best: BrokenAssumption): boolean {
-    const gain = (misfitOf(best) ?? Number.NaN) - (misfitOf(other) ?? Number.NaN);
-    // A change of rate breaks two assumptions, which are one fault.
-    return other.proof[0] !== best.proof[0] && (gain > 0 || (gain === 0 && other.until > best.until));
+  #canExplain(broken: BrokenAssumption, { since, at, of, about, canDependOn }: Cause): boolean {
+    if (broken.from > at || later(broken.until, this.#aftermath) < since) return false;
+    const concernsNodes =
+      broken.of.length === 0 ||
+      ((of === undefined || broken.of.every((id) => of.includes(id))) &&
+        (about === undefined || broken.of.some((id) => about.includes(id))));
+    return concernsNodes && (canDependOn?.(broken) ?? true);
   }
-  return others.reduce((best, other) => (isBetter(other, best) ? other : best), first);
 }
 
 /** The two nodes in ascending order, for relations that are symmetric. */

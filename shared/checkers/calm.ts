@@ -131,6 +131,19 @@ export class Calm {
     );
   }
 
+  /** All the faults and broken assumptions from which `findDisturbance` chooses. */
+  listDisturbances(
+    level: CalmLevel,
+    { since, at, of }: Pick<Cause, 'since' | 'at' | 'of'>,
+  ): readonly BrokenAssumption[] {
+    const { aftermath, isNeeded = () => true } = this.#needs;
+    const nodes = of ?? this.#cluster.membersAndLedger;
+    return [
+      ...this.#faults.listDisturbances({ since: (since - aftermath) as TrueTime, at }, nodes, isNeeded),
+      ...this.#broken.listExplanations(assumptionsOf[level], { since, at, of: nodes }),
+    ];
+  }
+
   /** The settings that cannot work together. A part that needs a leader also depends on those of the election. */
   conflictsAt(level: CalmLevel): readonly BrokenAssumption[] {
     return this.#faults.conflicts

@@ -30,7 +30,7 @@ import {
   rulesOfFault,
 } from '../runtime/faults/types.ts';
 import type { EventOf, HistoryEvent } from '../runtime/history.ts';
-import { type BrokenAssumption, forever } from './broken-assumptions.ts';
+import { type BrokenAssumption, forever, isInferredRestart } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { EventHandlers } from './invariant-checker.ts';
 import { faultRetention, lateShare, toleratedShare, toleratedTimerDrift } from './limits.ts';
@@ -258,35 +258,64 @@ export class Faults {
     nodes: readonly NodeId[],
     isNeeded: (kind: string) => boolean,
   ): BrokenAssumption | undefined {
-    const fault = this.#find(period, (one) => {
-      if (!('rule' in one)) return nodes.includes(one.node);
-      const { rule } = one;
-      return (
-        !isHarmless(rule, this.maxDelay) &&
-        (rule.message === undefined || isNeeded(rule.message)) &&
-        linkOf(rule, nodes, nodes) !== undefined
-      );
-    });
+    const fault = this.#find(period, (one) => this.#disturbs(one, nodes, isNeeded));
     return fault && this.#describe(fault, nodes, nodes);
+  }
+
+  /** All the faults from which `findDisturbance` chooses. */
+  listDisturbances(
+    period: Period,
+    nodes: readonly NodeId[],
+    isNeeded: (kind: string) => boolean,
+  ): readonly BrokenAssumption[] {
+    return this.#list(period, nodes, nodes, (one) => this.#disturbs(one, nodes, isNeeded));
+  }
+
+  /** The faults of nodes and links that can have broken this assumption by `at`. */
+  listBehind(broken: BrokenAssumption, at: TrueTime): readonly BrokenAssumption[] {
+    const { assumption, of, from, until } = broken;
+    const period = { since: (from - this.detectionTime) as TrueTime, at: Math.min(at, until) as TrueTime };
+    const [first, second] = of;
+    if (first === undefined) return [];
+    switch (assumption) {
+      case 'no-long-pause':
+        return [{ ...broken, fault: `${assumption} ${first}` }];
+      case 'no-crash':
+      case 'no-restart':
+      case 'stable-membership':
+        return this.#list(period, of, of, (one) => 'node' in one && one.node === first && one.outage !== undefined);
+      case 'accurate-detector':
+      case 'all-permissions':
+        return second === undefined
+          ? []
+          : this.#list(period, [second], [first], (one) => this.#silences(one, second, first));
+      case 'no-loss':
+        return this.#list(
+          period,
+          of,
+          of,
+          (one) => 'rule' in one && lossOf(one.rule) > 0 && linkOf(one.rule, of, of) !== undefined,
+        );
+      case 'bounded-delay':
+      case 'one-coordinator':
+        return this.listDisturbances(period, of, () => true);
+      case 'stable-leader':
+      case 'unexpired-lease':
+        return this.listDisturbances(period, this.#cluster.ids, () => true);
+      default:
+        return [];
+    }
   }
 
   /** A fault or a delay during the period that can have kept the heartbeats of `sender` from `receiver`. */
   findSilenceCause(period: Period, sender: NodeId, receiver: NodeId): BrokenAssumption | undefined {
-    const fault = this.#find(period, (one) =>
-      'rule' in one
-        ? this.#canSilence(one.rule) && linkOf(one.rule, [sender], [receiver]) !== undefined
-        : one.assumption !== 'stable-leader' &&
-          (one.node === sender || (one.node === receiver && one.assumption !== 'stable-membership')),
-    );
+    const fault = this.#find(period, (one) => this.#silences(one, sender, receiver));
     return fault && this.#describe(fault, [sender], [receiver]);
   }
 
-  /** The same, for the silence that made a node suspect its peer, and lasted until `at`. */
-  findSuspicionCause(
-    { node, peer, trueUs }: EventOf<'heartbeat.suspected'>,
-    at = trueUs,
-  ): BrokenAssumption | undefined {
-    return this.findSilenceCause({ since: (trueUs - this.detectionTime) as TrueTime, at }, peer, node);
+  /** The same, for the silence that made a node suspect its peer. */
+  findSuspicionCause({ node, peer, trueUs: at }: EventOf<'heartbeat.suspected'>): BrokenAssumption | undefined {
+    return this.findSilenceCause({ since: (at - this.detectionTime) as TrueTime, at }, peer, node);
   }
 
   /** A partition during the period between one of `some` and one of `others`. */
@@ -299,6 +328,37 @@ export class Faults {
       return fault && this.#describe(fault, senders, receivers);
     };
     return findFrom(some, others) ?? findFrom(others, some);
+  }
+
+  #disturbs(fault: Fault, nodes: readonly NodeId[], isNeeded: (kind: string) => boolean): boolean {
+    if (!('rule' in fault)) return nodes.includes(fault.node);
+    const { rule } = fault;
+    return (
+      !isHarmless(rule, this.maxDelay) &&
+      (rule.message === undefined || isNeeded(rule.message)) &&
+      linkOf(rule, nodes, nodes) !== undefined
+    );
+  }
+
+  #silences(one: Fault, sender: NodeId, receiver: NodeId): boolean {
+    return 'rule' in one
+      ? this.#canSilence(one.rule) && linkOf(one.rule, [sender], [receiver]) !== undefined
+      : one.assumption !== 'stable-leader' &&
+          (one.node === sender || (one.node === receiver && one.assumption !== 'stable-membership'));
+  }
+
+  /** The faults that match. A switch of algorithms is no fault, and neither are the usual delay and loss of the links. */
+  #list(
+    { since, at }: Period,
+    senders: readonly NodeId[],
+    receivers: readonly NodeId[],
+    matches: (fault: Fault) => boolean,
+  ): readonly BrokenAssumption[] {
+    const badLinks = this.#configured.filter((one) => 'rule' in one && !isHarmless(one.rule, this.maxDelay));
+    return [...this.#recorded, ...this.#planned, ...badLinks]
+      .filter((one) => one.from <= at && one.until >= since && matches(one))
+      .map((one) => ({ ...this.#describe(one, senders, receivers), fault: keyOf(one) }))
+      .filter((one) => one.assumption !== 'stable-leader' && !isInferredRestart(one));
   }
 
   /** Of the faults that match, the one that did the most harm during the period, or else the one that began last. */
@@ -397,6 +457,10 @@ export class Faults {
     };
   }
 }
+
+/** A stop and its restart have the same key, and so have all the links of a partition. */
+const keyOf = (fault: Fault): string =>
+  'rule' in fault ? String(describeEffect(fault.rule)) : `${fault.assumption} ${fault.node}`;
 
 function end(faults: readonly Fault[], key: string, at: TrueTime): void {
   for (const fault of faults) if (fault.until > at && fault.endedBy.includes(key)) fault.until = at;

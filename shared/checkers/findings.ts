@@ -16,15 +16,11 @@ import type { NodeId } from '../core/protocol.ts';
 import { clause, type Text } from '../core/text/clause.ts';
 import type { TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
-import {
-  type BrokenAssumption,
-  type BrokenAssumptions,
-  type Cause,
-  findBestFit,
-  isInferredRestart,
-} from './broken-assumptions.ts';
+import { type BrokenAssumption, type BrokenAssumptions, type Cause, isInferredRestart } from './broken-assumptions.ts';
 import type { Calm, CalmLevel } from './calm.ts';
+import type { Faults } from './faults.ts';
 import { maxRetainedViolations, recurrenceGap } from './limits.ts';
+import { listPossibleCauses } from './possible-causes.ts';
 import {
   dataOf,
   type Evidence,
@@ -33,6 +29,7 @@ import {
   moreSevere,
   observerAssumptions,
   type Verdict,
+  type VerdictCause,
   type VerdictKind,
   verdictOf,
 } from './verdict.ts';
@@ -57,7 +54,8 @@ export interface Violation extends Cause {
 
 export interface Premises {
   readonly brokenAssumptions: BrokenAssumptions;
-  readonly calm: Pick<Calm, 'findDisturbance' | 'recoveredSince' | 'conflictsAt'>;
+  readonly calm: Pick<Calm, 'findDisturbance' | 'listDisturbances' | 'recoveredSince' | 'conflictsAt'>;
+  readonly faults: Faults;
   /** See `ObserverLimits`. */
   readonly areFaultsLocal: boolean;
   /** A fault before `at` from which the invariant does not recover. */
@@ -70,6 +68,7 @@ interface Finding {
   readonly verdict: VerdictKind;
   readonly violation: Violation | undefined;
   readonly cause: BrokenAssumption | undefined;
+  readonly possibleCauses?: readonly BrokenAssumption[];
 }
 
 /** The assumptions of every invariant. */
@@ -110,7 +109,6 @@ export class Findings {
     if (this.#count === 0) this.#premises.brokenAssumptions.listen((broken) => this.#reconsider(broken));
     this.#count += 1;
     const finding = this.#judge(violation);
-    this.#latest = finding;
     const isNewOccasion = violation.at - before > recurrenceGap && (finding.cause?.from ?? before) > before;
     if (isNewOccasion && finding.verdict === 'expected-violation')
       this.#findings = this.#findings.filter(({ verdict }) => verdict !== finding.verdict);
@@ -119,8 +117,9 @@ export class Findings {
         one.verdict === finding.verdict && one.violation?.proof[0] === violation.proof[0] ? { ...one, violation } : one,
       );
     const room = finding.verdict === 'expected-violation' ? 1 : maxRetainedViolations;
-    if (this.#findings.filter(({ verdict }) => verdict === finding.verdict).length < room)
-      this.#findings = [...this.#findings, finding];
+    const isKept = this.#findings.filter(({ verdict }) => verdict === finding.verdict).length < room;
+    this.#latest = isKept ? this.#withPossibleCauses(finding) : finding;
+    if (isKept) this.#findings = [...this.#findings, this.#latest];
     return finding.verdict;
   }
 
@@ -148,8 +147,9 @@ export class Findings {
    * them, except a bug that is watched. `risk` is a broken assumption that only the checker knows of.
    */
   verdict(at: TrueTime, summary: Text, ongoing?: readonly Violation[], risk?: BrokenAssumption): Verdict {
-    const current =
+    const lasting =
       ongoing === undefined ? this.#findRecurring(at) : mostSevere(ongoing.map((one) => this.#recall(one)));
+    const current = lasting?.possibleCauses ? lasting : lasting && this.#withPossibleCauses(lasting);
     const newest = ongoing !== undefined && current?.verdict === 'expected-violation' ? [current] : [];
     const worst = mostSevere([...newest, ...this.#findings, ...(current ? [current] : [])]);
     if (current?.verdict === 'bug' && current.violation?.at === at && at > this.#lastAt && this.#premises.isWatched?.())
@@ -179,12 +179,14 @@ export class Findings {
   verdictOnCase(summary: Text, violation: Violation | undefined, broken: BrokenAssumption | undefined): Verdict {
     return violation === undefined
       ? this.#verdictOf(findingOf(undefined, broken), summary, {})
-      : this.#verdictOf(this.#judge({ ...violation, unsure: broken }), summary, { lastUs: violation.at });
+      : this.#verdictOf(this.#withPossibleCauses(this.#judge({ ...violation, unsure: broken })), summary, {
+          lastUs: violation.at,
+        });
   }
 
   #verdictOf(finding: Finding, summary: Text, present: Pick<Verdict, 'lastUs' | 'ongoing'>): Verdict {
-    const { violation, cause } = finding;
-    const proof = [...new Set([...(cause?.proof ?? []), ...(violation?.proof ?? [])])];
+    const { violation, cause, possibleCauses = [] } = finding;
+    const proof = [...new Set([cause, ...possibleCauses, violation].flatMap((one) => one?.proof ?? []))];
     return verdictOf({
       rule: this.#invariant,
       ...this.#describe(finding, summary),
@@ -204,28 +206,30 @@ export class Findings {
     return [this.#latest, ...this.#findings].find((one) => one?.violation === violation) ?? this.#judge(violation);
   }
 
-  #describe({ verdict, violation, cause }: Finding, summary: Text): Judgement {
-    const later = violation && cause?.describeAt?.(Math.min(violation.at, cause.until) as TrueTime);
-    const named = cause && this.#withSettings({ ...cause, description: later ?? cause.description }, violation);
+  #describe({ verdict, violation, cause, possibleCauses = [] }: Finding, summary: Text): Judgement {
     const finding = violation?.description ?? summary;
+    const conflict = cause && this.#findConflict(cause, violation);
+    const named =
+      cause && conflict ? { ...cause, description: clause`${cause.description}; ${conflict.description}` } : cause;
+    const listed = conflict ? [conflict, ...possibleCauses] : possibleCauses;
     return {
       verdict,
       finding: String(finding),
       ...dataOf(finding),
-      ...(named && {
-        cause: { assumption: named.assumption, description: String(named.description), ...dataOf(named.description) },
+      ...(named && { cause: verdictCauseOf(named) }),
+      ...(possibleCauses.length > 0 && {
+        possibleCauses: listed.map((one) => ({ ...verdictCauseOf(one), atUs: one.from })),
       }),
       ...(violation && { kind: violation.kind, atUs: violation.at }),
     };
   }
 
-  /** Adds the settings that make this cause likely, if there are any. */
-  #withSettings(cause: BrokenAssumption, violation: Violation | undefined): BrokenAssumption {
+  /** The settings that make this cause likely, unless they are the cause. */
+  #findConflict(cause: BrokenAssumption, violation: Violation | undefined): BrokenAssumption | undefined {
     const conflicts = this.#premises.calm.conflictsAt(violation?.calm ?? 'led');
     const conflict =
       conflicts.find(({ assumption }) => assumption === cause.assumption) ?? (violation?.calm && conflicts[0]);
-    const isNamed = conflict === undefined || conflicts.some(({ description }) => description === cause.description);
-    return isNamed ? cause : { ...cause, description: clause`${cause.description}; ${conflict.description}` };
+    return conflicts.some(({ description }) => description === cause.description) ? undefined : conflict;
   }
 
   #judge(violation: Violation): Finding {
@@ -236,16 +240,34 @@ export class Findings {
   }
 
   #findCause(violation: Violation): BrokenAssumption | undefined {
-    const { calm, areFaultsLocal } = this.#premises;
-    const { at, since, beganAt, or } = violation;
-    const findDisturbance = (end: TrueTime): BrokenAssumption | undefined =>
-      violation.calm &&
-      calm.findDisturbance(violation.calm, areFaultsLocal ? { ...violation, at: end } : { at: end, since });
-    const cause = this.#explain(violation, findDisturbance(at));
+    const explain = (one: Violation): BrokenAssumption | undefined =>
+      this.#explain(one, one.calm && this.#premises.calm.findDisturbance(one.calm, this.#scopeOf(one)));
+    const { beganAt } = violation;
+    const cause = explain(violation);
     if (cause === undefined || beganAt === undefined || cause.from <= beganAt) return cause;
-    const beginning = { ...violation, at: beganAt, or: or && { ...or, at: beganAt } };
-    const first = this.#explain(beginning, findDisturbance(beganAt));
+    const first = explain(beginningOf(violation));
     return first === undefined || observerAssumptions.includes(first.assumption) ? cause : first;
+  }
+
+  /** When and where the cluster had to be calm. */
+  #scopeOf(violation: Violation): Cause {
+    return this.#premises.areFaultsLocal ? violation : { at: violation.at, since: violation.since };
+  }
+
+  /** This is too slow to do for every violation, so it is done for those that are kept or shown. */
+  #withPossibleCauses(finding: Finding): Finding {
+    const { verdict, violation, cause } = finding;
+    if (verdict !== 'expected-violation' || violation === undefined || cause === undefined) return finding;
+    const { brokenAssumptions, calm } = this.#premises;
+    const listBroken = (scope: Cause): readonly BrokenAssumption[] =>
+      brokenAssumptions.listExplanations(scope.assumptions ?? this.#assumptions, scope);
+    const beginning = beginningOf(violation);
+    const others = [
+      ...listBroken(beginning),
+      ...(beginning.or ? listBroken(beginning.or) : []),
+      ...(beginning.calm ? calm.listDisturbances(beginning.calm, this.#scopeOf(beginning)) : []),
+    ];
+    return { ...finding, possibleCauses: listPossibleCauses(cause, others, beginning.at, this.#premises) };
   }
 
   /**
@@ -259,9 +281,7 @@ export class Findings {
     const findBroken = (of?: readonly Assumption[]): BrokenAssumption | undefined => {
       const search = (cause: Cause): BrokenAssumption | undefined =>
         brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause, involved);
-      const found = search(violation);
-      if (found === undefined || violation.misfitOf === undefined) return found ?? (or && search(or));
-      return findBestFit(found, [(or && search(or)) ?? found], violation.misfitOf);
+      return search(violation) ?? (or && search(or));
     };
     const { at, since } = violation;
     const own = findBroken();
@@ -302,7 +322,7 @@ export class Findings {
       const isBetter =
         moreSevere(explained, finding) === finding ||
         (explained.verdict === finding.verdict && violation?.calm === undefined);
-      return isBetter ? explained : finding;
+      return this.#withPossibleCauses(isBetter ? explained : finding);
     };
     this.#findings = this.#findings.map(reconsider);
     this.#latest &&= reconsider(this.#latest);
@@ -321,11 +341,22 @@ export class Findings {
   }
 }
 
+function beginningOf(violation: Violation): Violation {
+  const { beganAt: at, or } = violation;
+  return at === undefined ? violation : { ...violation, at, or: or && { ...or, at } };
+}
+
 function findingOf(violation: Violation | undefined, cause: BrokenAssumption | undefined): Finding {
   if (cause === undefined) return { verdict: 'holds', violation, cause };
   if (observerAssumptions.includes(cause.assumption)) return { verdict: 'inconclusive', violation, cause };
   return { verdict: violation ? 'expected-violation' : 'at-risk', violation, cause };
 }
+
+const verdictCauseOf = ({ assumption, description }: BrokenAssumption): VerdictCause => ({
+  assumption,
+  description: String(description),
+  ...dataOf(description),
+});
 
 const mostSevere = (findings: readonly Finding[]) => findings.reduce<Finding | undefined>(moreSevere, undefined);
 

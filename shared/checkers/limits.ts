@@ -13,6 +13,8 @@ export const faultRetention = seconds(600);
 export const assumptionRetention = seconds(120);
 /** Records of one broken assumption that are this close are merged, so that a burst of losses is reported once. */
 export const mergeGap = milliseconds(100);
+/** Real nodes apply their parts of one command within this time. */
+export const maxCommandSpread = seconds(1);
 /** A violation that recurs within this time still lasts. It spans several critical sections, and a round of the clocks. */
 export const recurrenceGap = seconds(3);
 /** The violations to retain for each verdict that a late report can still change. It only bounds the memory. */

@@ -83,10 +83,11 @@ export function problemsOf(verdicts: readonly Verdict[]): readonly Problem[] {
       amountsUs,
       parts,
       cause,
+      possibleCauses,
       atUs,
     } = (when === 'now' && of.ongoing) || of;
     const severity = severityOf(when, verdict, of.rule);
-    return { when, severity, of, verdict, kind, finding, nodes, amountsUs, parts, cause, atUs };
+    return { when, severity, of, verdict, kind, finding, nodes, amountsUs, parts, cause, possibleCauses, atUs };
   };
   const wasWorse = wrongNow.filter(({ verdict, ongoing }) => verdict !== ongoing?.verdict);
   return [

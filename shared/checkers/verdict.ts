@@ -52,6 +52,11 @@ export interface Judgement extends SentenceData {
   /** The violation as a clause, or what was checked if there is no violation. */
   readonly finding: string;
   readonly cause?: VerdictCause | undefined;
+  /**
+   * Present if several faults can explain an expected violation: all of them, each with its start, earliest first.
+   * `cause` then describes one of them, or its effect.
+   */
+  readonly possibleCauses?: readonly (VerdictCause & { readonly atUs: number })[] | undefined;
   /** The true time at which the violation was found. */
   readonly atUs?: number | undefined;
 }
@@ -106,6 +111,16 @@ export const clauseOf = (text: string, parts: SentenceData['parts']): Clause => 
 export const describeFinding = ({ finding, parts }: Judgement): string => clauseOf(finding, parts).describe();
 export const describeCause = ({ description, parts }: VerdictCause): string => clauseOf(description, parts).describe();
 
+/** The sentence that names the cause of an expected violation, or its possible causes. */
+export function nameCauses(causes: readonly string[]): string {
+  if (causes.length === 1) return `Cause: ${causes.join()}`;
+  return `Possible causes: ${causes.join('; ')}`;
+}
+
+/** What a view shows as the causes. */
+export const causesOf = ({ cause, possibleCauses }: Judgement): readonly VerdictCause[] =>
+  possibleCauses ?? (cause === undefined ? [] : [cause]);
+
 export const verdictOf = (facts: VerdictFacts): Verdict => ({ ...facts, detail: writeDetail(facts, (text) => text) });
 
 /** The `detail` of a verdict, for people. */
@@ -116,10 +131,13 @@ type Explained = Judgement & Pick<VerdictFacts, 'summary' | 'summaryParts' | 'un
 
 /** The text follows the name of the invariant, so it starts in lower case. */
 function writeDetail(facts: Explained, write: (text: string, parts: SentenceData['parts']) => string): string {
-  const { verdict, finding, parts, cause, summary, summaryParts, under } = facts;
+  const { verdict, finding, parts, summary, summaryParts, under } = facts;
   const sentences = [
     write(finding, parts),
-    ...explainCause(verdict, cause && { ...cause, description: write(cause.description, cause.parts) }),
+    ...explainCause(
+      verdict,
+      causesOf(facts).map((cause) => ({ ...cause, description: write(cause.description, cause.parts) })),
+    ),
     summary && `In all, ${write(summary, summaryParts)}`,
   ].filter(Boolean);
   const detail = sentences.length > 1 ? `${sentences.join('. ')}.` : sentences.join('');
@@ -159,14 +177,16 @@ export const pastViolations = (verdicts: readonly Verdict[], under: string): rea
   verdicts.filter(({ isViolated }) => isViolated).map((found) => verdictOf({ ...found, under, ongoing: undefined }));
 
 /** The sentences that follow the first one of a verdict, and give its cause. */
-function explainCause(verdict: VerdictKind, cause: VerdictCause | undefined): readonly string[] {
+function explainCause(verdict: VerdictKind, causes: readonly VerdictCause[]): readonly string[] {
+  const [cause] = causes;
   if (cause === undefined) return verdict === 'bug' ? ['Every assumption held'] : [];
   const { assumption, description } = cause;
   if (observerAssumptions.includes(assumption)) return [`This cannot be decided, because ${description}`];
   if (verdict === 'inconclusive') return [`This may be a bug, or an effect of another fault: ${description}`];
+  const assumed = new Set(causes.map((one) => statements[one.assumption]));
   return [
-    `${verdict === 'at-risk' ? 'But' : 'Cause:'} ${description}`,
-    `The algorithm assumes that ${statements[assumption]}`,
+    verdict === 'at-risk' ? `But ${description}` : nameCauses(causes.map((one) => one.description)),
+    `The algorithm assumes that ${[...assumed].join(', and that ')}`,
   ];
 }
 

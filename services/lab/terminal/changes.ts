@@ -1,6 +1,6 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
-import { describeCause, describeFinding, describeVerdict } from '../../../shared/checkers/verdict.ts';
+import { causesOf, describeCause, describeFinding, describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { describeSplitBrain } from '../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
@@ -52,7 +52,7 @@ function verdictChanges(before: StateView | undefined, after: StateView, details
   const groups = Map.groupBy(changed, (one) =>
     one.verdict === 'holds'
       ? 'hold again'
-      : `${one.verdict}: ${one.cause ? describeCause(one.cause) : describeFinding(one)}`,
+      : `${one.verdict}: ${one.cause ? causesOf(one).map(describeCause).join('; or ') : describeFinding(one)}`,
   );
   return [...groups].flatMap(([summary, verdicts]) =>
     verdicts.length >= minGroupSize

@@ -2,10 +2,12 @@
 
 import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import {
+  causesOf,
   clauseOf,
   describeCause,
   describeFinding,
   describeVerdict,
+  nameCauses,
   type Verdict,
   type VerdictKind,
 } from '../../../shared/checkers/verdict.ts';
@@ -74,7 +76,7 @@ function describeProblem(problem: ListedProblem, depth: Depth): string {
   if (when === 'undecided' && depth !== 'assumption') return cause ? describeCause(cause) : finding;
   if (depth === 'finding') return finding;
   if (depth === 'cause' && verdict === 'expected-violation' && cause !== undefined)
-    return `${finding}. Cause: ${describeCause(cause)}.`;
+    return `${finding}. ${nameCauses(causesOf(problem).map(describeCause))}.`;
   return describeVerdict(problem);
 }
 

@@ -22,7 +22,6 @@ import type { EventHandlers, Handler } from '../invariant-checker.ts';
 import { promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
-import { FaultEffects, type LastReading } from './fault-effects.ts';
 import { summariseBound, type Tally } from './tally.ts';
 
 export type SegmentEvent = EventOf<'clock.line'>;
@@ -41,7 +40,22 @@ export const onCorrection = (handler: Handler<Correction>): EventHandlers => ({
  * has made since. The node's bound uses the readings since the older one, and those of the `boundMemory` before
  * it.
  */
-type Basis = readonly (LastReading & { readonly leaderSteps: Duration })[];
+type Basis = readonly { readonly kind: Correction['kind']; readonly at: TrueTime; readonly leaderSteps: Duration }[];
+
+/** A lie changes only what the liar reports. So it matters only if the segment's bound comes from a reading of the liar. */
+function isHeard(lie: EventOf<'node.lies'>, { node, leader }: SegmentEvent, basis: Basis | undefined): boolean {
+  const isToldTo = (id: NodeId): boolean => lie.to.length === 0 || lie.to.includes(id);
+  switch (basis?.at(-1)?.kind) {
+    case 'cristian.read':
+      return lie.node === (leader ?? node) && isToldTo(node);
+    case 'berkeley.adjusted':
+      return lie.node === node && isToldTo(leader ?? node);
+    case 'marzullo.selected':
+      return lie.node !== node;
+    default:
+      return true;
+  }
+}
 
 /** The rate at which the clock really slews, as a fraction. */
 const slewOf = (segment: SegmentEvent): number =>
@@ -54,7 +68,6 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
    */
   const segments = new Map<NodeId, SegmentEvent>();
   const bases = new Map<NodeId, Basis>();
-  const effects = new FaultEffects();
   /** By Berkeley peer: when it was last read. The adjustment from that reading may arrive much later. */
   const readAt = new Map<NodeId, TrueTime>();
   /** The devices that ask every member for the leader's time. */
@@ -139,14 +152,10 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
           ? { unsure: hostClockUncertainty([node, leader ?? node], at, hostUncertainty) }
           : {};
         const message = clause`${observer.cluster.name(node)} reports an offset of ${amount(toOffset(offsetUs), 'offset')} ${amount(bound, 'bound')}, but the true offset is ${amount(toOffset(trueOffsetUs), 'offset')}`;
-        const criteria = effects.criteriaFor({
-          node,
-          leader: leader ?? node,
-          at,
-          errorUs: Math.abs(offsetUs - trueOffsetUs),
-          reading: bases.get(node)?.at(-1),
-        });
-        const cause = { at, since, of, ...criteria };
+        const basis = bases.get(node);
+        const canDependOn = ({ proof: [event] }: BrokenAssumption): boolean =>
+          event?.kind !== 'node.lies' || isHeard(event, segment, basis);
+        const cause = { at, since, of, canDependOn };
         report(boundKind, {
           kind: 'wrong-value',
           ...cause,
@@ -235,7 +244,6 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
 
   const on: EventHandlers = {
     'berkeley.sampled': ({ of }, _, at) => readAt.set(of, at),
-    'node.lies': (event) => effects.noteLie(event),
     'berkeley.round-finished': noteRoundEnd,
     'berkeley.round-refused': noteRoundEnd,
     'node.switched': (_, node, at) => roundEnds.has(node) && roundEnds.set(node, [at]),

@@ -3,6 +3,7 @@
  * that misses this deadline is overdue until its next correction.
  */
 
+import type { Assumption } from '../../core/assumptions.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause } from '../../core/text/clause.ts';
 import { formatTimes } from '../../core/text/plural.ts';
@@ -21,6 +22,8 @@ export interface ProgressVerdict extends Verdict {
   readonly corrections: number;
 }
 
+const clockFaults: readonly Assumption[] = ['bounded-drift', 'continuous-clocks'];
+
 export function progressChecker(observer: Observer, waits: CorrectionWaits): InvariantChecker {
   // A fault puts this invariant at no risk while the corrections still come in time.
   const findings = observer.createFindings('clock.progress', []);
@@ -37,12 +40,13 @@ export function progressChecker(observer: Observer, waits: CorrectionWaits): Inv
     const isClockBlameless =
       observer.brokenAssumptions.findExplanation(['agreeing-clocks'], premises) === undefined &&
       observer.calm.findDisturbance('led', premises) !== undefined;
-    const canDependOn = ({ size }: BrokenAssumption): boolean => size === undefined || !isClockBlameless;
+    const canDependOn = ({ assumption }: BrokenAssumption): boolean =>
+      !clockFaults.includes(assumption) || !isClockBlameless;
     return {
       ...premises,
       canDependOn,
       assumptions: clockAssumptions.progress,
-      or: { since, at, of: premises.of ?? [], assumptions: ['bounded-drift', 'continuous-clocks'], canDependOn },
+      or: { since, at, of: premises.of ?? [], assumptions: clockFaults, canDependOn },
       description: clause`${observer.cluster.name(node)} was not corrected for ${amount(at - last.trueUs, 's', 1)}`,
       proof: [last],
     };

@@ -85,6 +85,7 @@ export class AssumptionTracker {
     return new Findings(invariant, assumptions, {
       brokenAssumptions,
       calm,
+      faults,
       areFaultsLocal: limits.areFaultsLocal ?? false,
       findLastingDamage,
       isWatched: () => this.isWatched,
@@ -108,7 +109,7 @@ export class AssumptionTracker {
     assumption: Assumption,
     of: readonly NodeId[],
     description: Text,
-    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'size' | 'describeAt'>> = {},
+    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'fault' | 'excessPpm'>> = {},
   ): void {
     const { trueUs: at } = event;
     this.calm.noteChange(at);
@@ -127,7 +128,7 @@ export class AssumptionTracker {
     of: readonly NodeId[],
     isBroken: boolean,
     description: Text,
-    more: Pick<BrokenAssumption, 'size'> = {},
+    more: Pick<BrokenAssumption, 'fault' | 'excessPpm'> = {},
   ): void {
     if (isBroken) this.recordBroken(event, assumption, of, description, { until: forever, ...more });
     else this.brokenAssumptions.end(assumption, of, event.trueUs);

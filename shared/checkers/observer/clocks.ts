@@ -8,6 +8,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, rawClock } from '../../core/text/clause.ts';
 import { elapsed, later, type Ppm, type TrueTime } from '../../core/time.ts';
 import { frozenPpm } from '../../runtime/clock-agreement.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
@@ -18,11 +19,15 @@ interface PastRate {
   readonly until: TrueTime;
 }
 
+const keyOf = ({ node, incarnation, seq }: HistoryEvent): string => `${node} ${incarnation} ${seq}`;
+
 export function observeClocks(tracker: AssumptionTracker): EventHandlers {
   const { cluster, brokenAssumptions } = tracker;
   const { drift: rho } = tracker.limits;
   const rates = new Map<NodeId, Ppm>();
   const strobing = new Set<NodeId>();
+  /** By node: the key of the latest fault that set its rate. */
+  const rateFaults = new Map<NodeId, string>();
   const pastRates = new Map<NodeId, readonly PastRate[]>();
 
   /**
@@ -51,6 +56,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       if (rate === rates.get(node) && Math.abs(rate) <= rho) return;
       const clock = clause`the ${rawClock} of ${cluster.name(node)}`;
       const wasFrozen = rates.get(node) === frozenPpm;
+      const fault = rateFaults.get(node) ?? `bounded-drift ${node}`;
       const by = detectRateJump(node, rate, at);
       tracker.setBroken(
         segment,
@@ -60,7 +66,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         rate === frozenPpm
           ? clause`${clock} froze`
           : clause`${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
-        { size: { ppm: Math.abs(rate) - rho } },
+        { fault, excessPpm: Math.abs(rate) - rho },
       );
       // Other nodes keep using their earlier measurements of this clock for `steadyWindow`.
       const until = later(at, steadyWindow);
@@ -70,12 +76,13 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         : clause`the rate of ${clock} jumped by ${by.toFixed(0)} ppm`;
       tracker.recordBroken(segment, 'steady-rates', [node], rate === frozenPpm ? clause`${clock} froze` : change, {
         until,
-        // A clock that runs normally again gains nothing more.
-        size: { ppm: wasFrozen ? 0 : Math.abs(by) },
+        fault,
+        excessPpm: wasFrozen ? 0 : Math.abs(by),
       });
     },
     'clock.fault': (event) => {
       const { node, trueUs: at } = event;
+      if (['drift', 'freeze', 'wander', 'sine'].includes(event.fault)) rateFaults.set(node, keyOf(event));
       if (event.fault === 'strobe') strobing.add(node);
       else if (event.fault === 'steady' || event.fault === 'wander' || event.fault === 'sine') strobing.delete(node);
       else if (strobing.has(node)) return;
@@ -85,7 +92,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       const description = clause`the ${rawClock} of ${cluster.name(node)} jumped by ${amount(by)}`;
       tracker.recordBroken(event, 'continuous-clocks', [node], description, {
         until: event.fault === 'strobe' ? forever : at,
-        size: { us: Math.abs(by) },
+        fault: keyOf(event),
       });
     },
     // Injected faults end when the node restarts.
@@ -101,7 +108,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         [node],
         by !== 0,
         clause`${cluster.name(node)} reports a time that is wrong by ${amount(by)}`,
-        { size: { us: Math.abs(by) } },
+        { fault: keyOf(event) },
       );
     },
   };

@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, nodeName, type Text } from '../../core/text/clause.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { type BrokenAssumption, forever, sortedPair } from '../broken-assumptions.ts';
+import { sortedPair } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
 
@@ -53,13 +53,8 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     const { node, peer } = event;
     const cause = faults.findSuspicionCause(event);
     if (cause === undefined && faults.isComplete) return;
-    const describe = (fault: BrokenAssumption | undefined): Text =>
-      clause`${name(node)} suspected ${name(peer)}, which was running${fault === undefined ? '' : clause`: ${fault.description}`}`;
-    tracker.recordBroken(event, 'accurate-detector', [node, peer], describe(cause), {
-      until: forever,
-      // A short pause can begin a suspicion that only a partition keeps up.
-      describeAt: (at) => describe(faults.findSuspicionCause(event, at) ?? cause),
-    });
+    const description = clause`${name(node)} suspected ${name(peer)}, which was running${cause === undefined ? '' : clause`: ${cause.description}`}`;
+    tracker.beginBroken(event, 'accurate-detector', [node, peer], description);
   }
 
   function handleLeaderChange(

@@ -1,4 +1,4 @@
-/** Runs two faults together and each alone, to find a cause that names the harmless one. It uses no code of the checkers. */
+/** Runs two faults together and each alone, to see which of them a verdict names. It uses no code of the checkers. */
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../shared/core/random.ts';
 import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
@@ -13,20 +13,35 @@ function listFaults(pick, nodes) {
   const other = pick(nodes.filter((name) => name !== node));
   const rest = nodes.filter((name) => name !== node);
   const lasts = pick(['', ' --for 2s', ' --for 6s']);
-  const by = pick(['2ms', '50ms', '-300ms', '1s']);
+  const [by, amount] = pick([
+    ['2ms', '2.0 ms'],
+    ['50ms', '50.0 ms'],
+    ['-300ms', '-300.0 ms'],
+    ['1s', '1.0 s'],
+  ]);
+  const ppm = pick([300, 5_000, -20_000]);
+  const percent = pick([10, 90]);
+  const delayMs = pick([40, 900]);
+  const link = `from (?:${node} to ${other}|${other} to ${node})`;
   return {
-    lie: [`lie ${node} ${by}${pick(['', '', ` ${other}`])}${lasts}`, `${node} reports a time`],
-    step: [`step ${node} ${by}`, `(?<!rate of )the raw clock of ${node} jumped`],
-    drift: [
-      `drift ${node} ${pick([300, 5_000, -20_000])}ppm`,
-      `of ${node} drifts? by|rate of the raw clock of ${node}`,
+    lie: [
+      `lie ${node} ${by}${pick(['', '', ` ${other}`])}${lasts}`,
+      `${node} reports a time that is wrong by ${amount}`,
     ],
+    step: [`step ${node} ${by}`, `the raw clock of ${node} jumped by ${amount}`],
+    drift: [`drift ${node} ${ppm}ppm`, `of ${node} drifts by ${ppm} |rate of the raw clock of ${node}`],
     freeze: [`freeze ${node}${lasts}`, `the raw clock of ${node} (?:froze|runs again)`],
-    kill: [`kill ${node}${lasts}`, `${node} (?:crashed|is down|restarted|started)`],
+    kill: [`kill ${node}${lasts}`, `${node} (?:crashed|is down|restarted|started)|${node}, which has restarted`],
     pause: [`pause ${node} ${pick(['200ms', '3s'])}`, `${node} was paused`],
-    partition: [`partition ${node}/${rest.join()}${lasts}`, 'was cut|on a cut link'],
-    lose: [`lose ${node}:${other} ${pick([0.1, 0.9])}${lasts}`, 'loses \\S+ %|was lost'],
-    delay: [`delay ${node}:${other} constant:${pick([40, 900])}ms${lasts}`, 'delays messages|took \\S+ m?s'],
+    partition: [
+      `partition ${node}/${rest.join()}${lasts}`,
+      `from (?:${node} to \\S+|\\S+ to ${node}) was (?:dropped on a )?cut`,
+    ],
+    lose: [`lose ${node}:${other} ${percent / 100}${lasts}`, `${link} (?:loses ${percent} %|was lost)`],
+    delay: [
+      `delay ${node}:${other} constant:${delayMs}ms${lasts}`,
+      `${link} (?:delays messages by up to ${delayMs}|took)`,
+    ],
   };
 }
 
@@ -44,7 +59,7 @@ function drawPair(seed) {
   // The faults of clocks come more often, because all of them can violate the same invariant.
   const verbs = ['lie', 'lie', 'step', 'drift', ...Object.keys(listFaults(pick, nodes))];
   const first = pick(verbs);
-  const faults = [first, pick(verbs.filter((verb) => verb !== first))].map((verb) => {
+  const faults = [first, random() < 0.2 ? first : pick(verbs)].map((verb) => {
     const [command, pattern] = listFaults(pick, nodes)[verb];
     return { entry: `${5_000 + Math.floor(6_000 * random())}ms ${command}`, pattern: new RegExp(pattern) };
   });
@@ -66,12 +81,17 @@ export function judgeFaultPair(seed) {
   const together = findViolations(cluster, faults);
   if (together.length === 0) return [];
   const alone = faults.map((fault) => findViolations(cluster, [fault]).map(({ rule }) => rule));
-  return together.flatMap(({ rule, cause, detail }) => {
-    const harmless = faults.filter((_, i) => !alone[i].includes(rule));
-    if (harmless.length !== 1) return [];
-    const isBlamed = ({ pattern }) => pattern.test(cause?.description ?? '');
-    const harmful = faults.find((fault) => fault !== harmless[0]);
-    const blamesHarmless = isBlamed(harmless[0]) && !isBlamed(harmful);
-    return { rule, detail, cluster, harmful: harmful.entry, harmless: harmless[0].entry, blamesHarmless };
+  return together.flatMap(({ rule, detail }) => {
+    const harmful = faults.find((_, i) => alone[i].includes(rule));
+    const harmless = faults.find((_, i) => !alone[i].includes(rule));
+    if (harmful === undefined || harmless === undefined) return [];
+    return {
+      rule,
+      detail,
+      cluster,
+      harmful: harmful.entry,
+      harmless: harmless.entry,
+      namesHarmful: harmful.pattern.test(detail),
+    };
   });
 }

@@ -1,4 +1,4 @@
-/** The cause that a verdict names is the fault that led to the violation, and not merely the newest one. */
+/** A verdict names the fault that led to the violation. If several can have done so, it names them all. */
 import { expect, it } from 'vitest';
 import { describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
@@ -195,17 +195,9 @@ it.each([
   ['clock.bound', 'cristian', two, ['6s lie sols 1s', '8s drift master 5000ppm'], /master drifts/],
   ['clock.bound', 'cristian', three, ['6s lie master 1s mit', '8s step sols 1s', '7s kill mit'], /sols jumped/],
   ['clock.bound', 'berkeley', three, ['6s lie master 1s', '8s step sols 1s'], /sols jumped/],
-  ['clock.bound', 'cristian', two, ['6s lie master 2ms', '9s step sols 1s'], /sols jumped/],
   ['clock.progress', 'berkeley', two, ['6s drift master 300ppm', '8s partition sols/master'], /was cut/],
   ['clock.convergence', 'berkeley', three, ['6s drift master 300ppm', '7s freeze master'], /master froze/],
   ['clock.convergence', 'cristian', three, ['7s kill master', '11s freeze mit'], /mit froze/],
-  [
-    'election.agreement',
-    'cristian',
-    { ...three, election: 'bully' },
-    ['8s pause master 3s', '10s partition master/mit,sols'],
-    /was cut/,
-  ],
   [
     'election.one-leader',
     'cristian',
@@ -216,3 +208,34 @@ it.each([
 ])('blames %s under %s on the harmful one of two faults: %#', (rule, clock, cluster, timeline, cause) =>
   expect(verdictOn(rule, { ...cluster, clock, timeline }).cause.description).toMatch(cause),
 );
+
+const elected = { ...three, election: 'bully' };
+
+it.each([
+  ['clock.bound', two, ['6s lie master 2ms', '9s step sols 1s'], [/master reports/, /sols jumped/]],
+  ['clock.bound', two, ['6s step master 500ms', '8s lie master 1s'], [/master jumped/, /master reports/]],
+  ['clock.bound', two, ['6s drift sols 300ppm', '7s freeze sols --for 2s'], [/sols drifts/, /sols froze/]],
+  ['election.agreement', elected, ['8s pause master 3s', '10s partition master/mit,sols'], [/paused/, /was cut/]],
+  [
+    'election.one-leader',
+    elected,
+    ['6s partition master/mit,sols --for 6s', '8s pause sols 4s'],
+    [/was cut/, /paused/],
+  ],
+])('names each possible cause of %s once, in the order of time: %#', (rule, cluster, timeline, causes) => {
+  const { possibleCauses, detail } = verdictOn(rule, { ...cluster, clock: 'cristian', timeline });
+  expect(possibleCauses.map(({ description }) => description)).toEqual(causes.map((one) => expect.stringMatching(one)));
+  for (const cause of causes) expect(detail).toMatch(cause);
+});
+
+it('does not name a lie that was told to another node', () => {
+  const timeline = ['7s lie master 300ms mit', '8s lie master 1s sols --for 2s'];
+  const { nodes, cause, possibleCauses } = verdictOn('clock.bound', { ...three, clock: 'cristian', timeline });
+  expect([nodes, cause.amountsUs, possibleCauses]).toEqual([['mit'], [300_000], undefined]);
+});
+
+it.each(['partition master/mit,sols', 'freeze master --for 3s', 'lose all 0.9'])('counts %s as one fault', (fault) => {
+  const verdicts = verdictsOf(runScenario(scenarioOf({ ...elected, timeline: [`6s ${fault}`] })));
+  expect(verdicts.some(({ isViolated }) => isViolated)).toBe(true);
+  expect(verdicts.filter(({ possibleCauses }) => possibleCauses)).toEqual([]);
+});

@@ -44,6 +44,9 @@ function drawLongSections(seed) {
   });
 }
 
+const listCauses = ({ cause, possibleCauses = [], atUs }) =>
+  [cause, ...possibleCauses].map((one) => ({ cause: one, atUs }));
+
 /** Returns the kinds of statement that were checked. */
 function checkCausesIn(scenario) {
   const [checker, history, checked, kinds] = [checkerOf(scenario), [], new Set(), []];
@@ -55,7 +58,7 @@ function checkCausesIn(scenario) {
   while (sim.now() < scenario.span) {
     sim.run(1e6);
     for (const verdict of checker.verdicts(sim.now()))
-      for (const { cause, atUs } of [verdict, verdict.ongoing ?? {}]) {
+      for (const { cause, atUs } of [verdict, verdict.ongoing ?? {}].flatMap(listCauses)) {
         if (cause === undefined || checked.has(`${atUs} ${cause.description}`)) continue;
         checked.add(`${atUs} ${cause.description}`);
         const statements = checkCause(scenario, history, cause.description, atUs ?? sim.now());
@@ -88,12 +91,12 @@ it('every cause has happened, and every kind of cause is reached', { timeout: 0 
   if (!isReplay) expect(wanted.filter((kind) => !kinds.flat().includes(kind))).toEqual([]);
 });
 
-it('of two faults, the one that is harmless by itself is not the cause', { timeout: 0 }, () => {
+it('of two faults, the one that violates the invariant by itself is named', { timeout: 0 }, () => {
   const judged = swarm(
     Number(process.env.SEEDS ?? 20),
     (seed) => {
       const violations = judgeFaultPair(seed);
-      expect(violations.filter(({ blamesHarmless }) => blamesHarmless)).toEqual([]);
+      expect(violations.filter(({ namesHarmful }) => !namesHarmful)).toEqual([]);
       return violations;
     },
     // Two faults can act together, and then either is a right cause.

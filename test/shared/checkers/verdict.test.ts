@@ -1,6 +1,7 @@
 /** Tests how a verdict follows from violations and broken assumptions. */
 import { describe, expect, it } from 'vitest';
 import { BrokenAssumptions, forever } from '../../../shared/checkers/broken-assumptions.ts';
+import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
 import { Findings, type Violation } from '../../../shared/checkers/findings.ts';
 import { problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from '../../../shared/checkers/verdict.ts';
@@ -14,6 +15,7 @@ const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 const premisesOf = (brokenAssumptions: BrokenAssumptions, more = {}) => ({
   brokenAssumptions,
   calm: { conflictsAt: () => [], findDisturbance: () => undefined, recoveredSince: (now) => now },
+  faults: new Dispatcher().faults,
   areFaultsLocal: true,
   findLastingDamage: () => undefined,
   ...more,
@@ -264,7 +266,9 @@ describe('a violation that nothing explains', () => {
     expect([found(disturbance), found(undefined)]).toEqual(['expected-violation', 'bug']);
   });
   it('of a time limit is a bug only if the cluster was calm', () => {
-    const disturbed = { calm: { conflictsAt: () => [], findDisturbance: () => disturbance } };
+    const disturbed = {
+      calm: { conflictsAt: () => [], findDisturbance: () => disturbance, listDisturbances: () => [disturbance] },
+    };
     expect([{}, disturbed].map((premises) => new Invariant(premises).violated(10, { calm: 'led' }).found(10))).toEqual([
       'bug',
       'expected-violation',

@@ -29,6 +29,11 @@ function findFaultBehind({ cause, of }: Problem, faults: readonly Incident[], na
   return nodes.length < 2 ? undefined : of.evidence?.flatMap(lastFaultsAt).findLast((last) => last?.tone === 'bad');
 }
 
+/** One incident, such as a scramble, can consist of several faults. */
+const hasOneIncident = ({ possibleCauses }: Problem, faults: readonly Incident[]): boolean =>
+  possibleCauses === undefined ||
+  faults.some(({ events }) => possibleCauses.every(({ atUs }) => events.some(({ trueUs }) => trueUs === atUs)));
+
 /** The cause is the fault to which a verdict's evidence leads. If the page has none, it is the verdict's own text. */
 export function groupByCause(
   problems: readonly Problem[],
@@ -37,6 +42,7 @@ export function groupByCause(
 ): readonly Effects[] {
   const faults = incidents.filter((incident) => incident.events[0].kind !== 'election.elected');
   const groups = Map.groupBy(problems, (problem) => {
+    if (!hasOneIncident(problem, faults)) return 'Several faults';
     const fault =
       faults.find((one) => one.events.some((event) => isEvidenceFor(event, problem))) ??
       findFaultBehind(problem, faults, nameOf);

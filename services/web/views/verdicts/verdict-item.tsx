@@ -1,7 +1,7 @@
 /** One invariant in the Verdicts view. Its statement, its assumption and its evidence open on a click. */
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../shared/checkers/standing.ts';
-import type { Evidence, Judgement, Verdict } from '../../../../shared/checkers/verdict.ts';
+import { causesOf, type Evidence, type Judgement, type Verdict } from '../../../../shared/checkers/verdict.ts';
 import { type Assumption, assumptions } from '../../../../shared/core/assumptions.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
@@ -89,9 +89,15 @@ export function Invariant({ verdict }: { readonly verdict: Verdict }) {
 
 const statementOf = (rule: string): string => invariantDescriptions[rule]?.statement ?? '';
 
-export function Cause({ verdict, cause, isPast }: Judgement & { readonly isPast?: boolean }) {
+export function Cause({ verdict, cause, possibleCauses, isPast }: Judgement & { readonly isPast?: boolean }) {
   if (cause === undefined)
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
+  if (possibleCauses !== undefined)
+    return (
+      <span class="soft">
+        Possible causes{isPast && ' at that time'}: {possibleCauses.map(rewordFinding).join('; ')}.
+      </span>
+    );
   const label =
     verdict === 'inconclusive'
       ? 'It is not known whether there is a bug, because'
@@ -123,14 +129,15 @@ interface ItemProps {
   readonly children: ComponentChildren;
 }
 
-function Item({ verdict: { rule, evidence = [] }, judgement: { cause }, className, summary, children }: ItemProps) {
+function Item({ verdict: { rule, evidence = [] }, judgement, className, summary, children }: ItemProps) {
   const source = invariantDescriptions[rule]?.source;
+  const assumed = new Set(causesOf(judgement).map(({ assumption }) => assumptionTexts[assumption]));
   return (
     <details class={className}>
       <summary>{summary}</summary>
       <div>
         {children}
-        {cause !== undefined && <p>The check assumes that {assumptionTexts[cause.assumption]}.</p>}
+        {assumed.size > 0 && <p>The check assumes that {[...assumed].join(', and that ')}.</p>}
         {evidence.map((item) => (
           <EvidenceLine key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} {...item} />
         ))}

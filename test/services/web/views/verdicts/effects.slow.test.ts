@@ -7,11 +7,7 @@ import { groupByCause } from '../../../../../services/web/views/verdicts/effects
 import { incidentsOf } from '../../../../../services/web/views/verdicts/incidents.ts';
 import { problemsOf } from '../../../../../shared/checkers/standing.ts';
 
-it.each([
-  ['two coordinators', 'kmc,mit,tapmi/sols,master'],
-  ['a coordinator without the ledger', 'kmc,mit,tapmi,ledger/sols,master,mobile'],
-])('lists a partition as one cause, although it broke the lock through %s', (_, sides) => {
-  const edits = [`8s partition ${sides} 8s`];
+function listGroupsAfter(edits) {
   const experiment = prepareExperiment({ scenario: homeScenario.name, edits }, [homeScenario]);
   if (!experiment.ok) throw new Error(experiment.errors.join());
   const [cluster, store, untilUs] = [new SimulatedCluster(experiment), createStore(), 25e6];
@@ -19,8 +15,22 @@ it.each([
   while (cluster.uptoUs < untilUs) for (const frame of cluster.tick()) store.apply(structuredClone(frame), 0);
   const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
   const incidents = incidentsOf(store.events.between(0, untilUs), untilUs, nameOf);
-  const groups = groupByCause(problemsOf(store.snapshots.last.state.verdicts), incidents, nameOf);
+  return groupByCause(problemsOf(store.snapshots.last.state.verdicts), incidents, nameOf);
+}
+
+it.each([
+  ['two coordinators', 'kmc,mit,tapmi/sols,master'],
+  ['a coordinator without the ledger', 'kmc,mit,tapmi,ledger/sols,master,mobile'],
+])('lists a partition as one cause, although it broke the lock through %s', (_, sides) => {
+  const edits = [`8s partition ${sides} 8s`];
+  const groups = listGroupsAfter(edits);
   expect(groups.map(({ cause, problems }) => [cause, problems.map(({ of }) => of.rule).sort()])).toEqual([
     [expect.stringContaining('The network was partitioned'), ['election.one-leader', 'mutex.exclusion']],
   ]);
+});
+
+it('does not list a violation under one of its possible causes', () => {
+  const groups = listGroupsAfter(['8s partition kmc,mit,tapmi,sols/master 8s', '10s pause sols 4s']);
+  const group = groups.find(({ problems }) => problems.some(({ of }) => of.rule === 'election.one-leader'));
+  expect(group.cause).toBe('Several faults');
 });

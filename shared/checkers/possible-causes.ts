@@ -1,0 +1,50 @@
+/**
+ * Lists the faults that can explain a violation. One fault breaks many assumptions: a partition loses messages, causes
+ * suspicions and changes the leader. So each broken assumption is traced back to its faults, and each fault counts once.
+ */
+
+import { boundMemory } from '../algorithms/clocks/estimation/track.ts';
+import type { TrueTime } from '../core/time.ts';
+import { type BrokenAssumption, type BrokenAssumptions, isInferredRestart } from './broken-assumptions.ts';
+import type { Faults } from './faults.ts';
+import { clockAssumptions } from './invariant-assumptions.ts';
+import { maxCommandSpread } from './limits.ts';
+
+interface Records {
+  readonly brokenAssumptions: BrokenAssumptions;
+  readonly faults: Faults;
+}
+
+/**
+ * The faults behind `cause` and the `others`, earliest first. The list is empty unless there are several. A `cause`
+ * without a fault, such as a setting, is listed too.
+ */
+export function listPossibleCauses(
+  cause: BrokenAssumption,
+  others: readonly BrokenAssumption[],
+  at: TrueTime,
+  records: Records,
+): readonly BrokenAssumption[] {
+  const behindCause = traceBack(cause, at, records);
+  const all = [...behindCause, ...others.flatMap((broken) => traceBack(broken, at, records))].sort(byStart);
+  const spread = records.faults.isComplete ? 0 : maxCommandSpread;
+  const distinct = all.filter((one, i) => all.findIndex((other) => isSameFault(one, other, spread)) === i);
+  if (distinct.length < 2) return [];
+  return behindCause.length > 0 ? distinct : [cause, ...distinct].sort(byStart);
+}
+
+const byStart = (a: BrokenAssumption, b: BrokenAssumption): number => a.from - b.from;
+
+function traceBack(broken: BrokenAssumption, at: TrueTime, records: Records): readonly BrokenAssumption[] {
+  if (isInferredRestart(broken)) return [];
+  if (broken.fault !== undefined) return [broken];
+  if (broken.assumption !== 'agreeing-clocks') return records.faults.listBehind(broken, at);
+  const period = { since: (broken.from - boundMemory) as TrueTime, at };
+  return records.brokenAssumptions.listExplanations(clockAssumptions.bound, period).filter(({ fault }) => fault);
+}
+
+/** One command can affect many links, and each node records its own part. A fault that is repeated counts once too. */
+function isSameFault(a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean {
+  if (String(a.description) === String(b.description)) return true;
+  return a.fault === b.fault && (Math.abs(a.from - b.from) <= spread || a.of.every((id) => b.of.includes(id)));
+}
