@@ -347,7 +347,7 @@ export class Faults {
           (one.node === sender || (one.node === receiver && one.assumption !== 'stable-membership'));
   }
 
-  /** The faults that match. A switch of algorithms is no fault, and neither are the usual delay and loss of the links. */
+  /** The faults that match. The usual delay and loss of the links are no faults. */
   #list(
     { since, at }: Period,
     senders: readonly NodeId[],
@@ -357,8 +357,8 @@ export class Faults {
     const badLinks = this.#configured.filter((one) => 'rule' in one && !isHarmless(one.rule, this.maxDelay));
     return [...this.#recorded, ...this.#planned, ...badLinks]
       .filter((one) => one.from <= at && one.until >= since && matches(one))
-      .map((one) => ({ ...this.#describe(one, senders, receivers), fault: keyOf(one) }))
-      .filter((one) => one.assumption !== 'stable-leader' && !isInferredRestart(one));
+      .map((one) => this.#describe(one, senders, receivers))
+      .filter((one) => one.fault !== undefined && !isInferredRestart(one));
   }
 
   /** Of the faults that match, the one that did the most harm during the period, or else the one that began last. */
@@ -443,7 +443,7 @@ export class Faults {
   }
 
   #describe(fault: Fault, senders: readonly NodeId[], receivers: readonly NodeId[]): BrokenAssumption {
-    const when = { from: fault.from, until: fault.until, proof: fault.proof };
+    const when = { from: fault.from, until: fault.until, proof: fault.proof, fault: keyOf(fault) };
     if (!('rule' in fault))
       return { ...when, assumption: fault.assumption, of: [fault.node], description: fault.description };
     const { rule } = fault;
@@ -458,9 +458,11 @@ export class Faults {
   }
 }
 
-/** A stop and its restart have the same key, and so have all the links of a partition. */
-const keyOf = (fault: Fault): string =>
-  'rule' in fault ? String(describeEffect(fault.rule)) : `${fault.assumption} ${fault.node}`;
+/** A stop and its restart have the same key, and so have all the links of a partition. A switch is no fault. */
+function keyOf(fault: Fault): string | undefined {
+  if ('rule' in fault) return String(describeEffect(fault.rule));
+  return fault.assumption === 'stable-leader' ? undefined : `${fault.assumption} ${fault.node}`;
+}
 
 function end(faults: readonly Fault[], key: string, at: TrueTime): void {
   for (const fault of faults) if (fault.until > at && fault.endedBy.includes(key)) fault.until = at;

@@ -17,7 +17,7 @@ interface Records {
 
 /**
  * The faults behind `cause` and the `others`, earliest first. The list is empty unless there are several. A `cause`
- * without a fault, such as a setting, is listed too.
+ * that leads to no known fault is listed too.
  */
 export function listPossibleCauses(
   cause: BrokenAssumption,
@@ -25,6 +25,7 @@ export function listPossibleCauses(
   at: TrueTime,
   records: Records,
 ): readonly BrokenAssumption[] {
+  if (isSetting(cause)) return [];
   const behindCause = traceBack(cause, at, records);
   const all = [...behindCause, ...others.flatMap((broken) => traceBack(broken, at, records))].sort(byStart);
   const spread = records.faults.isComplete ? 0 : maxCommandSpread;
@@ -32,6 +33,10 @@ export function listPossibleCauses(
   if (distinct.length < 2) return [];
   return behindCause.length > 0 ? distinct : [cause, ...distinct].sort(byStart);
 }
+
+/** Such as a safeguard that is turned off. It is the cause, whichever fault has shown it. */
+const isSetting = ({ fault, of, from }: BrokenAssumption): boolean =>
+  fault === undefined && of.length === 0 && from === 0;
 
 const byStart = (a: BrokenAssumption, b: BrokenAssumption): number => a.from - b.from;
 
