@@ -27,6 +27,10 @@ interface NodeFacts {
   readonly clock: ClockFacts;
 }
 
+interface RunningNode extends NodeFacts {
+  readonly clock: ClockFacts & { readonly errorUs: number };
+}
+
 /** The console's state has these fields. */
 export interface ClusterClocks {
   readonly leader: string | null;
@@ -86,23 +90,23 @@ export function spreadOf(errorsUs: readonly (number | null)[]): number {
 }
 
 export const keepsJumping = ({ strobeUs = 0 }: ClockRecord): boolean => Math.abs(strobeUs) > maxInSyncUs;
-export const listRunning = ({ nodes }: ClusterClocks): readonly NodeFacts[] =>
-  nodes.filter(({ role, clock }) => role !== 'ledger' && clock.errorUs !== null);
+export const listRunning = ({ nodes }: ClusterClocks): readonly RunningNode[] =>
+  nodes.filter((node): node is RunningNode => node.role !== 'ledger' && node.clock.errorUs !== null);
 
-export const errorOf = ({ clock }: NodeFacts): number => clock.errorUs ?? 0;
+export const errorOf = ({ clock }: RunningNode): number => clock.errorUs;
 /** The error that a clock will have at the end of its slew. */
-export const targetOf = (node: NodeFacts): number => errorOf(node) + (node.clock.slew?.pendingUs ?? 0);
-const isMember = ({ role }: NodeFacts): boolean => role === 'member';
-const findLargest = (nodes: readonly NodeFacts[], sizeOf: (node: NodeFacts) => number): NodeFacts =>
+export const targetOf = (node: RunningNode): number => errorOf(node) + (node.clock.slew?.pendingUs ?? 0);
+const isMember = ({ role }: RunningNode): boolean => role === 'member';
+const findLargest = (nodes: readonly RunningNode[], sizeOf: (node: RunningNode) => number): RunningNode =>
   nodes.reduce((a, b) => (sizeOf(b) > sizeOf(a) ? b : a));
-const measureDistance = (node: NodeFacts, from: NodeFacts): Distance => ({
+const measureDistance = (node: RunningNode, from: RunningNode): Distance => ({
   node: node.name,
   distanceUs: Math.abs(errorOf(node) - errorOf(from)),
   from: from.name,
 });
-const gapBetween = (a: NodeFacts, b: NodeFacts): number => Math.abs(targetOf(a) - targetOf(b));
+const gapBetween = (a: RunningNode, b: RunningNode): number => Math.abs(targetOf(a) - targetOf(b));
 /** Of two clocks that are beyond the panic limit, at most one is near any third clock. */
-const isNear = (a: NodeFacts, b: NodeFacts): boolean => gapBetween(a, b) <= panicLimit / 2;
+const isNear = (a: RunningNode, b: RunningNode): boolean => gapBetween(a, b) <= panicLimit / 2;
 
 export function judgeClocks(cluster: ClusterClocks): Agreement {
   const running = listRunning(cluster);
@@ -127,8 +131,8 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   if (obstacle !== undefined) return stuck(obstacle);
 
   const groupUs = findGroupTime(running, leader, isBerkeley);
-  const offsetOf = (node: NodeFacts): number => Math.abs(errorOf(node) - groupUs);
-  const distanceOf = (node: NodeFacts): Distance => {
+  const offsetOf = (node: RunningNode): number => Math.abs(errorOf(node) - groupUs);
+  const distanceOf = (node: RunningNode): Distance => {
     if (leader !== undefined && node !== leader && offsetOf(leader) <= maxInSyncUs)
       return measureDistance(node, leader);
     if (offsetOf(node) <= spreadUs) return { node: node.name, distanceUs: offsetOf(node), from: null };
@@ -139,13 +143,13 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
     );
   };
 
-  const rateOf = (node: NodeFacts): number => {
+  const rateOf = (node: RunningNode): number => {
     const { pendingUs = 0, ratePpm = defaultPolicy.follower } = node.clock.slew ?? {};
     // A Berkeley leader that is far off begins its fast slew with its next round.
     const willHasten = isBerkeley && node === leader && Math.abs(pendingUs) > 2 * maxInSyncUs;
     return Math.max(willHasten ? defaultPolicy.follower : 1, ratePpm) / 1e6;
   };
-  const errorLaterOf = (node: NodeFacts): number => {
+  const errorLaterOf = (node: RunningNode): number => {
     const reachUs = rateOf(node) * horizonUs;
     return errorOf(node) + Math.max(-reachUs, Math.min(reachUs, node.clock.slew?.pendingUs ?? 0));
   };
@@ -154,7 +158,7 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   // A clock that slews towards a wrong time will be sent back.
   const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(maxInSyncUs, spreadUs / 2);
   if (haveOneTarget && laterUs + driftUs + marginUs < spreadUs) {
-    const timeNeededBy = (node: NodeFacts): number => offsetOf(node) / rateOf(node);
+    const timeNeededBy = (node: RunningNode): number => offsetOf(node) / rateOf(node);
     const far = running.filter((node) => offsetOf(node) > maxInSyncUs / 2);
     const last = findLargest(far, timeNeededBy);
     return { kind: 'converging', spreadUs, neededUs: timeNeededBy(last), ...distanceOf(last) };
@@ -166,8 +170,8 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
 
 /** The leader's target, unless there is no leader, or most members outvote a Berkeley leader. */
 export function findGroupTime(
-  running: readonly NodeFacts[],
-  leader: NodeFacts | undefined,
+  running: readonly RunningNode[],
+  leader: RunningNode | undefined,
   isBerkeley: boolean,
 ): number {
   const targetsUs = (running.some(isMember) ? running.filter(isMember) : running).map(targetOf);
@@ -183,8 +187,8 @@ export function findGroupTime(
  * reason, there may be no correction to refuse, so the distance alone counts.
  */
 function findWrongClock(
-  running: readonly NodeFacts[],
-  leader: NodeFacts | undefined,
+  running: readonly RunningNode[],
+  leader: RunningNode | undefined,
   isStuck: boolean,
 ): WrongClock | undefined {
   const far = running.filter((node) => running.some((other) => gapBetween(node, other) > panicLimit));
@@ -212,10 +216,10 @@ function findWrongClock(
  * Without faults, the group's time stays between the times with which its members started. The right clock is the one
  * nearest to that range, then the one that most clocks are near, and then the leader's.
  */
-function findRightClock(running: readonly NodeFacts[], leader: NodeFacts | undefined): NodeFacts {
+function findRightClock(running: readonly RunningNode[], leader: RunningNode | undefined): RunningNode {
   const startsUs = running.map((node) => (isMember(node) && node.clock.startErrorUs) || 0);
   const [lowUs, highUs] = [Math.min(...startsUs) - usualErrorUs, Math.max(...startsUs) + usualErrorUs];
-  const excessOf = (node: NodeFacts): number => Math.max(0, lowUs - targetOf(node), targetOf(node) - highUs);
+  const excessOf = (node: RunningNode): number => Math.max(0, lowUs - targetOf(node), targetOf(node) - highUs);
   const leastUs = Math.min(...running.map(excessOf));
   return findLargest(
     running.filter((node) => excessOf(node) <= leastUs + maxInSyncUs),

@@ -59,7 +59,7 @@ export function foreseeStep(
           : { slew };
     return { ...node, clock: { ...node.clock, isRefusing: undefined, ...change } };
   });
-  const absent = cluster.nodes.filter((node) => !before.includes(node));
+  const absent = cluster.nodes.filter((node) => before.every((running) => running !== node));
   const agreement = judgeClocks({ ...cluster, nodes: [...corrected, ...absent] });
   return mayStep && agreement.kind !== 'stuck' ? { kind: 'may-step' } : agreement;
 }

@@ -108,7 +108,8 @@ function withProgress(
   return { generation, token, incarnation, request, ledger, read, due, sent };
 }
 
-const isClosing = ({ read, due }: Section): boolean => due && read !== undefined;
+const isClosing = (section: Section): section is Section & { readonly read: number } =>
+  section.due && section.read !== undefined;
 
 function sendWrite(section: Section, resend: Duration): SectionStep {
   const { incarnation, request, generation, token, ledger, read } = section;
@@ -120,7 +121,7 @@ function sendWrite(section: Section, resend: Duration): SectionStep {
     part: closing ? 'close' : 'open',
     generation,
     token,
-    value: closing ? (read ?? 0) + 1 : 0,
+    value: closing ? section.read + 1 : 0,
   };
   if (ledger === undefined) return { section, effects: [], over: false };
   return {

@@ -106,11 +106,14 @@ export function checkExclusion(
 
   /** Finds the token that was regenerated while the old one still existed and admitted a node. */
   function findRegeneration(a: Section, b: Section) {
-    const [, last] = [
+    const last = [
       { fork: tokens()?.findFork(a.term, b.term), other: b.entered },
       { fork: tokens()?.findFork(b.term, a.term), other: a.entered },
-    ].toSorted((x, y) => (x.fork?.event.trueUs ?? 0) - (y.fork?.event.trueUs ?? 0));
-    if (last?.fork === undefined) return undefined;
+    ]
+      .flatMap(({ fork, other }) => (fork === undefined ? [] : { fork, other }))
+      .toSorted((x, y) => x.fork.event.trueUs - y.fork.event.trueUs)
+      .at(-1);
+    if (last === undefined) return undefined;
     const { fork, other } = last;
     return {
       creator: fork.event.node,

@@ -62,7 +62,8 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
     if (calm.conflictsAt('quiet').length > 0) return '';
     const { slowest = 0, sentAt = period.at } = transits.get(holder) ?? {};
     const delay = Math.max(slowest, period.at - sentAt);
-    if (delay > maxShareOfLease * (lease ?? 0)) return clause`: a grant or renewal was in transit for ${amount(delay)}`;
+    if (lease !== undefined && delay > maxShareOfLease * lease)
+      return clause`: a grant or renewal was in transit for ${amount(delay)}`;
     return faults.isComplete ? undefined : '';
   }
 

@@ -115,7 +115,7 @@ export function applyLinkRules(
           extraDelay = sum(extraDelay, Math.round(between(random, 0, maxReorderDelay)) as Duration);
         break;
       case 'hold':
-        notBefore = Math.max(rule.until, notBefore ?? 0) as TrueTime;
+        if (notBefore === undefined || rule.until > notBefore) notBefore = rule.until;
         break;
       case 'cut':
         isCut = true;

@@ -23,7 +23,7 @@ interface ShownCluster {
   readonly setup: { readonly clock: string } | null;
 }
 
-export const isFar = (offsetUs: number | null): boolean => Math.abs(offsetUs ?? 0) > maxInSyncUs;
+export const isFar = (offsetUs: number | null): boolean => offsetUs !== null && Math.abs(offsetUs) > maxInSyncUs;
 
 /** A clock that is far off is `catching-up` if its node knows that, and `unknown` until then. */
 export function shownStatusOf<Status extends string>(

@@ -86,7 +86,7 @@ export function decode(text: string, isNewer = false): Decoded {
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
   const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
   const reparsed = known && frame.safeParse(known.value);
-  if (reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known?.left ?? 0 };
+  if (known && reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known.left };
   const kind = unknownKind(value);
   if (kind !== undefined) return { ok: false, reason: 'unknown_kind', detail: kind };
   const [issue] = parsed.error.issues;

@@ -79,20 +79,20 @@ interface DriftFit {
 function fitDrift(samples: readonly DriftSample[]): DriftFit | undefined {
   const [first] = samples;
   if (first === undefined) return undefined;
-  const w = weightsOf(samples);
+  const weightOf = createWeighting(samples);
   // Use the raw clocks, because the leader's corrections would distort the line.
-  const points = samples.map((s, i) => ({
+  const points = samples.map((s) => ({
     x: elapsed(first.at, s.at) as number,
     y: s.free as number,
-    weight: w[i] ?? 0,
+    weight: weightOf(s),
+    error: s.error,
   }));
   const line = regress(points);
   if (line === undefined) return undefined;
   const { slope, residuals, meanX, spread } = line;
   const degreesOfFreedom = samples.length - 2;
-  const variance = residuals.reduce((sum, r, i) => sum + (w[i] ?? 0) * square(r), 0) / degreesOfFreedom;
-  const worst =
-    points.reduce((sum, { x, weight }, i) => sum + weight * Math.abs(x - meanX) * (samples[i]?.error ?? 0), 0) / spread;
+  const variance = sumOf(points, ({ x, y, weight }) => weight * square(y - line.at(x))) / degreesOfFreedom;
+  const worst = sumOf(points, ({ x, weight, error }) => weight * Math.abs(x - meanX) * error) / spread;
   // If our clock is slow, the leader's offset grows, so the sign is inverted.
   return {
     drift: {
@@ -108,11 +108,11 @@ function fitDrift(samples: readonly DriftSample[]): DriftFit | undefined {
  * Each weight is 1 / (1 + distance)^2. The distance is the sample's error minus the smallest error of all samples, in
  * standard deviations of the corrections.
  */
-function weightsOf(samples: readonly DriftSample[]): readonly number[] {
+function createWeighting(samples: readonly DriftSample[]): (sample: DriftSample) => number {
   const minError = Math.min(...samples.map((s) => s.error));
   const mean = sumOf(samples, (s) => s.correction) / samples.length;
   const deviation = Math.sqrt(sumOf(samples, (s) => square(s.correction - mean)) / (samples.length - 1));
-  return samples.map((s) => (deviation === 0 ? 1 : 1 / square(1 + (s.error - minError) / deviation)));
+  return (s) => (deviation === 0 ? 1 : 1 / square(1 + (s.error - minError) / deviation));
 }
 
 /** Two-sided 99.9 % quantiles of Student's t, for 1, 2, ... degrees of freedom. A constant is used beyond the table. */

@@ -35,7 +35,7 @@ export function pathBetween(shape: TreeShape, members: readonly NodeId[], from: 
   const up = pathToRoot(shape, start, members.length);
   const down = pathToRoot(shape, end, members.length);
   const junction = up.findIndex((index) => down.includes(index));
-  const path = [...up.slice(0, junction + 1), ...down.slice(0, down.indexOf(up[junction] ?? 0)).reverse()];
+  const path = [...up.slice(0, junction + 1), ...down.filter((index) => !up.includes(index)).reverse()];
   return path.flatMap((index) => members[index] ?? []);
 }
 

@@ -27,7 +27,7 @@ export function sendNextProbe(config: Config, state: State, now: Reading): Step<
   const { gathering, round } = state;
   const { term } = state.sync;
   const polled = peers(state.member);
-  const to = polled[(gathering?.spread ?? 0) % polled.length];
+  const to = gathering && polled[gathering.spread % polled.length];
   if (gathering === undefined || term === undefined || to === undefined) return { state, effects: [] };
   const spread = gathering.spread + 1;
   const message = { kind: 'berkeley.poll', term, round, probe: Math.floor(gathering.spread / polled.length) } as const;
