@@ -66,8 +66,11 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   await faults.getByRole('button', { name: /^partition/ }).waitFor();
   const violated = page.getByRole('region', { name: 'Violated at the last check' });
   const summaryOf = (rule: string) => violated.locator('summary', { hasText: rule }).textContent();
-  expect(await summaryOf('mutex.exclusion')).toMatch(/Cause: master and tapmi were both leader: the link .* was cut/);
-  expect(await summaryOf('election.agreement')).toMatch(/Cause: .*the link .* was cut/);
+  // If the partition follows the restart within seconds, both are possible causes.
+  expect(await summaryOf('mutex.exclusion')).toMatch(
+    /(?:Cause: master and tapmi were both leader:|Possible causes:.*) the link .* was cut/,
+  );
+  expect(await summaryOf('election.agreement')).toMatch(/(?:Cause|Possible causes): .*the link .* was cut/);
   await photograph('partitioned');
   await faults.getByRole('button', { name: /^Undo all/ }).click();
   await page.getByText('Fault undone (cut off: sols, master)').first().waitFor();
