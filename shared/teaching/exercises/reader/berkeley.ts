@@ -54,10 +54,9 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
   const typed = textOr(form, 'clocks', 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55');
   const { entries, texts } = readValues(form, 'clocks', typed);
   requireCount('clocks', entries.length, 'clocks', 2, maxNodes);
-  // Without a clock at 0, plain numbers are no offsets. "slow" is then a part of the name, as in `PC slow=95`.
+  // Without a clock at 0, plain numbers are no offsets.
   const areReadings = texts.every((text) => /^\d/.test(text) && Number(text) > 0);
-  for (const entry of entries)
-    if (!(areReadings && / slow$/i.test(entry.label ?? ''))) refuseOffsetInName('clocks', entry);
+  for (const entry of entries) refuseOffsetInName('clocks', entry, areReadings);
   const unnamed = entries.find(({ label }) => label === undefined);
   if (unnamed !== undefined && /^\d/.test(unnamed.text) && entries.some(({ label }) => label !== undefined))
     throw new InputError('clocks', { kind: 'unnamed', found: unnamed.text });

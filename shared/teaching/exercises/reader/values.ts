@@ -129,9 +129,10 @@ export const toName = (text: string): string => (isNumber(text) ? `P${text}` : t
 
 /**
  * A name may have several words, so `Mobile behind 3s` would be a name without an offset, and `Mobile behind=3s` a
- * clock that is ahead.
+ * clock that is ahead. If the value is the clock's reading, as in `PC slow=95`, "slow" belongs to the name.
  */
-export function refuseOffsetInName(flag: Flag, { label, text }: Entry): void {
+export function refuseOffsetInName(flag: Flag, { label, text }: Entry, isReading = false): void {
+  if (isReading && label !== undefined && / slow$/i.test(label)) return;
   const units = [...text.matchAll(/ [+-]?\d[\d.]* ?(\p{L}+)/gu)].map(([, unit = '']) => unit);
   const hasOffset =
     label === undefined
