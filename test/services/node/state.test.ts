@@ -67,7 +67,7 @@ describe('a node that starts', () => {
       restored.clock.reading(start.now, 0 as MonoTime, 0).frequency;
     const first = restoreState(folder, start);
     expect(frequency(first)).toBe(0);
-    first.persistFrequency(ppm(-98.5));
+    void first.persistFrequency(ppm(-98.5));
     first.persist({ term: null });
     expect(frequency(restoreState(folder, start))).toBe(-98.5);
     expect(frequency(restoreState(folder, { ...start, bootId: 'b' }))).toBe(0);

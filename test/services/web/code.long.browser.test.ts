@@ -47,7 +47,8 @@ async function expectSameFailure(interpreter: string, extension: string): Promis
   const { stages } = JSON.parse(spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }).stdout);
   const { seed, message, trace } = stages.find(({ failure }) => failure !== undefined).failure;
   expect(trace.join('\n')).toMatch(/print: 1 \d+/);
-  expect(await page.locator('.trace').textContent()).toBe(trace.join('\n'));
+  const inTerminal = trace.join('').replaceAll(/\.\.\. (\d+ steps?) not shown/g, 'Show $1');
+  expect((await page.locator('.trace').textContent()).replaceAll(' ', '')).toBe(inTerminal.replaceAll(' ', ''));
   expect(result).toContain(message);
   expect(result).toContain(`seed ${seed} failed`);
 }
@@ -130,7 +131,7 @@ describe('with JavaScript', () => {
     await code.write(text);
     const result = await code.check();
     expect(result).toMatch(/On n\d, in step \d+ \(message\), the program gave no answer within 2 s/);
-    expect(result).toMatch(/from n\d: ok +\(no valid answer\)/);
+    expect(result).toMatch(/from n\d: ok\(no valid answer\)/);
     expect(await code.download('bully.mjs')).toBe(text);
 
     await code.write('while (true);');
