@@ -1,5 +1,5 @@
 /** How a node detects that a peer is down, and which term it remembers after its own restart. */
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
@@ -59,8 +59,10 @@ describe('a node that restarts', () => {
     const first = cluster.fork(env);
     await first.ready;
     const before = await waitForLeader(1, 'n1');
+    const file = join(String(env.STATE_DIR), 'node.json');
+    await until('the term is on disk', () => JSON.parse(readFileSync(file, 'utf8')).term !== null);
     await kill(first);
-    between(join(String(env.STATE_DIR), 'node.json'));
+    between(file);
     await cluster.fork(env).ready;
     return [termOf(before), termOf(await waitForLeader(1, 'n1'))];
   }
