@@ -7,11 +7,10 @@
  * removed. After a reboot, another process may have the launcher's process id, so the boot id is compared too.
  */
 
-import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootId } from '../../common/clock.ts';
-import { removeUnlessHeld, renamePath } from '../../common/held-files.ts';
 import { temporaryFolderVariable } from '../../common/platform.ts';
 import { cannotStart, reasonOf } from '../failure.ts';
 
@@ -53,12 +52,6 @@ export function privateFolder(): string {
 
 export const runFileIn = (clusterFolder: string): string => join(clusterFolder, 'run.json');
 
-export function writeRunFile(clusterFolder: string, run: RunFile): void {
-  const file = runFileIn(clusterFolder);
-  writeFileSync(`${file}.new`, `${JSON.stringify(run)}\n`, { mode: 0o600 });
-  renamePath(`${file}.new`, file);
-}
-
 /** Returns this user's running clusters, newest first. */
 export function findRuns(folder: string = privateFolder()): readonly RunFile[] {
   const files = listClusterFolders(folder).map(({ name }) => runFileIn(join(folder, name)));
@@ -90,16 +83,11 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** Removes the folders of clusters whose launcher was killed before it could clean up. */
-export function removeStaleClusters(folder: string): void {
-  for (const { name, pid } of listClusterFolders(folder)) if (!isAlive(pid)) removeUnlessHeld(join(folder, name));
-}
-
 /**
  * Lists the cluster folders, whose names contain the launcher's process id. Other versions may store other files beside
  * them.
  */
-const listClusterFolders = (folder: string): readonly { readonly name: string; readonly pid: number }[] =>
+export const listClusterFolders = (folder: string): readonly { readonly name: string; readonly pid: number }[] =>
   readdirSync(folder).flatMap((name) => {
     const [, pid] = /^cluster-(\d+)-/.exec(name) ?? [];
     return pid === undefined ? [] : [{ name, pid: Number(pid) }];

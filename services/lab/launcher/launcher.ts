@@ -25,7 +25,7 @@ import { hasSignals } from '../../common/platform.ts';
 import { readConfig as readConsoleConfig } from '../../console/config.ts';
 import type { DoneMessage } from '../../console/control/launcher-channel.ts';
 import type { ActedMessage, ActMessage } from '../../console/control/process-channel.ts';
-import { findRuns, privateFolder, removeStaleClusters, runFileIn, writeRunFile } from '../client/run-file.ts';
+import { findRuns, privateFolder, runFileIn } from '../client/run-file.ts';
 import { createTimedFaults, type ExpiryResult } from '../client/timed-faults.ts';
 import { cannotStart, exitCodes, Failure, isSystemError, reasonOf } from '../failure.ts';
 import { removeTemporaryFolder } from '../temporary-folder.ts';
@@ -43,6 +43,7 @@ import {
 import { readLastLines, rotateLog } from './log-file.ts';
 import { choosePorts, loopback, type Ports } from './ports.ts';
 import { publicUrl } from './public-url.ts';
+import { removeStaleClusters, writeRunFile } from './run-file-writer.ts';
 
 export interface LaunchOptions extends LaunchSettings {
   readonly nodes: readonly LabNode[];

@@ -2,7 +2,7 @@ import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
-import { removeStaleClusters } from '../../../services/lab/client/run-file.ts';
+import { removeStaleClusters } from '../../../services/lab/launcher/run-file-writer.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
 
 function holdFile(code, refusesUntilMs) {

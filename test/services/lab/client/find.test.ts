@@ -6,8 +6,9 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { bootId } from '../../../../services/common/clock.ts';
 import { type Container, parseContainers } from '../../../../services/lab/client/containers.ts';
 import { type Candidates, type ClusterSelector, selectCluster } from '../../../../services/lab/client/find.ts';
-import { findRuns, type RunFile, writeRunFile } from '../../../../services/lab/client/run-file.ts';
+import { findRuns, type RunFile } from '../../../../services/lab/client/run-file.ts';
 import { requireNodeView } from '../../../../services/lab/commands/live.ts';
+import { writeRunFile } from '../../../../services/lab/launcher/run-file-writer.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { hasSymbolicLinks } from '../../../helpers/platform.ts';
 
