@@ -39,7 +39,7 @@ async function decompress(data: ArrayBuffer): Promise<string> {
   const writer = writable.getWriter();
   const reader = readable.getReader();
   const decoder = new TextDecoder();
-  void writer.write(data);
+  void writer.write(new Uint8Array(data));
   void writer.close();
   let text = '';
   for (let read = await reader.read(); !read.done; read = await reader.read())
