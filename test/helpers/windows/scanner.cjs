@@ -10,7 +10,8 @@ async function scan(folder, seconds) {
   const counts = { opened: 0, changes: 0 };
   const texts = new Map();
   const paths = fs
-    .globSync('**/node.json', { cwd: folder })
+    .readdirSync(folder, { recursive: true })
+    .filter((path) => path.endsWith('node.json'))
     .flatMap((path) => ['', '.new', '.next'].map((ending) => join(folder, path + ending)));
   function open(path) {
     try {

@@ -149,7 +149,12 @@ it.each(['729c4230', 'afb936a7', '87fdd1d8'])(
     await page.getByRole('dialog').waitFor();
     expect(await seriousViolationsOn(page)).toEqual([]);
     await press(page, 'Open');
-    expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(stored);
+    const after = await page.evaluate(() => ({ ...localStorage }));
+    // Only the download of 0.9.0 differs from the browser's program, which then stays as its other text.
+    const replaced = Object.keys(stored).filter((key) => after[key] !== stored[key]);
+    expect(replaced).toHaveLength(commit === '87fdd1d8' ? 1 : 0);
+    for (const key of replaced)
+      expect(Object.entries(after)).toContainEqual([expect.stringContaining('.other.folder.time-lab.'), stored[key]]);
     await expectLecturersProgram(page);
   },
 );
