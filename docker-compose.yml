@@ -27,7 +27,7 @@ x-program: &program
   init: true
   user: node
   tmpfs: ["/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
-  deploy: {resources: {limits: {memory: 192M, cpus: "1.0", pids: 128}}}
+  deploy: {resources: {limits: {memory: 192M, cpus: "0.50", pids: 128}}}
 
 # A node of the cluster. It waits only for the key, because nodes must tolerate missing peers anyway.
 x-peer: &peer

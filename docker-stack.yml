@@ -11,7 +11,7 @@ version: "3.9"
 x-program: &program
   # Names resolve directly to containers. A virtual address would still exist after its container has died.
   endpoint_mode: dnsrr
-  resources: {limits: {memory: 192M, cpus: "1.0", pids: 128}}
+  resources: {limits: {memory: 192M, cpus: "0.50", pids: 128}}
   restart_policy: {condition: any, delay: 1s}
 
 x-hardened: &hardened

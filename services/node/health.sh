@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The health check of a container: exit code 0 if its program answers GET /healthz with 200, else 1.
 #
-# The check runs for the container's whole life, and shares its CPU limit with a timing-sensitive program. So it is a shell script, not a
+# The check runs for the container's whole life, on half a core shared with a timing-sensitive program. So it is a shell script, not a
 # second Node process. After a success it sleeps before it checks again, because engines before version 25 have only one interval, which
 # must be short at the start. HEALTH_EVERY is the sleep and HEALTH_WITHIN the response timeout, both in seconds.
 
