@@ -5,6 +5,7 @@
  */
 import { renameSync, rmSync, unlinkSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
+import { blockThread } from './block-thread.ts';
 
 /** A folder is not empty as long as a removed file in it is still open. */
 const refusalCodes: readonly unknown[] = ['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'];
@@ -27,7 +28,7 @@ export function retryWhileHeld<Result>(operation: () => Result): Result {
     try {
       return operation();
     } catch (error) {
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, waitMsAfter(error, attempt));
+      blockThread(waitMsAfter(error, attempt));
     }
   }
 }

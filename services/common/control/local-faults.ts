@@ -10,6 +10,7 @@ import { type Duration, later, type TrueTime } from '../../../shared/core/time.t
 import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
 import { groupOf } from '../../../shared/runtime/faults/overlap.ts';
 import { maxFaultDuration, type NodeFault } from '../../../shared/runtime/faults/types.ts';
+import { blockThread } from '../block-thread.ts';
 import { trueNow } from '../clock.ts';
 
 export type LocalFault = Extract<NodeFault<NodeId>, { verb: 'clock' | 'lie' | 'slow' | 'stall' }>;
@@ -27,9 +28,6 @@ export interface LocalFaultTarget {
  */
 export const responseDelayMs = 20;
 const periodMs = 100;
-const waitCell = new Int32Array(new SharedArrayBuffer(4));
-
-const blockThread = (ms: number): void => void Atomics.wait(waitCell, 0, 0, ms);
 
 export class LocalFaultInjector {
   readonly #node: LocalFaultTarget;

@@ -3,6 +3,7 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { LineError, parseLines } from '../../../shared/simulation/formats/history-reader.ts';
 import { maxLineLength, maxPipedGibibytes } from '../../../shared/simulation/formats/limits.ts';
 import { decodeLines } from '../../../shared/simulation/formats/text.ts';
+import { blockThread } from '../../common/block-thread.ts';
 import { type Failure, isSystemError, reasonOf, usageFailure } from '../failure.ts';
 import { chunkBytes, Spool } from '../spool.ts';
 
@@ -84,7 +85,7 @@ export function readWhenReady(file: number, buffer: Uint8Array): number {
       return readSync(file, buffer);
     } catch (error) {
       if (!isSystemError(error) || error.code !== 'EAGAIN') throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs);
+      blockThread(retryMs);
     }
   }
 }
