@@ -1,6 +1,7 @@
 /** The further runs of the clock assignments. In the stages, clocks do not drift while a node is down. */
 import { microseconds, sum } from '../../../core/time.ts';
 import { type ClockTarget, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
+import { adjusts } from '../checks/clock-hints.ts';
 import { base, drawClocks, driftTime, maxDrift } from './clock.ts';
 import { crash, createNode, drawTime, type StagePlan } from './stage.ts';
 
@@ -32,9 +33,7 @@ export const followerDies = (target: ClockTarget): StagePlan => ({
   draw(context) {
     const nodes = drawClocks(context, 3, maxDrift, true);
     const start = { ...base, nodes, election: {} };
-    const correction = context
-      .rehearse(start)
-      .steps.find(({ node, actions }) => node === 1 && actions.some(({ type }) => type === 'adjust'));
+    const correction = context.rehearse(start).steps.find((step) => step.node === 1 && adjusts(step));
     if (correction === undefined) return start;
     const at = microseconds(correction.at + 1);
     return { ...start, timeline: [crash(1, at)], span: sum(at, driftTime) };

@@ -4,6 +4,7 @@ import { programLimits } from '../../../runtime/program/protocol.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
 import { checkOwnPermission, checkPermission } from '../checks/mutex-algorithm.ts';
+import { enters } from '../checks/mutex-hints.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
 import { createSetup, request } from './mutex.ts';
@@ -26,7 +27,7 @@ export const longPause: StagePlan = {
   draw({ random, rehearse }) {
     // A coordinator is usually the lowest or the highest node, and must go on running.
     const alone = createSetup(random, 3, [request(2, seconds(1))]);
-    const entry = rehearse(alone).steps.find(({ actions }) => actions.some(({ type }) => type === 'enter'));
+    const entry = rehearse(alone).steps.find(enters);
     if (entry === undefined) return alone;
     const at = microseconds(entry.at + milliseconds(20));
     const pauseFor = (lasts: Duration): Setup =>
