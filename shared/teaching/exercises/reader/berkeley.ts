@@ -56,7 +56,12 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
   requireCount('clocks', entries.length, 'clocks', 2, maxNodes);
   // Without a clock at 0, plain numbers are no offsets.
   const areReadings = texts.every((text) => /^\d/.test(text) && Number(text) > 0);
-  for (const entry of entries) refuseOffsetInName('clocks', entry, areReadings);
+  for (const entry of entries) {
+    // In `PC slow=95`, "slow" may belong to the name, or make 95 an offset.
+    if (areReadings && / slow$/i.test(entry.label ?? ''))
+      form.remark('clocks', { kind: 'signed-clock', found: entry.text });
+    else refuseOffsetInName('clocks', entry);
+  }
   const unnamed = entries.find(({ label }) => label === undefined);
   if (unnamed !== undefined && /^\d/.test(unnamed.text) && entries.some(({ label }) => label !== undefined))
     throw new InputError('clocks', { kind: 'unnamed', found: unnamed.text });

@@ -129,10 +129,9 @@ export const toName = (text: string): string => (isNumber(text) ? `P${text}` : t
 
 /**
  * A name may have several words, so `Mobile behind 3s` would be a name without an offset, and `Mobile behind=3s` a
- * clock that is ahead. If the value is the clock's reading, as in `PC slow=95`, "slow" belongs to the name.
+ * clock that is ahead.
  */
-export function refuseOffsetInName(flag: Flag, { label, text }: Entry, isReading = false): void {
-  if (isReading && label !== undefined && / slow$/i.test(label)) return;
+export function refuseOffsetInName(flag: Flag, { label, text }: Entry): void {
   const units = [...text.matchAll(/ [+-]?\d[\d.]* ?(\p{L}+)/gu)].map(([, unit = '']) => unit);
   const hasOffset =
     label === undefined

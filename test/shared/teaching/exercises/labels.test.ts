@@ -83,6 +83,7 @@ it.each(['Client 1, Client 2', 'Slow PC=3s', 'Mobile slow=-3s', 'Mobile ahead=3s
 it.each([
   ['berkeley', { clocks: '100, +5, -3' }, /\+5 is read as the value of a clock.*write 0/],
   ['berkeley', { clocks: 'K=-3s, MASTER=100s' }, /-3s is read as the value of a clock/],
+  ['berkeley', { clocks: 'Master=100, PC slow=3' }, /3 is read as the value of a clock, not as its offset/],
   ['berkeley', { clocks: '0, +5, -3' }, /^$/],
   ['berkeley', { clocks: '3:00, +5min' }, /^$/],
   ['berkeley', { clocks: '9 -> 0\n4 -> 2' }, /these are 4 values.*"9=0, 4=2"/],
