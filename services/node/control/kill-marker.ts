@@ -38,7 +38,14 @@ function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime
   }
 }
 
-const removeMarker = (stateDir: string): void => removeFile(markerPath(stateDir));
+/** A marker that stays does not stop this start, and it expires by itself. */
+function removeMarker(stateDir: string, log: Logger): void {
+  try {
+    removeFile(markerPath(stateDir));
+  } catch (error) {
+    log.warn(`cannot remove the record of the kill: ${(error as Error).message}`);
+  }
+}
 
 /** Resolves when the node may start: at once, unless a valid marker exists. */
 export async function waitWhileKilled(config: Config, log: Logger): Promise<void> {
@@ -50,7 +57,7 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
   const expiryTimer = setTimeout(() => expired.resolve('the kill has expired'), remainingUs() / 1_000);
   // A user who stops the container by hand expects the node to run on the next start.
   const onTerminate = (): void => {
-    removeMarker(stateDir);
+    removeMarker(stateDir, log);
     process.exit(0);
   };
   process.once('SIGTERM', onTerminate);
@@ -69,7 +76,7 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
   const reason = await Promise.race([server.released, expired.promise]);
   clearTimeout(expiryTimer);
   process.off('SIGTERM', onTerminate);
-  removeMarker(stateDir);
+  removeMarker(stateDir, log);
   await server.close();
   log.info(`starts again: ${reason}`);
 }
