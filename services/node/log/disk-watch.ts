@@ -27,7 +27,7 @@ export class DiskWatch {
     // One slow write proves nothing, because the process may have been paused during it.
     if (isSlow && this.#slowUntilUs !== undefined && !this.#hasWarned) {
       this.#hasWarned = true;
-      const text = `the disk is slow: saving the state took ${formatForLog(this.#format, forUs)}, and this node must wait for that before it answers`;
+      const text = `the disk is slow, or another program holds the state file: saving the state took ${formatForLog(this.#format, forUs)}, and this node must wait for that before it answers`;
       this.#log.warn({ forUs }, text);
     }
     this.#slowUntilUs = isSlow ? beganUs + forUs : undefined;
