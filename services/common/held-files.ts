@@ -22,12 +22,13 @@ function waitMsAfter(error: unknown, attempt: number): number {
   return Math.min(attempt, maxWaitMs);
 }
 
-/** Blocks the thread between the attempts. */
-export function retryWhileHeld<Result>(operation: () => Result): Result {
+/** Blocks the thread between the attempts. An error with one of `lastingCodes` is thrown at once. */
+export function retryWhileHeld<Result>(operation: () => Result, lastingCodes: readonly unknown[] = []): Result {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return operation();
     } catch (error) {
+      if (lastingCodes.includes((error as NodeJS.ErrnoException).code)) throw error;
       blockThread(waitMsAfter(error, attempt));
     }
   }
@@ -44,7 +45,8 @@ export async function retryInBackground(operation: () => Promise<void>): Promise
 }
 
 /** Replaces a file at `to`. */
-export const renamePath = (from: string, to: string): void => retryWhileHeld(() => renameSync(from, to));
+export const renamePath = (from: string, to: string, lastingCodes?: readonly string[]): void =>
+  retryWhileHeld(() => renameSync(from, to), lastingCodes);
 
 const removeOnce = (path: string): void => rmSync(path, { recursive: true, force: true });
 

@@ -24,7 +24,7 @@ import {
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isFolder } from '../common/files.ts';
-import { removeFile, renamePath } from '../common/held-files.ts';
+import { removeFile, renamePath, retryWhileHeld } from '../common/held-files.ts';
 import { exitCodes, Failure, isSystemError, lackOf, reasonOf, usageFailure } from './failure.ts';
 import type { LongTask } from './long-task.ts';
 import type { Spool } from './spool.ts';
@@ -140,11 +140,13 @@ export function replaceFile(path: string, parts: readonly Part[]): void {
     } finally {
       closeSync(file);
     }
-    renamePath(temporary, path);
+    // A file that is mounted into a container is always busy.
+    renamePath(temporary, path, ['EBUSY']);
   } catch (error) {
     if (existsSync(temporary)) removeFile(temporary);
     if (!isSystemError(error) || !refusalCodes.includes(error.code ?? '')) throw error;
-    overwriteAndClose(openSync(path, 'w'), parts);
+    const file = retryWhileHeld(() => openSync(path, 'w'), ['EACCES']);
+    overwriteAndClose(file, parts);
   }
 }
 

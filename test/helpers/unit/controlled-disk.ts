@@ -20,6 +20,7 @@ export function controlDisk() {
     /** Renames and removals fail with `code` until the waits add up to this. */
     refusesUntilMs: 0,
     code: 'EPERM',
+    refused: ['rename', 'remove'],
     /** Executes the oldest pending operation, and lets the program continue. Returns whether there was one. */
     async step() {
       await timers.setImmediate();
@@ -39,7 +40,8 @@ export function controlDisk() {
   const refusable =
     (name, operation) =>
     (...args) => {
-      if (disk.waitedMs < disk.refusesUntilMs) throw Object.assign(new Error(disk.code), { code: disk.code });
+      if (disk.refused.includes(name) && disk.waitedMs < disk.refusesUntilMs)
+        throw Object.assign(new Error(disk.code), { code: disk.code, syscall: name });
       operation(...args);
       disk.calls.push(name);
     };

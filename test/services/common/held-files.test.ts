@@ -1,8 +1,9 @@
-import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
 import { removeStaleClusters } from '../../../services/lab/launcher/run-file-writer.ts';
+import { replaceFile } from '../../../services/lab/output.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
 
 function holdFile(code, refusesUntilMs) {
@@ -48,6 +49,19 @@ it('the folder of an old cluster that is held stops no start, and a later start 
   disk.refusesUntilMs = 0;
   removeStaleClusters(disk.folder);
   expect(existsSync(stale)).toBe(false);
+});
+
+it('a mounted file is written in place, without a wait', () => {
+  const { disk, file } = holdFile('EBUSY', 60_000);
+  disk.refused = ['rename'];
+  replaceFile(file, ['new']);
+  expect([readFileSync(file, 'utf8'), disk.waitedMs, readdirSync(disk.folder)]).toEqual(['new', 0, ['a']]);
+});
+
+it('a held file is still replaced by a rename', () => {
+  const { disk, file } = holdFile('EPERM', 2_000);
+  replaceFile(file, ['new']);
+  expect([readFileSync(file, 'utf8'), disk.calls]).toEqual(['new', ['rename']]);
 });
 
 it('no other module renames or removes a file only once', () => {
