@@ -41,7 +41,7 @@ export function controlDisk() {
     (name, operation) =>
     (...args) => {
       if (disk.refused.includes(name) && disk.waitedMs < disk.refusesUntilMs)
-        throw Object.assign(new Error(disk.code), { code: disk.code, syscall: name });
+        throw Object.assign(new Error(disk.code), { code: disk.code, errno: -1, syscall: name });
       operation(...args);
       disk.calls.push(name);
     };
