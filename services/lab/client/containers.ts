@@ -4,7 +4,7 @@
  */
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
-import { runDocker, runDockerAsync } from './docker.ts';
+import { type DockerResult, runDocker, runDockerAsync } from './docker.ts';
 
 export interface Container {
   readonly id: string;
@@ -74,43 +74,32 @@ const dockerCommands: Readonly<Record<ProcessCommandName, string>> = {
   resume: 'unpause',
 };
 
-export async function controlContainer(
-  { id, service, image }: Container,
-  command: ProcessCommandName,
-): Promise<Result> {
-  const firstResult = await runDockerAsync([dockerCommands[command], id]);
-  // A node's state is in a volume, which remains after its container stops. A temporary container without a network
-  // empties the volume.
-  const wipeArgs = [
-    'run',
-    '--rm',
-    '--network',
-    'none',
-    '--volumes-from',
-    id,
-    image,
-    'find',
-    '/var/lib/lockstep',
-    '-mindepth',
-    '1',
-    '-delete',
-  ];
-  // The console pauses a node by telling it to wait for a helper process. Killing that process resumes the node.
-  const resumeArgs = ['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)'];
-  const isDown = firstResult.ok || /is not running/i.test(firstResult.output);
-  const followUpArgs = command === 'wipe' ? isDown && wipeArgs : command === 'resume' && !firstResult.ok && resumeArgs;
-  const lastResult = followUpArgs === false ? firstResult : await runDockerAsync(followUpArgs);
-  // If both ways to resume fail, report the error of `docker unpause`. The error of the second way only says that a
-  // file is missing.
-  const { ok, output } = command === 'resume' && !lastResult.ok ? firstResult : lastResult;
-  return ok
-    ? { ok }
-    : {
-        ok,
-        error:
-          output.trim().split('\n').at(-1)?.replaceAll(id, service) ||
-          `docker ${dockerCommands[command]} failed for ${service}`,
-      };
+/** A node's state is in a volume, which remains after its container stops. A temporary container empties the volume. */
+function emptyVolume({ id, image }: Container): Promise<DockerResult> {
+  const removal = ['find', '/var/lib/lockstep', '-mindepth', '1', '-delete'];
+  return runDockerAsync(['run', '--rm', '--network', 'none', '--volumes-from', id, image, ...removal]);
+}
+
+/** The console pauses a node by telling it to wait for a helper process. Killing that process resumes the node. */
+const endConsolePause = ({ id }: Container): Promise<DockerResult> =>
+  runDockerAsync(['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)']);
+
+async function runCommand(container: Container, command: ProcessCommandName): Promise<DockerResult> {
+  const result = await runDockerAsync([dockerCommands[command], container.id]);
+  if (command === 'wipe' && (result.ok || /is not running/i.test(result.output))) return emptyVolume(container);
+  if (command === 'resume' && !result.ok) {
+    const resumed = await endConsolePause(container);
+    // The error of the second way only says that a file is missing.
+    if (resumed.ok) return resumed;
+  }
+  return result;
+}
+
+export async function controlContainer(container: Container, command: ProcessCommandName): Promise<Result> {
+  const { ok, output } = await runCommand(container, command);
+  if (ok) return { ok };
+  const lastLine = output.trim().split('\n').at(-1)?.replaceAll(container.id, container.service);
+  return { ok, error: lastLine || `docker ${dockerCommands[command]} failed for ${container.service}` };
 }
 
 /** Returns the operator token from the console's environment, or else from its log at its last start. */
