@@ -7,15 +7,39 @@ export const steadyUs = 6_000_000;
 /** A pause moves the playhead by less than this from the instant of the last render. */
 const maxPauseMoveUs = 1_000_000;
 
-interface Kept<T> {
-  value: T;
-  sinceUs: number;
-  /** What the last render saw. */
-  atUs: number;
-  moved: number;
-  wasStill: boolean;
-  isExact: boolean;
+/** The playback, as one render sees it. */
+interface Playhead {
+  readonly atUs: number;
+  readonly speed: number;
+  /** Changes whenever the user moves or pauses the playhead. */
+  readonly moved: number;
+  readonly isStill: boolean;
 }
+
+/** A picture is `exact` if it follows the playhead, `frozen` by Pause, or `steady` while the playback runs. */
+type Mode = 'exact' | 'frozen' | 'steady';
+
+interface Render<T> {
+  readonly value: T;
+  /** When `value` was computed. */
+  readonly sinceUs: number;
+  readonly playhead: Playhead;
+  readonly mode: Mode;
+}
+
+const isPause = (before: Playhead, now: Playhead): boolean =>
+  !before.isStill && Math.abs(now.atUs - before.atUs) < maxPauseMoveUs;
+
+function chooseMode(now: Playhead, last: Render<unknown> | undefined): Mode {
+  if (now.speed < 1) return 'exact';
+  if (!now.isStill) return 'steady';
+  if (last === undefined) return 'exact';
+  if (now.moved === last.playhead.moved) return last.mode === 'exact' ? 'exact' : 'frozen';
+  return isPause(last.playhead, now) ? 'frozen' : 'exact';
+}
+
+const isRecent = ({ playhead, sinceUs }: Render<unknown>, now: Playhead): boolean =>
+  now.moved === playhead.moved && now.atUs >= sinceUs && now.atUs - sinceUs < steadyUs * now.speed;
 
 /**
  * Returns the same result of `compute` for `steadyUs`, unless `isUrgent` prefers a newer one. Pause keeps the result.
@@ -27,22 +51,14 @@ export function useSteady<T>(
   isUrgent: (next: T, shown: T) => boolean,
 ): T {
   const { motion, speed, moved } = store.playback;
-  const kept = useRef<Kept<T> | undefined>(undefined);
-  const last = kept.current;
-  const isStill = motion.value === 'still';
-  const hasMoved = last?.moved !== moved.value;
-  const isPause = last !== undefined && isStill && !last.wasStill && Math.abs(atUs - last.atUs) < maxPauseMoveUs;
-  const isExact = speed.value < 1 || (isStill && (hasMoved ? !isPause : last?.isExact === true));
-  const next = compute(isExact);
-  const keeps =
-    last !== undefined &&
-    !isExact &&
-    (isStill ||
-      (!hasMoved &&
-        atUs >= last.sinceUs &&
-        atUs - last.sinceUs < steadyUs * speed.value &&
-        !isUrgent(next, last.value)));
-  const { value, sinceUs } = keeps ? last : { value: next, sinceUs: atUs };
-  kept.current = { value, sinceUs, atUs, moved: moved.value, wasStill: isStill, isExact };
+  const playhead = { atUs, speed: speed.value, moved: moved.value, isStill: motion.value === 'still' };
+  const rendered = useRef<Render<T> | undefined>(undefined);
+  const last = rendered.current;
+  const mode = chooseMode(playhead, last);
+  const next = compute(mode === 'exact');
+  const keeps = (shown: Render<T>): boolean =>
+    mode === 'frozen' || (mode === 'steady' && isRecent(shown, playhead) && !isUrgent(next, shown.value));
+  const { value, sinceUs } = last !== undefined && keeps(last) ? last : { value: next, sinceUs: atUs };
+  rendered.current = { value, sinceUs, playhead, mode };
   return value;
 }
