@@ -25,6 +25,7 @@ import {
   verdictOnSeries,
 } from '../../checkers/election/counts.ts';
 import { ElectionChecker, settlingTimeOf } from '../../checkers/election.ts';
+import type { FaultPlan, PlannedEntry } from '../../checkers/faults.ts';
 import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
@@ -104,8 +105,9 @@ export function* runElectionBatch(
   batch: Batch,
   observe: (event: HistoryEvent) => void = () => undefined,
 ): Sliced<ElectionBatch | undefined> {
-  const { algorithm, mode, down, delay, loss } = experiment;
+  const { algorithm, mode, down } = experiment;
   const config = configOf(experiment);
+  const faults = planOf(experiment);
   const expected = expectedOf(experiment);
   const messages: Record<string, MessageCount> = Object.fromEntries(
     electionKinds(algorithm, mode).map((kind) => [kind, zeroCount]),
@@ -117,14 +119,6 @@ export function* runElectionBatch(
   let earlyEnds = 0;
   let leader: NodeId | null = null;
   const runs = yield* runEachSeed(batch, function* (seed) {
-    const faults = {
-      nodes: [],
-      delay,
-      loss,
-      timeline: [{ at: none, verb: 'elect' }],
-      isComplete: true,
-      isUnderWay: true,
-    };
     const checker = new RunChecker({ election: config, faults });
     // A member that never starts leaves no event, so the checker would take the running members for a majority.
     if (minorityOf(experiment) !== undefined) for (const id of down) checker.cluster.members.add(nodeId(id));
@@ -156,6 +150,23 @@ export function* runElectionBatch(
   return runs > 0 || isSettled ? { runs, leader, messages, verdicts, series, earlyEnds } : undefined;
 }
 
+const nodesOf = (experiment: ElectionExperiment): FaultPlan['nodes'] =>
+  idsOf(experiment).map((id) => ({ id, name: `p${id}` }));
+
+/** All that is done to the cluster: each initiator calls an election at time zero. */
+const timelineOf = ({ initiators }: ElectionExperiment): readonly (PlannedEntry & { readonly id: NodeId })[] =>
+  initiators.map((id) => ({ at: none, verb: 'elect', id: nodeId(id) }));
+
+/** Tells the checker what `startElection` sets up. */
+const planOf = (experiment: ElectionExperiment): FaultPlan => ({
+  nodes: nodesOf(experiment),
+  delay: experiment.delay,
+  loss: experiment.loss,
+  timeline: timelineOf(experiment),
+  isComplete: true,
+  isUnderWay: true,
+});
+
 function startElection(
   experiment: ElectionExperiment,
   seed: number,
@@ -168,9 +179,9 @@ function startElection(
     cristian: clockSyncDisabled,
     berkeley: berkeleyDefaults,
   });
-  const processes = idsOf(experiment).map((id) => ({
+  const processes = nodesOf(experiment).map(({ id, name }) => ({
     id,
-    name: `p${id}`,
+    name,
     role: 'member',
     protocol: experiment.mutate?.(protocol) ?? protocol,
     offset: milliseconds(0),
@@ -178,8 +189,8 @@ function startElection(
     down: experiment.down.includes(id),
   }));
   const sim = new Simulator({ seed, processes, rules: baseLinkRulesOf(experiment), observe });
-  for (const id of experiment.initiators)
-    sim.process(nodeId(id)).deliver({ kind: 'command', command: { kind: 'election.call' } });
+  for (const { id } of timelineOf(experiment))
+    sim.process(id).deliver({ kind: 'command', command: { kind: 'election.call' } });
   return sim;
 }
 
