@@ -1,0 +1,69 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryFolder } from '../helpers/run-command.ts';
+import { chooseTests, findImporters } from '../tools/mutation/closest-tests.ts';
+import { selectMutants } from '../tools/mutation/generate.ts';
+import { applyMutant } from '../tools/mutation/mutant.ts';
+import { select } from '../tools/mutation/selection.ts';
+import { findTargets } from '../tools/mutation/targets.ts';
+
+const hasGit = spawnSync('git', ['--version']).status === 0;
+
+it.skipIf(!hasGit)('finds the changed lines and the new files of the product', () => {
+  const root = temporaryFolder();
+  const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
+  const write = (name, letters) => writeFileSync(join(root, 'shared', name), `${[...letters].join('\n')}\n`);
+  mkdirSync(join(root, 'shared'));
+  for (const name of ['same.ts', 'changed.ts', 'removed.ts']) write(name, 'abcdef');
+  git('init');
+  git('add', '.');
+  const before = git('write-tree');
+  for (const name of ['changed.ts', 'new.ts', 'notes.md']) write(name, 'XbdYZef');
+  rmSync(join(root, 'shared/removed.ts'));
+  expect(findTargets(root, [], before)).toEqual([
+    { file: 'shared/changed.ts', lines: new Set([1, 4, 5]) },
+    { file: 'shared/new.ts' },
+  ]);
+  expect(findTargets(root, ['shared/same.ts'])).toEqual([{ file: 'shared/same.ts' }]);
+});
+
+it('keeps the precedence, and leaves out wording and other lines', () => {
+  const source = "true;\na && b && c;\n'a b';";
+  const mutant = (mutatorName, line, column, replacement) => ({
+    mutatorName,
+    location: { start: { line, column: 0 }, end: { line, column } },
+    replacement,
+  });
+  const selected = selectMutants({ file: 'a.ts', lines: new Set([2, 3]) }, source, [
+    mutant('BooleanLiteral', 0, 4, 'false'),
+    mutant('LogicalOperator', 1, 6, 'a || b'),
+    mutant('StringLiteral', 2, 5, '""'),
+  ]);
+  expect(selected.map((one) => applyMutant(source, one))).toEqual(["true;\n(a || b) && c;\n'a b';"]);
+});
+
+it('chooses the tests that load a file or have its name, closest first', () => {
+  const load = (name) => ['import', `'../shared/a/${name}.ts';`].join(' ');
+  const tests = {
+    'test/far.slow.test.ts': load('user'),
+    'test/far.test.ts': load('user'),
+    'test/far.integration.test.ts': load('b'),
+    'test/unrelated.test.ts': '',
+    'test/shared/a.slow.test.ts': '',
+    'test/shared/a/b.test.ts': '',
+  };
+  const sources = { ...tests, 'shared/a/user.ts': load('b').replace('../shared/a', '.') };
+  expect(chooseTests('shared/a/b.ts', Object.keys(tests), findImporters(new Map(Object.entries(sources))))).toEqual({
+    close: ['test/shared/a/b.test.ts', 'test/far.test.ts', 'test/shared/a.slow.test.ts'],
+    other: ['test/far.slow.test.ts'],
+  });
+});
+
+it.each([
+  ['shared/absent', 'shared/absent'],
+  ['checkers:absent.ts', 'absent.ts'],
+  ['services --since HEAD', 'list services'],
+  ['--sample 0', '--sample 0'],
+])('refuses %s', (args, cause) => expect(select(process.cwd(), args.split(' '))).rejects.toThrow(cause));
