@@ -2,7 +2,7 @@
  * Compiles schemas into JavaScript functions, for the programs that validate every message or event. A compiled schema
  * accepts the same values as its source. If a value is invalid, the source gives the error.
  *
- * Each kind is compiled on its own, once it is frequent: a cluster uses few of the kinds, and the engine does not
+ * Each kind is compiled on its own, when it first arrives: a cluster uses few of the kinds, and the engine does not
  * optimise a function as large as the union of all kinds. Compiling needs `new Function`, which the web UI's content
  * security policy forbids, so the web UI must not call this code.
  */
@@ -27,32 +27,14 @@ export function cacheByKind<S, T>(
 }
 
 /**
- * Compiling a schema costs as much as many uses of its source. A node cannot spare that time for the first messages of
- * an election, or for those that a new leader gets.
- */
-export const usesBeforeCompiling = 100;
-
-/** Returns a function that gives `undefined` for its first uses, and then the compiled schema. */
-export function compileWhenFrequent(buildSchema: () => z.ZodType): () => z.ZodType | undefined {
-  let uses = 0;
-  let compiled: z.ZodType | undefined;
-  return () => {
-    if (compiled === undefined && ++uses > usesBeforeCompiling) compiled = z.compile(buildSchema());
-    return compiled;
-  };
-}
-
-/**
  * For an object schema whose field `message` is the union of `messages`: returns a function that gives the compiled
  * schema for one message kind.
  */
-export function compileByMessageKind(
+export const compileByMessageKind = (
   schema: z.ZodObject,
   messages: Readonly<Record<string, z.ZodType>>,
-): (kind: unknown) => z.ZodType | undefined {
-  const byKind = cacheByKind(messages, (message) => compileWhenFrequent(() => schema.extend({ message })));
-  return (kind) => byKind(kind)?.();
-}
+): ((kind: unknown) => z.ZodType | undefined) =>
+  cacheByKind(messages, (message) => z.compile(schema.extend({ message })));
 
 export function parseWithCompiled(
   compiled: z.ZodType | undefined,

@@ -8,7 +8,7 @@
 import { z } from 'zod';
 import type { EventBody, EventHeader, HistoryEvent } from '../history.ts';
 import { clockEvents } from './clock-events.ts';
-import { cacheByKind, compileByMessageKind, compileWhenFrequent, fieldOf, parseWithCompiled } from './compiled.ts';
+import { cacheByKind, compileByMessageKind, fieldOf, parseWithCompiled } from './compiled.ts';
 import { electionEvents } from './election-events.ts';
 import { quickVector } from './event-schema.ts';
 import { message, messages } from './messages.ts';
@@ -35,7 +35,8 @@ const event = z.discriminatedUnion('kind', [first as NonNullable<typeof first>, 
 const compiledEvent = cacheByKind<z.ZodType, (messageKind: unknown) => z.ZodType | undefined>(events, (source) => {
   const schema = source instanceof z.ZodObject ? source.extend({ vector: quickVector }) : source;
   if (schema instanceof z.ZodObject && schema.shape.message === message) return compileByMessageKind(schema, messages);
-  return compileWhenFrequent(() => schema);
+  const compiled = z.compile(schema);
+  return () => compiled;
 });
 
 /** Returns `undefined` unless `value` claims to be of a known kind. */

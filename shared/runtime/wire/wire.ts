@@ -12,7 +12,7 @@ import { count, integer } from '../../core/schema.ts';
 import type { RawTime, TrueTime } from '../../core/time.ts';
 import type { Node } from '../node/node.ts';
 import type { ClockSegment } from '../oracle.ts';
-import { compileByMessageKind, compileWhenFrequent, fieldOf, parseWithCompiled } from './compiled.ts';
+import { cacheByKind, compileByMessageKind, fieldOf, parseWithCompiled } from './compiled.ts';
 import { quickVector, vector } from './event-schema.ts';
 import { message, messages } from './messages.ts';
 import { clockSegmentFields } from './node-events.ts';
@@ -127,13 +127,14 @@ const compiledMessageFrame = compileByMessageKind(
   messageFrame.extend({ stamp: stamp.extend({ vector: quickVector }) }),
   messages,
 );
-const compiledLineFrame = compileWhenFrequent(() => lineFrame);
+const compiledOtherFrame = cacheByKind({ line: lineFrame }, (schema) => z.compile(schema));
 
-/** Returns `undefined` unless `value` claims to be of a known and frequent kind. */
+/** Returns `undefined` unless `value` claims to be of a known type and kind. */
 function compiledSchemaOf(value: unknown): z.ZodType | undefined {
   const type = fieldOf(value, 'type');
-  if (type === 'message') return compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind'));
-  return type === 'line' ? compiledLineFrame() : undefined;
+  return type === 'message'
+    ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind'))
+    : compiledOtherFrame(type);
 }
 
 /** Returns the frame type or message kind if this version does not know it. */

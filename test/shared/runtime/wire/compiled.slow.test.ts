@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { cacheByKind, compileWhenFrequent, usesBeforeCompiling } from '../../../../shared/runtime/wire/compiled.ts';
+import { cacheByKind } from '../../../../shared/runtime/wire/compiled.ts';
 import { quickVector, vector } from '../../../../shared/runtime/wire/event-schema.ts';
 import { events, readEvent } from '../../../../shared/runtime/wire/events.ts';
 import { messages } from '../../../../shared/runtime/wire/messages.ts';
@@ -38,21 +38,6 @@ function variantsOf(schema: z.ZodType): readonly unknown[] {
 const describeFirstIssue = ({ issues: [issue] }: z.ZodError): string =>
   `${issue.path.join('.')}: ${issue.message}`.slice(0, 200);
 
-const frequent = new Set();
-/** Reads so often that the last result is that of the compiled schema. */
-function readCompiled(kind, read) {
-  if (!frequent.has(kind)) for (let use = 0; use < usesBeforeCompiling; use += 1) read();
-  frequent.add(kind);
-  return read();
-}
-
-it('compiles a schema once, and not for its first uses', () => {
-  const get = compileWhenFrequent(() => z.string());
-  expect(new Set(Array.from({ length: usesBeforeCompiling }, get))).toEqual(new Set([undefined]));
-  expect(get().safeParse('a').success).toBe(true);
-  expect(get()).toBe(get());
-});
-
 describe('a compiled schema', () => {
   const header = {
     type: 'message',
@@ -65,7 +50,7 @@ describe('a compiled schema', () => {
   it('gives the frame or the error that its source gives', () => {
     for (const message of messageKinds.flatMap((kind) => variantsOf(messages[kind]))) {
       const text = JSON.stringify({ ...header, message });
-      const [source, decoded] = [frame.safeParse(JSON.parse(text)), readCompiled(message.kind, () => decode(text))];
+      const [source, decoded] = [frame.safeParse(JSON.parse(text)), decode(text)];
       if (source.success) expect(decoded).toEqual({ ok: true, frame: source.data });
       else if (decoded.ok || decoded.reason === 'malformed')
         expect(decoded).toMatchObject({ detail: describeFirstIssue(source.error) });
@@ -92,9 +77,7 @@ describe('a compiled schema', () => {
       for (const value of variantsOf(schema).filter((variant) => (variant as { kind: unknown }).kind === kind)) {
         const [source, read] = [
           schema.safeParse(value),
-          readCompiled(`${kind} ${value.message?.kind}`, () =>
-            readEvent(value, { node: 1, cluster, wallUs: 0, isNewer: false }),
-          ),
+          readEvent(value, { node: 1, cluster, wallUs: 0, isNewer: false }),
         ];
         if (source.success) expect(read).toEqual({ ok: true, event: source.data });
         else expect(read).toEqual({ ok: false, kind, why: describeFirstIssue(source.error) });
