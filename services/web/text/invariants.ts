@@ -52,7 +52,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'election.one-per-term': {
     statement:
-      'Election safety: each term has at most one leader. A term is a number and the id of its winner, so two terms can have the same number.',
+      'Election safety: each term has at most one leader. A term is a number, and the id and incarnation of its winner, so two terms can have the same number.',
     source: 'Ongaro and Ousterhout 2014',
   },
   'election.term-order': {
