@@ -15,6 +15,7 @@ import {
 } from './times.ts';
 import {
   arePlain,
+  isCalledSlow,
   joinValues,
   matchLabels,
   parseNames,
@@ -57,9 +58,7 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
   // Without a clock at 0, plain numbers are no offsets.
   const areReadings = texts.every((text) => /^\d/.test(text) && Number(text) > 0);
   for (const entry of entries) {
-    // In `PC slow=95`, "slow" may belong to the name, or make 95 an offset.
-    if (areReadings && / slow$/i.test(entry.label ?? ''))
-      form.remark('clocks', { kind: 'signed-clock', found: entry.text });
+    if (areReadings && isCalledSlow(entry)) form.remark('clocks', { kind: 'signed-clock', found: entry.text });
     else refuseOffsetInName('clocks', entry);
   }
   const unnamed = entries.find(({ label }) => label === undefined);

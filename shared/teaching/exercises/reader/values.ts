@@ -141,6 +141,9 @@ export function refuseOffsetInName(flag: Flag, { label, text }: Entry): void {
   if (hasOffset) throw new InputError(flag, { kind: 'offset-in-name', found: label ?? text });
 }
 
+/** In `PC slow=95`, "slow" may belong to the name, or make 95 an offset. */
+export const isCalledSlow = ({ label = '' }: Entry): boolean => / slow$/i.test(label);
+
 /** In capital letters, as on the lab sheet. Every name that this function returns is also valid for a real node. */
 export function parseNames(flag: Flag, texts: readonly string[]): readonly string[] {
   const names = texts.map((text) => {
