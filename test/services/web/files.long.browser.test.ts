@@ -133,7 +133,23 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   await page.getByRole('link', { name: 'All exercises' }).click();
   for (const name of ['Remove my work', 'Remove']) await page.getByRole('button', { name, exact: true }).click();
   expect(await read('lockstep.removal')).not.toBeNull();
-  const tested = [...Object.keys(written), 'lockstep.removal', 'lockstep.code.other.ASSIGNMENT.LANGUAGE.ID'];
+
+  await page.goto(site.url + readFileSync(released('87fdd1d8/assignment-address.txt'), 'utf8').trim());
+  await page.locator('option:checked', { hasText: 'time-lab' }).waitFor({ state: 'attached' });
+  await page.getByLabel('Language').selectOption('JavaScript');
+  await code.write('// mine');
+  const ofFolder = {
+    'lockstep.code.file.ASSIGNMENT.LANGUAGE': 'time-lab.mjs',
+    'lockstep.code.skeleton.ASSIGNMENT.LANGUAGE': expect.stringContaining('extends Node'),
+  };
+  const program = 'folder.time-lab.f3228927cd150e81.javascript';
+  for (const [key, text] of Object.entries(ofFolder))
+    await expect.poll(() => read(key.replace('ASSIGNMENT.LANGUAGE', program))).toEqual(text);
+  const tested = [
+    ...Object.keys({ ...written, ...ofFolder }),
+    'lockstep.removal',
+    'lockstep.code.other.ASSIGNMENT.LANGUAGE.ID',
+  ];
   for (const { recorded } of recordsOf('localStorageKeys')) expect(tested).toEqual(expect.arrayContaining(recorded));
 });
 
