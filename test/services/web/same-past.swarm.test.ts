@@ -235,6 +235,8 @@ it('pages that open late, return or are hidden show the same past as one that wa
   swarm(Number(process.env.SEEDS ?? 20), play, 'of-the-day');
 });
 
+it('no page counts the messages of an entry while one is in transit to a paused node', () => void play(196));
+
 it('a late page shows two leaders for a partition, and none for a kill', () => {
   const cluster = createCluster(1, 5);
   const watcher = openPage(cluster.run(0.2));

@@ -85,9 +85,16 @@ export const messagesOf = (
 ): readonly Message[] =>
   lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
 
-/** Messages reach the page later than events, above all when the view has just opened. */
-export const knowsMessagesOf = ({ messages }: Source, entry: Entry): boolean =>
-  knowsRequest(entry) && !messages.lacks(entry.requestUs, entry.endUs + sameStepUs) && entry.endUs < messages.uptoUs;
+/**
+ * Messages reach the page later than events, above all when the view has just opened. A message in transit, as to a
+ * paused node, may still be delivered.
+ */
+export function knowsMessagesOf(source: Source, entry: Entry): boolean {
+  const { messages } = source;
+  const untilUs = entry.endUs + sameStepUs;
+  if (!knowsRequest(entry) || messages.lacks(entry.requestUs, untilUs) || entry.endUs >= messages.uptoUs) return false;
+  return lockMessagesBetween(source, entry.requestUs, untilUs).every(({ outcome }) => outcome !== 'flying');
+}
 
 /** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
 function describeMessages(messages: readonly Message[]): string {
