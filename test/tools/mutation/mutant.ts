@@ -1,3 +1,5 @@
+import { shorten } from '../../../shared/teaching/assignments/trace.ts';
+
 /** A small change of one source file. */
 export interface Mutant {
   /** From the project's root, with forward slashes. */
@@ -11,13 +13,10 @@ export interface Mutant {
 export const applyMutant = (source: string, { start, end, replacement }: Mutant): string =>
   source.slice(0, start) + replacement + source.slice(end);
 
-function shorten(code: string): string {
-  const line = code.replaceAll(/\s+/g, ' ');
-  return line.length > 120 ? `${line.slice(0, 117)}...` : line;
-}
+const quote = (code: string): string => shorten(code.replaceAll(/\s+/g, ' '), 120);
 
 export function describeMutant(source: string, { file, start, end, replacement }: Mutant): string {
   const lines = source.slice(0, start).split('\n');
   const place = `${file}:${lines.length}:${(lines.at(-1)?.length ?? 0) + 1}`;
-  return `${place}  ${shorten(source.slice(start, end))} -> ${shorten(replacement) || 'nothing'}`;
+  return `${place}  ${quote(source.slice(start, end))} -> ${quote(replacement) || 'nothing'}`;
 }
