@@ -20,6 +20,8 @@ import type { Observer } from '../observer.ts';
 interface IdentifiedMessage extends RingIdentity {
   readonly kind: string;
   readonly way: number;
+  /** It only tells the copies of a message apart. */
+  readonly claimedHops: number | undefined;
 }
 
 /** The nodes that the request of one election met. The ids that the request itself carries are not trusted. */
@@ -43,6 +45,8 @@ export function ringInvariants(observer: Observer): InvariantChecker {
   const latestOf = new Map<NodeId, Participants>();
   /** The hop count of each send, by node and Lamport time. */
   const sent = new Map<string, number>();
+  /** The same counts by `copyOf`, for a message that returns to its sender undelivered. */
+  const sentCopies = new Map<string, number>();
   /** When each node received its latest ring message, if that was a request. */
   const askedAt = new Map<NodeId, TrueTime>();
   let farthest = 0;
@@ -116,8 +120,16 @@ export function ringInvariants(observer: Observer): InvariantChecker {
         if (purpose === 'request') addParticipant(message, node, true);
         // A reply to a probe starts here, even if a copy of that reply has passed this node before.
         const isNewReply = purpose === 'reply' && askedAt.get(node) === event.trueUs;
-        sent.set(`${node}/${lamport}`, isNewReply ? 0 : (hopsAt.get(key)?.get(node) ?? 0));
-        dropOldest(sent);
+        const hops = isNewReply ? 0 : (hopsAt.get(key)?.get(node) ?? 0);
+        dropOldest(sent.set(`${node}/${lamport}`, hops));
+        dropOldest(sentCopies.set(copyOf(message, node), hops));
+      },
+      // The node sends this copy again, and another copy may have passed it meanwhile.
+      'message.unanswered': (event) => {
+        const message = identify(event.message);
+        if (message === undefined) return;
+        const hops = sentCopies.get(copyOf(message, event.node));
+        if (hops !== undefined) hopsAt.get(keyOf(message))?.set(event.node, hops);
       },
       'message.received': (event) => {
         const message = identify(event.message);
@@ -161,15 +173,17 @@ function dropOldest(map: Map<string, unknown>): void {
 }
 
 /** Returns `undefined` unless the message belongs to a ring election. */
-function identify(message: Pick<RingMessage, 'kind' | 'way'>): IdentifiedMessage | undefined {
+function identify(message: Pick<RingMessage, 'kind'> & Partial<RingMessage>): IdentifiedMessage | undefined {
   const identity = electionOfKind(message.kind)?.identify?.(message);
-  return identity && { ...identity, kind: message.kind, way: message.way ?? 1 };
+  return identity && { ...identity, kind: message.kind, way: message.way ?? 1, claimedHops: message.hops };
 }
 
 const electionOf = ({ kind, origin, election }: IdentifiedMessage): string =>
   `${electionOfKind(kind)?.name}/${origin}/${election}`;
 const keyOf = ({ kind, origin, election, phase, way }: IdentifiedMessage): string =>
   `${kind}/${origin}/${election}/${phase}/${way}`;
+const copyOf = (message: IdentifiedMessage, sender: NodeId): string =>
+  `${keyOf(message)}/${sender}/${message.claimedHops}`;
 
 const purposeOf = ({ kind }: IdentifiedMessage): Purpose | undefined => electionOfKind(kind)?.purposes[kind];
 const replyKindOf = ({ kind }: IdentifiedMessage): string | undefined =>

@@ -200,6 +200,9 @@ describe('a swarm', () => {
   it('has a leader that is paused and resumes within its lease (seed 19)', () =>
     expect(bugs(runWithFaults(19, 'bully', 'safe'))).toEqual([]));
 
+  it('has copies of a reply that overtake each other at a crashed node (seed 41050010)', () =>
+    expect(bugs(runWithFaults(41050010, 'hirschberg-sinclair', 'classic'))).toEqual([]));
+
   it.each(electionNames)('of %s never accepts a command from an older term, and agrees in the end', (algorithm) => {
     swarm(5, (seed) => expect(bugs(runWithFaults(seed, algorithm, 'classic'))).toEqual([]), 'of-the-day');
   });

@@ -39,6 +39,9 @@ class Ring {
   receives(node: number, message: object): this {
     return this.#emit(node, { kind: 'message.received', message, ...this.#lastSent.get(JSON.stringify(message)) });
   }
+  resends(node: number, message: object): this {
+    return this.#emit(node, { kind: 'message.unanswered', to: nodeId(1), message }).sends(node, message);
+  }
   #emit(node: number, body: object): this {
     const event = { node: nodeId(node), incarnation: incarnation(1), trueUs: 0, lamport: this.#lamport, ...body };
     this.#dispatch(event as unknown as HistoryEvent);
@@ -123,6 +126,13 @@ describe('ring.hops', () => {
     kind: 'chang-roberts.elected',
     term: { ...term(2, 1), incarnation: incarnation(start) },
     hops: 0,
+  });
+
+  it('continues the count of an undelivered message, although another copy has passed its sender', () => {
+    const [copy, other] = [chang(1), { ...chang(1), hops: 1 }];
+    const ring = new Ring().sends(1, copy).sends(1, other).forwards(2, copy).forwards(2, other, 6);
+    expect(ring.resends(2, copy).forwards(3, copy, 5).verdictOf('ring.hops')).toBe('holds');
+    expect(ring.resends(3, copy).receives(2, copy).verdictOf('ring.hops')).toBe('bug');
   });
 
   it.each([
