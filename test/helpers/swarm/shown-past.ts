@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { findFaultyLinks } from '../../../services/web/components/network-graph/faulty-links.ts';
+import { knowsBarsAt } from '../../../services/web/data/history/drawn-bars.ts';
 import { describeEntry, knowsMessagesOf, messagesOf } from '../../../services/web/views/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene } from '../../../services/web/views/lock/scene.ts';
 import { describeScene } from '../../../services/web/views/lock/sentences.ts';
@@ -35,7 +36,7 @@ export function viewsAt({ store }, atUs) {
     writes: state?.ledger?.accepted,
   };
   for (const node of nodes) {
-    const facts = store.lanes.knows(node.id, atUs) ? exact : sampled;
+    const facts = knowsBarsAt(store, node.id, atUs) ? exact : sampled;
     facts[`${node.name} runs`] = node.state === 'running';
     facts[`${node.name} leads`] = state ? isLeading(node) : node.leads;
     sampled[`${node.name} is`] = node.state;

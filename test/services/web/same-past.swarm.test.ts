@@ -237,6 +237,8 @@ it('pages that open late, return or are hidden show the same past as one that wa
 
 it('no page counts the messages of an entry while one is in transit to a paused node', () => void play(196));
 
+it('a page without messages does not say that a killed node was down since its last report', () => void play(229));
+
 it('a late page shows two leaders for a partition, and none for a kill', () => {
   const cluster = createCluster(1, 5);
   const watcher = openPage(cluster.run(0.2));

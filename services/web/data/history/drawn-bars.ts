@@ -37,3 +37,11 @@ export function drawnBars(
 
 export const drawnBarAt = (source: BarSource, node: number, kind: BarKind, atUs: number): Bar | undefined =>
   drawnBars(source, node, kind, atUs, atUs).findLast(({ toUs }) => atUs < toUs);
+
+/** Just after a node's last report, only its messages can show whether it still ran. */
+export const knowsBarsAt = ({ lanes, messages }: BarSource, node: number, atUs: number): boolean =>
+  lanes.knows(node, atUs) &&
+  (lanes.at(node, 'up', atUs) !== undefined ||
+    lanes
+      .between(node, 'up', atUs - unreportedUs, atUs)
+      .every(({ toUs }) => atUs <= messages.uptoUs && !messages.lacks(atUs, toUs + unreportedUs)));

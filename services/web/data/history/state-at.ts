@@ -20,7 +20,7 @@ import type {
   VerdictView,
 } from '../../../../shared/monitor/frames/live-frames.ts';
 import { unknownClock } from '../../../../shared/monitor/snapshot.ts';
-import { type BarSource, drawnBarAt } from './drawn-bars.ts';
+import { type BarSource, drawnBarAt, knowsBarsAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
 import type { RareEvents } from './rare-events.ts';
 import { retentionUs } from './series.ts';
@@ -47,7 +47,7 @@ export function partialStateAt(
 ): PartialState {
   if (atUs < nowUs - retentionUs) return { nodes: [], faults: [] };
   const nodes = cluster
-    .filter(({ id }) => source.lanes.knows(id, atUs))
+    .filter(({ id }) => knowsBarsAt(source, id, atUs))
     .map(({ id, name }) => ({
       id,
       name,
@@ -96,7 +96,7 @@ function withNewLeader(
 }
 
 function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
-  if (!source.lanes.knows(node.id, atUs)) return node;
+  if (!knowsBarsAt(source, node.id, atUs)) return node;
   if (drawnBarAt(source, node.id, 'up', atUs) === undefined)
     return node.up || node.leader !== null
       ? {
