@@ -21,7 +21,7 @@ const describeMismatch = ({ found, expected }: Found & { expected: Expected }, v
 
 /** Names each reading, by the text that asks for it. */
 function describeComma({ found }: Found, { literal }: Voice): string {
-  const [, unit = ''] = /\d ?([^\d.,: ][^,]*)$/.exec(found) ?? [];
+  const [, unit = ''] = /\d ?([^\d.,: '’][^,]*)$/.exec(found) ?? [];
   const isGrouped = /^[+-]?[1-9]\d{0,2}(?:[,. '’]\d{2,3})*[, '’]\d{3}(?!\d)|\.\d{3},/.test(found);
   const whole = /\.\d{3},/.test(found)
     ? found.replaceAll('.', '').replace(',', '.')
