@@ -65,5 +65,14 @@ it.each([
   ['shared/absent', 'shared/absent'],
   ['checkers:absent.ts', 'absent.ts'],
   ['services --since HEAD', 'list services'],
+  ['checkers test/absent.test.ts', 'absent.test.ts'],
   ['--sample 0', '--sample 0'],
 ])('refuses %s', (args, cause) => expect(select(process.cwd(), args.split(' '))).rejects.toThrow(cause));
+
+it('finds the tests of a program in the folder of its name', () =>
+  expect(chooseTests('services/a.cjs', ['test/services/a/b.test.ts'], new Map()).close).toHaveLength(1));
+
+it('takes a test file as a test to run, and not as a source', async () => {
+  const { tests, mutants } = await select(process.cwd(), [import.meta.filename, '--sample', '2']);
+  expect([tests, mutants.length]).toEqual([['test/project/mutation-tool.test.ts'], 2]);
+});

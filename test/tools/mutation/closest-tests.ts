@@ -38,7 +38,11 @@ export function chooseTests(
   const distances = distancesTo(file, importers);
   const folder = posix.dirname(file);
   const hasSameName = (test: string): boolean => nameOf(test) === nameOf(file);
-  const isDirect = (test: string): boolean => hasSameName(test) || nameOf(test) === folder || distances.get(test) === 1;
+  const isDirect = (test: string): boolean =>
+    hasSameName(test) ||
+    nameOf(test) === folder ||
+    posix.dirname(nameOf(test)) === nameOf(file) ||
+    distances.get(test) === 1;
   const countSharedNames = (test: string): number =>
     [...nameOf(file).split('/'), ''].findIndex((name, i) => name !== nameOf(test).split('/')[i]);
   const distanceOf = (test: string): number => distances.get(test) ?? distances.size + 1;

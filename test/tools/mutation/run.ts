@@ -13,7 +13,7 @@ import { select, usage } from './selection.ts';
 import { type Failure, startTestRunner } from './test-runner.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const { mutants, total, isCloseOnly } = await select(root, process.argv.slice(2)).catch((error: Error) => {
+const { mutants, total, isCloseOnly, tests } = await select(root, process.argv.slice(2)).catch((error: Error) => {
   console.error(`${error.message.trim()}\n${usage}`);
   process.exit(2);
 });
@@ -57,7 +57,8 @@ async function requirePass(test: string): Promise<void> {
 }
 
 async function tryMutant(source: string, mutant: Mutant): Promise<Failure | undefined> {
-  const { close, other } = chooseTests(mutant.file, runner.tests, importers);
+  const { close, other } =
+    tests.length > 0 ? { close: tests, other: [] } : chooseTests(mutant.file, runner.tests, importers);
   write(mutant.file, applyMutant(source, mutant));
   const failure = (await runner.run(close)) ?? (isCloseOnly ? undefined : await runner.run(other));
   write(mutant.file, source);

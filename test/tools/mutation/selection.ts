@@ -1,13 +1,13 @@
 /** Reads the arguments of `npm run test:mutation`, and finds the mutants that they name. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { generateMutants, loadStryker } from './generate.ts';
 import { areas, drawSample, findStale, readMutations } from './list.ts';
 import type { Mutant } from './mutant.ts';
 import { findTargets } from './targets.ts';
 
-export const usage = `usage: npm run test:mutation -- [PATH | LIST | LIST:FILE]... [--since COMMIT] [--close] [--sample N [--seed N]]
+export const usage = `usage: npm run test:mutation -- [PATH | LIST | LIST:FILE | TEST]... [--since COMMIT] [--close] [--sample N [--seed N]]
 The lists are: ${areas.join(', ')}`;
 
 interface Selection {
@@ -15,6 +15,8 @@ interface Selection {
   /** The number of mutants from which the sample was drawn. */
   readonly total: number;
   readonly isCloseOnly: boolean;
+  /** If there are any, they take the place of the closest tests. */
+  readonly tests: readonly string[];
 }
 
 function readList(root: string, argument: string): readonly Mutant[] {
@@ -40,6 +42,11 @@ async function generate(root: string, paths: readonly string[], since?: string):
   return (await Array.fromAsync(targets, (target) => generateMutants(stryker, root, target))).flat();
 }
 
+function findTest(root: string, path: string): string {
+  if (!existsSync(resolve(root, path))) throw new Error(`there is no test ${path}`);
+  return relative(root, resolve(root, path)).replaceAll('\\', '/');
+}
+
 /** Without a path, a list or a commit, it selects all lists. */
 export async function select(root: string, args: string[]): Promise<Selection> {
   const text = { type: 'string' } as const;
@@ -50,7 +57,10 @@ export async function select(root: string, args: string[]): Promise<Selection> {
     throw new Error(`--sample ${sample}: expected a positive whole number`);
   if (!/^\d{1,9}$/.test(seed)) throw new Error(`--seed ${seed}: expected a whole number of at most nine digits`);
 
-  const names = positionals.length === 0 && since === undefined ? areas : positionals;
+  const isTest = (name: string): boolean => name.endsWith('.test.ts');
+  const tests = positionals.filter(isTest).map((path) => findTest(root, path));
+  const sources = positionals.filter((name) => !isTest(name));
+  const names = sources.length === 0 && since === undefined ? areas : sources;
   const lists = names.filter((name) => areas.includes(name.replace(/:.*/, '')));
   const paths = names.filter((name) => !lists.includes(name));
   if (since !== undefined && lists.length > 0)
@@ -60,5 +70,5 @@ export async function select(root: string, args: string[]): Promise<Selection> {
     ...(paths.length > 0 || since !== undefined ? await generate(root, paths, since) : []),
   ];
   const mutants = sample === undefined ? all : drawSample(all, Number(sample), Number(seed));
-  return { mutants, total: all.length, isCloseOnly: close };
+  return { mutants, total: all.length, isCloseOnly: close, tests };
 }

@@ -1,4 +1,5 @@
 /** Runs test files in a given order until one fails. One vitest serves all runs, because its start takes seconds. */
+import { spawnSync } from 'node:child_process';
 import { relative } from 'node:path';
 import { inspect } from 'node:util';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
@@ -9,7 +10,7 @@ export interface Failure {
 }
 
 export interface TestRunner {
-  /** From the root, with forward slashes. */
+  /** Those that need only npm, and take no minutes. From the root, with forward slashes. */
   readonly tests: readonly string[];
   run(tests: readonly string[]): Promise<Failure | undefined>;
   invalidate(path: string): void;
@@ -20,6 +21,17 @@ class GivenOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     return files;
   }
+}
+
+/** The script of the test's suite prepares what the test needs, such as a build of the web UI. */
+function runInSuite(root: string, test: string): Failure | undefined {
+  const suite = test.split('.').at(-3) ?? '';
+  const program = ['swarm', 'endurance'].includes(suite)
+    ? ['node_modules/vitest/vitest.mjs', 'run']
+    : ['test/tools/run-suite.ts', suite];
+  const options = { cwd: root, encoding: 'utf8', maxBuffer: Number.POSITIVE_INFINITY } as const;
+  const { status, stderr } = spawnSync(process.execPath, [...program, test, '--bail=1'], options);
+  return status === 0 ? undefined : { test, reason: stderr.slice(Math.max(0, stderr.indexOf('FAIL'))) };
 }
 
 export async function startTestRunner(root: string): Promise<TestRunner> {
@@ -64,16 +76,22 @@ export async function startTestRunner(root: string): Promise<TestRunner> {
   await vitest.standalone();
   const specifications = new Map((await vitest.globTestSpecifications()).map((one) => [pathOf(one), one]));
 
+  async function runHere(tests: readonly string[]): Promise<Failure | undefined> {
+    if (tests.length === 0) return undefined;
+    [running = ''] = tests;
+    failure = undefined;
+    const result = await vitest.runTestSpecifications(tests.flatMap((test) => specifications.get(test) ?? []));
+    clearTimeout(watchdog);
+    const [error] = result.unhandledErrors;
+    return failure ?? (error === undefined ? undefined : { test: running, reason: inspect(error) });
+  }
+
   return {
     tests: [...specifications.keys()],
     async run(tests) {
-      if (tests.length === 0) return undefined;
-      [running = ''] = tests;
-      failure = undefined;
-      const result = await vitest.runTestSpecifications(tests.flatMap((test) => specifications.get(test) ?? []));
-      clearTimeout(watchdog);
-      const [error] = result.unhandledErrors;
-      return failure ?? (error === undefined ? undefined : { test: running, reason: inspect(error) });
+      let found = await runHere(tests.filter((test) => specifications.has(test)));
+      for (const test of tests) if (!specifications.has(test)) found ??= runInSuite(root, test);
+      return found;
     },
     invalidate: (path) => vitest.invalidateFile(path),
     close: () => vitest.close(),
