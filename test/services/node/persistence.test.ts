@@ -1,8 +1,10 @@
 /** The order of flush and message, from the effects of the algorithms down to the files. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { DiskWatch } from '../../../services/node/log/disk-watch.ts';
-import { createPersist, keepPersistingFrequency } from '../../../services/node/persistence.ts';
+import { createPersist, keepPersistingFrequency, restoreOrExit } from '../../../services/node/persistence.ts';
 import { restoreState } from '../../../services/node/state.ts';
 import { acceptLeader, initialLeadership } from '../../../shared/algorithms/failure-detector/leadership.ts';
 import { ledger } from '../../../shared/algorithms/ledger/ledger.ts';
@@ -85,4 +87,48 @@ it('says once that the disk is slow, and not after one slow write', () => {
   expect(watch.explainsStall(1_400_000)).toBe(true);
   nowUs += 5_000_000;
   expect(watch.explainsStall(1_400_000)).toBe(false);
+});
+
+it.each(['member', 'ledger'])('a %s logs its seed, and what it has lost with a damaged file', (role) => {
+  const stateDir = controlDisk().folder;
+  const log = { info: vi.fn(), warn: vi.fn() };
+  const restore = () => restoreOrExit({ ...start, self: { role }, node: {}, stateDir }, log, vi.fn());
+  const { incarnation } = restore();
+  expect(log.info).toHaveBeenCalledWith({ seed: 1, incarnation }, expect.stringContaining('no saved state'));
+  writeFileSync(join(stateDir, 'node.json'), 'damaged');
+  const kept = restore().unreadable;
+  expect(log.warn.mock.calls).toEqual([[{ kept }, expect.stringContaining(kept)]]);
+  expect(log.warn.mock.lastCall[1].includes('fencing token')).toBe(role === 'ledger');
+});
+
+it.each([
+  ['EPERM', /\(EPERM\).*close that program/],
+  ['EIO', /\(EIO\)\.$/],
+])('gives the cause %s of a failed write in the background', async (code, message) => {
+  const { disk, restored } = startOnDisk(winner);
+  Object.assign(disk, { code, refusesUntilMs: Number.POSITIVE_INFINITY });
+  await Promise.all([expect(restored.persistInBackground({ term })).rejects.toThrow(message), disk.drain()]);
+});
+
+it('saves the drift estimate only if it has changed, and not after the node has stopped', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => vi.useRealTimers());
+  const { disk, restored, log } = startOnDisk(winner);
+  const estimates = [undefined, 50, 50.05, 49, 48, 47];
+  const stop = keepPersistingFrequency(restored, log, () => estimates.shift());
+  const tick = () => vi.advanceTimersByTime(30_000);
+  const saved = [];
+  for (const act of [tick, tick, tick, tick, stop, tick]) {
+    act();
+    await disk.drain();
+    saved.push(JSON.parse(readFileSync(join(disk.folder, 'node.json'), 'utf8')).frequency);
+  }
+  expect(saved).toEqual([0, 50, 50, 49, 48, 48]);
+});
+
+it('only warns if the drift estimate cannot be saved', () => {
+  const { disk, restored, log } = startOnDisk(winner);
+  disk.refusesUntilMs = Number.POSITIVE_INFINITY;
+  keepPersistingFrequency(restored, log, () => 50)();
+  expect(log.warn).toHaveBeenCalledExactlyOnceWith(expect.anything(), expect.stringContaining('EPERM'));
 });

@@ -59,6 +59,7 @@ describe('a node that starts', () => {
     const again = restoreState(folder, { ...start, now: later as TrueTime, seed: 99 });
     expect(again.found).toBe('the same oscillator');
     expect(raw(again, later)).toBe(raw(first, later));
+    expect(raw(again, later)).not.toBe(later + 700 + 5_900);
     expect(raw(again, 2 * later)).toBe(raw(first, 2 * later));
   });
 
@@ -76,6 +77,8 @@ describe('a node that starts', () => {
   it.each([
     ['after a reboot of the host', { bootId: 'b' }],
     ['with another drift', { oscillator: { ...start.oscillator, drift: ppm(50) } }],
+    ['with another offset', { oscillator: { ...start.oscillator, offset: microseconds(1) } }],
+    ['with another wander', { oscillator: { ...start.oscillator, wander: ppm(1) } }],
     ['before its oscillator began', { now: 10 as TrueTime }],
   ])('%s gets a new oscillator', (_, change) => {
     restoreState(folder, start);

@@ -205,6 +205,67 @@ describe('Moodle', () => {
     }
   });
 
+  test('finds the names behind a column that the lecturer has inserted', async () => {
+    const rows = ['1,x,Ana', '2,x,Bea', '3,y,Chen'].map((row) => `Teilnehmer/in${row},-,,10\n`);
+    const exported = `ID,Raum,Name,Status,Bewertung,Bestwertung\n${rows.join('')}`;
+    const { csv } = await fill(from('Ana_1', 'Bea_2', 'Eve_3'), exported);
+    expect(csv).toBe(exported.replaceAll('a,-,', 'a,-,10'));
+  });
+
+  test.each([
+    ['Gil Ana', 'Ana M. Gil', 1],
+    ['Eve M Poe', 'Ana M Gil', 0],
+    ['ONg', "O'Ng", 1],
+  ])('for a file of %s and a row of %s, enters %i marks', async (author, listed, entered) => {
+    const { counts } = await fill(from(`${author}_1`, 'Student 1_2'), withGroups('', '').replace('Student 0', listed));
+    expect(counts.entered - 1).toBe(entered);
+  });
+
+  test('has nothing to say about a mark that is already in its cell, and gives the report', async () => {
+    const first = await fill(from('Student 0_1'), withGroups(''));
+    const second = await fill(from('Student 0_1'), first.csv.replace(',10,', ',10.00,'), undefined, false, first);
+    for (const run of [first, second]) expect(run).toMatchObject({ problems: [], notices: [], dropsEarlier: false });
+    expect(importMoodleFeedback(second.zip)).toHaveLength(1);
+  });
+
+  test.each([
+    ['', undefined, 0, 'stays empty'],
+    ['4', undefined, 1, 'grade 4'],
+    ['4', 'unfinished', 0, 'grade 4'],
+    ['10', 'unfinished', 1, 'grade 10'],
+  ])('with %j in the cell, a check that is %s counts as unchanged: %i', async (old, now, count, says) => {
+    const exported = withGroups('').replace(',10,', `${old},10,`);
+    const { unchanged, problems } = await fill({ 'Student 0_1_assignsubmission_file/ring.py': now }, exported);
+    expect([unchanged.size, problems]).toEqual([count, [expect.stringContaining(says)]]);
+  });
+
+  test.each([
+    ['no zip file', () => ({ zip: undefined }), false],
+    ['a damaged zip file', () => ({ zip: Buffer.from('x') }), true],
+    ['another encoding', (csv) => ({ csv: Buffer.from(`${csv}é`, 'latin1') }), true],
+    ['another student', (csv) => ({ csv: csv.replace('Participant 1', 'Participant 9') }), true],
+    ['a row of totals', (csv) => ({ csv: `${csv}Lab 6 total,,,,10\n` }), false],
+  ])('says whether a mark is lost if the last run has %s', async (_, change, isLost) => {
+    const exported = withGroups('', '');
+    const first = await fill(from('Student 0_1'), exported);
+    const second = await fill(from('Student 1_2'), exported, undefined, false, { ...first, ...change(first.csv) });
+    expect(second.dropsEarlier).toBe(isLost);
+    expect(second.notices).toEqual(isLost ? [] : [expect.stringContaining('Participant 1 (10)')]);
+  });
+
+  test.each([
+    ['', undefined, 'it is empty'],
+    ['Marks\nname,score\n', undefined, 'Line 2 starts with "name"'],
+    ['Participant 1,Ana,,10\nParticipant 2,Bea,,10', undefined, 'no row of titles above line 1'],
+    ['ID,Name,Note\nParticipant 1,Ana,', undefined, 'marks in line 2'],
+    ['ID,Name,Note,Max\nParticipant 1,Ana,,10', 'Lab', 'no column Lab'],
+    ['ID,Name,Note,Max\nParticipant 1,Ana,,0', 'Note', 'for "Note": line 2 has "0"'],
+    ['ID,Name,Note,Max,Note,Max\nParticipant 1,Ana,,10,,10', undefined, 'Rename one'],
+    ['ID,Name,Note,Max\nP 1,Ana,,10\nP 2,Bea,,10\nP 3,Chen,,9', undefined, 'line 4 has "9"'],
+  ])('names what is wrong in %j', (exported, column, reason) =>
+    expect(fill(from('Ana_1'), exported, column)).rejects.toThrow(reason),
+  );
+
   test('asks which of two columns is meant', async () => {
     const exported =
       'Identifier,Full name,Note,Note maximale,Viva,Viva out of\nParticipant 1,Ana,,100,4,5\nParticipant 2,Bea,,100,3,5\n';
@@ -315,6 +376,17 @@ describe('Canvas', () => {
     expect([csv, importCanvasGrades(csv)]).toEqual([expect.stringContaining("\n'=1+1,31,"), { 71: { 31: '10' } }]);
   });
 
+  test.each([
+    [['a.doc', 'b.jpg', 'c.zip'], '902_feedback.zip'],
+    [['a.zip', 'lockstep.py'], '901_feedback.txt'],
+    [['lockstep.py', 'ring.pdf.py'], '901_feedback.txt'],
+  ])('attaches the report for %j to the file that is nearest to a program', async (names, end) => {
+    const submitted = Object.fromEntries(names.map((name, i) => [`gil_31_${900 + i}_${name}`, 1]));
+    expect(
+      Object.keys(unzipSync((await fill({ ...submitted, 'eve_99_999_ring.py': 1 }, gradebook, 'Lab 6, ring')).zip)),
+    ).toEqual([`gil_31_${end}`]);
+  });
+
   test('counts the members of a group who get no mark', async () => {
     const { counts } = await fill({ 'group1_31_900_ring.py': 1 }, gradebook, 'Lab 6, ring');
     expect(counts).toEqual({ entered: 1, kept: 2, empty: 2 });
@@ -331,6 +403,11 @@ describe('Canvas', () => {
 
   test.each([
     [gradebook, undefined, 'as in --column "Lab 5 (70)". It has Lab 5 (70), Lab 6, ring (71).'],
+    [gradebook.replace('Section', 'Class'), undefined, 'no title Section'],
+    [gradebook.replace('Points Possible', ''), undefined, 'no row Points Possible'],
+    [gradebook.replace('"Poe, Eve"', 'Poe, Eve'), undefined, 'line 8 has 10 cells'],
+    ['Student,ID,Section,Total\nPoints Possible,,,5\n', undefined, 'no assignment'],
+    ['Student,ID,Section,Lab (1)\nPoints Possible,,,5\nAna,3e1,A,\nBea,3.2,A,', undefined, 'line 4 has "3.2"'],
     [gradebook, 'Lab 7', 'choose the assignment with --column'],
     [gradebook.replace('5.00', '0.00'), 'Lab 5', 'the assignment has no points'],
   ])('refuses the wrong column %#', (exported, column, reason) =>

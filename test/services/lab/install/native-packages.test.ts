@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { findBuildToolProblem } from '../../../../services/lab/install/inspect.cjs';
-import { describeSystem } from '../../../../services/lab/install/native-packages.cjs';
+import { describeSystem, fitsSystem } from '../../../../services/lab/install/native-packages.cjs';
 import {
   clone,
   createClone,
@@ -103,7 +103,14 @@ it("runs npm on the Node that will use the packages, with the folder's registry,
   expect(lastNpmCall()).toEqual({
     node: join(clone, ownNode),
     npmrc: 'registry=http://127.0.0.1:1/',
-    args: expect.arrayContaining([...options, '--install-strategy=hoisted', '--engine-strict=false']),
+    args: expect.arrayContaining([
+      ...options,
+      '--include=dev',
+      '--include=optional',
+      '--include=peer',
+      '--install-strategy=hoisted',
+      '--engine-strict=false',
+    ]),
   });
 });
 
@@ -123,3 +130,24 @@ it('removes what a killed installation has downloaded', () => {
   install();
   expect([has('a-here'), has('.staging-lockstep/package.json')]).toEqual([true, false]);
 });
+
+it('tells doctor that a clone has no packages, and has nothing to say without a lockfile', () => {
+  remove('node_modules/a');
+  expect(findBuildToolProblem(clone)).toContain('not installed yet');
+  remove('package-lock.json');
+  expect(findBuildToolProblem(clone)).toBeUndefined();
+});
+
+it('reads a package.json with a byte order mark', () => {
+  write('package.json', '\uFEFF{"devDependencies":{}}');
+  expect(findBuildToolProblem(clone)).toBeUndefined();
+});
+
+it.each([
+  [{ os: ['!win32'] }, true],
+  [{ os: ['!darwin'] }, false],
+  [{ libc: ['musl'] }, true],
+  [{ cpu: ['x64'] }, false],
+])('a package for %j fits a Mac with an Arm processor: %s', (entry, fits) =>
+  expect(fitsSystem(entry, { os: 'darwin', cpu: 'arm64' })).toBe(fits),
+);

@@ -12,9 +12,10 @@ it('follows nested, optional, circular and required peer dependencies, but no op
   const needed = {
     '': { dependencies: { server: '1' } },
     'node_modules/server': { dependencies: { util: '2' } },
-    'node_modules/server/node_modules/util': { dependencies: { server: '1' } },
+    'node_modules/server/node_modules/util': { dependencies: { server: '1', sibling: '1' } },
+    'node_modules/server/node_modules/sibling': {},
     'node_modules/bundler': {
-      optionalDependencies: { native: '1' },
+      optionalDependencies: { native: '1', absent: '1' },
       peerDependencies: { peer: '1', linter: '1' },
       peerDependenciesMeta: { linter: { optional: true } },
     },

@@ -94,3 +94,50 @@ it('removes the name from a tab that was at another page, but not a name that wa
   cached.catchUp();
   expect(cached.tab.read('lockstep.signature')).toBe('Bea');
 });
+
+it('knows which text has passed, until that text fails', () => {
+  const [, drafts] = openTwo();
+  const passed = () => ['A', 'B', ''].filter((text) => drafts.hasPassed(key, text));
+  drafts.save(key, 'A', undefined);
+  drafts.recordCheck(key, 'A', true);
+  drafts.recordCheck(key, 'B', false);
+  expect(passed()).toEqual(['A']);
+  drafts.recordCheck(key, 'A', false);
+  expect(passed()).toEqual([]);
+});
+
+it('offers the last program of an assignment to its corrected version, but not to itself', () => {
+  const [, drafts] = openTwo();
+  const [first, second] = ['a', 'b'].map((digit) => `folder.lab.${digit.repeat(16)}.python`);
+  drafts.save(first, 'A', undefined);
+  expect([first, second].map((own) => drafts.readNamesake('lab', 'python', own))).toEqual([undefined, 'A']);
+  expect(drafts.readNamesake('lab', 'javascript', second)).toBeUndefined();
+});
+
+it("keeps the skeleton of a lecturer's assignment when saved work gives only the file name", () => {
+  const [, drafts] = openTwo();
+  const own = `folder.lab.${'a'.repeat(16)}.python`;
+  for (const each of [key, own]) drafts.describe(each, 'old.py', 'pass');
+  drafts.describe(own, 'new.py');
+  expect([drafts.fileNameOf(key), drafts.fileNameOf(own), drafts.skeletonOf(own)]).toEqual([
+    undefined,
+    'new.py',
+    'pass',
+  ]);
+});
+
+it('has each other text once, and removes only the one that is chosen', () => {
+  const [, drafts] = openTwo();
+  drafts.hold(key, 'held');
+  for (const text of ['A', 'B', 'A']) drafts.addOtherText(key, text);
+  drafts.remove(drafts.otherTextsOf(key).find(({ text }) => text === 'A').key);
+  expect(textsOf(drafts)).toEqual(['held', 'B']);
+});
+
+it('lists only its own programs, in the order of their names', () => {
+  const [local, drafts] = openTwo();
+  local.setItem('another.site..clock.python', 'A');
+  for (const each of ['mutex.python', 'ring.java', 'ring.python.old']) drafts.save(each, 'A', undefined);
+  drafts.addOtherText(key, 'A');
+  expect(drafts.listPrograms()).toEqual([key, 'mutex.python']);
+});

@@ -34,6 +34,11 @@ it('writes version 1 with the text as it was typed, and keeps what another tab h
 it.each([
   ['{"format":"lockstep-sh', 'unreadable'],
   ['null', 'unreadable'],
+  ['{"format":"other","version":1,"tasks":{}}', 'unreadable'],
+  [stored({}, '2'), 'unreadable'],
+  [stored({ 'task-1': {} }), 'unreadable'],
+  [stored({ 'task-1': { clocks: '1', nodes: '1' } }), 'unreadable'],
+  [stored({ 'task-1': { clocks: '1' }, 'example-1': null }), 'unreadable'],
   [stored([]), 'unreadable'],
   [stored({}, 0), 'unreadable'],
   [stored({ 'task-9': { clocks: '1' } }), 'unreadable'],
@@ -73,4 +78,22 @@ it('does not write over numbers that it has not seen, also after the storage was
   early.remember(cristian, { clients: 'A' });
   expect(storage.text).toBe(stored({ 'example-2': { clocks: 'other' }, 'example-1': { clients: 'A' } }));
   expect([early.inputOf(berkeley), early.hasUnsaved()]).toEqual([{ clocks: 'early' }, true]);
+});
+
+it('stores a later change of stored numbers, also after several that the storage refused', () => {
+  const storage = storageWith(stored({ 'example-1': { clients: 'A' }, 'example-2': { clocks: '1', limit: '2' } }));
+  const remembered = open(storage);
+  storage.isFull = true;
+  remembered.remember(berkeley, { clocks: '3' }, { limit: '2', clocks: '1', 'round-trip': ' ' });
+  remembered.remember(cristian, { clients: 'B' }, { clients: 'A' });
+  storage.isFull = false;
+  remembered.remember(cristian, { clients: 'C' }, { clients: 'B' });
+  expect(storage.text).toBe(stored({ 'example-1': { clients: 'C' }, 'example-2': { clocks: '3' } }));
+  expect(remembered.hasUnsaved()).toBe(false);
+});
+
+it.each([true, false])('shows the numbers of opened work, and knows whether they are unsaved: %s', (isFull) => {
+  const remembered = open(Object.assign(storageWith(), { isFull }));
+  remembered.replaceAll({ 'example-2': { clocks: '3' } });
+  expect([remembered.inputOf(berkeley), remembered.hasUnsaved()]).toEqual([{ clocks: '3' }, isFull]);
 });

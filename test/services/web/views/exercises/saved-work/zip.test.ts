@@ -206,3 +206,45 @@ it.each([
 ])('without %s, it opens the rest, and names that file', async (name, programs) =>
   expect(await read(zipSync(without(name)))).toEqual({ ...work, programs, missing: [name] }),
 );
+
+const entry = { key: 'bully.python', fileName: 'bully.py', file: 'bully.py', otherTexts: [] };
+
+it.each([
+  { format: 'other' },
+  { version: 0 },
+  { programs: {} },
+  { programs: [null] },
+  ...[{ file: 1 }, { fileName: 'a.py.exe' }, { otherTexts: ['a', 1] }].map((wrong) => ({
+    programs: [{ ...entry, ...wrong }],
+  })),
+])('calls a list with %j damaged', async (change) =>
+  expect((await read(withRest(change))).refusal).toContain('damaged'),
+);
+
+it('opens a program that the student has added to the zip file, with any line ending', async () => {
+  const opened = await read(zipSync({ ...files, 'ring.py': strToU8('a\rb') }));
+  expect(opened.programs).toEqual([...work.programs, { ...program('ring.python', 'ring.py', true), text: 'a\nb' }]);
+});
+
+it.each([
+  [{ 'ring.py': 'import lockstep', 'bully.py': 'pass' }, 2],
+  [{ 'ring.py': 'pass', 'lockstep.py': '' }, 1],
+])('opens the loose files %j', async (texts, count) => {
+  const zip = zipSync(Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])));
+  expect(await read(zip)).toEqual({ numbers: {}, programs: Array(count).fill(expect.anything()), assignments: [] });
+});
+
+it('opens the numbers without any program, and a program without the numbers', async () => {
+  const gone = { ...entry, key: 'ring.python', file: 'gone.py' };
+  const onlyList = zipSync({ [restFileName]: files[restFileName] });
+  expect(await read(onlyList)).toMatchObject({ numbers: work.numbers, programs: [] });
+  expect((await read(withRest({ tasks: {}, programs: [entry, gone] }))).missing).toEqual(['gone.py']);
+});
+
+it('opens work inside two zip files, beside a file that is only named like one', async () =>
+  expect(await read(zipSync({ 'A.ZIP': zipSync({ 'b.zip': saved, 'b.zip.txt': saved }) }))).toEqual(work));
+
+it('names a mistake in the assignment of a download', async () =>
+  expect((await read(zipSync({ 'assignment/assignment.yaml': strToU8('a: 1') }))).refusal).toMatch(
+    /mistake \(.{9,}\)$/,
+  ));
