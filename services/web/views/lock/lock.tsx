@@ -15,7 +15,8 @@ import { CommandButton, Picture } from '../overview/picture.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
-import { steadyUs, useSteady } from '../part-view/use-steady.ts';
+import { steadyUs } from '../part-view/steady.ts';
+import { useSteady } from '../part-view/use-steady.ts';
 import { describeEntry, describeRecovery, entryDiagramOf, knowsMessagesOf, messagesOf } from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
 import {
