@@ -31,7 +31,11 @@ export const hintRules: Readonly<Record<string, readonly string[]>> = {
     'A crash only starts an election',
     'A message must bring the result',
   ],
-  'election.terms': ['The term of a node never decreases, not even after a restart'],
+  'election.terms': [
+    'The term of a node never decreases, not even after a restart',
+    'The term is the second argument of follow',
+    'An old copy of the library leaves it out, and lockstep new writes a new copy',
+  ],
   'election.majority': [
     'A winner needs the votes of more than half of all nodes. Nodes that are down or cut off still count',
     'A node that no longer hears from its leader starts an election. A winner needs a majority, and not every node',

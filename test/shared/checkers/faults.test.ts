@@ -104,3 +104,56 @@ it.each([
   for (const start of [first, { ...first, incarnation, seq }]) dispatcher.observe(start);
   expect(dispatcher.faults.findDisturbance(instant(0), [1], () => false)?.description.toString()).toEqual(found);
 });
+
+it.each([
+  ['no-crash', [2], ['stable-membership [2]']],
+  ['no-restart', [1], []],
+  ['stable-membership', [2], ['stable-membership [2]']],
+  ['no-long-pause', [2], ['no-long-pause [2]']],
+  ['no-loss', [1, 3], ['no-loss [1,3]']],
+  ['no-loss', [1, 2], []],
+  ['no-loss', [], []],
+  ['accurate-detector', [3, 1], ['no-loss [1,3]', 'no-long-pause [3]']],
+  ['accurate-detector', [1, 2], ['stable-membership [2]']],
+  ['all-permissions', [2, 1], ['bounded-delay [1,2]']],
+  ['all-permissions', [3], []],
+  ['bounded-delay', [1, 2], ['bounded-delay [1,2]', 'stable-membership [2]']],
+  ['one-coordinator', [1, 3], ['no-loss [1,3]', 'no-long-pause [3]']],
+  ...['stable-leader', 'unexpired-lease'].map((one) => [
+    one,
+    [1],
+    ['no-loss [1,3]', 'no-long-pause [3]', 'bounded-delay [1,2]', 'stable-membership [2]'],
+  ]),
+  ['unique-ids', [2], []],
+])('traces %s of the nodes %j back to the faults of that time', (assumption, of, expected) => {
+  const broken = { assumption, of, from: 10e6, until: 11e6 };
+  const found = recordedFaults()
+    .listBehind(broken, 19e6)
+    .map((one) => `${one.assumption} [${one.of}]`);
+  expect(new Set(found)).toEqual(new Set(expected));
+});
+
+let recorded;
+function recordedFaults() {
+  if (recorded !== undefined) return recorded;
+  const timeline = [
+    '1s pause kmc 1s',
+    '8s lose kmc>tapmi 0.9',
+    '8s delay kmc>mit constant:2s',
+    '9s pause tapmi 900ms',
+    '10s kill mit',
+    '11s switch election=ring',
+    '15s kill kmc',
+  ];
+  const scenario = scenarioWith({ timeline });
+  const dispatcher = new Dispatcher(scenario);
+  for (const event of runScenario(scenario).history) dispatcher.observe(event);
+  recorded = dispatcher.faults;
+  return recorded;
+}
+
+it('lists a bad link of the scenario as a fault, unless it loses only messages that are not needed', () => {
+  const faults = faultsOf({ links: ['lose all 1 message=berkeley.poll'] });
+  const count = (isNeeded) => faults.listDisturbances(instant(0), [1, 2], () => isNeeded).length;
+  expect([true, false].map(count)).toEqual([1, 0]);
+});

@@ -147,3 +147,11 @@ it('tells a page that was away which messages it will never get', () => {
   expect(page.lacks(9e6, 11e6)).toBe(true);
   expect(page.lacks(11e6, 81e6)).toBe(false);
 });
+
+it('tells only a page that has missed dropped messages until when they were sent', () => {
+  for (const second of [1, 3, 10, 70]) {
+    addEvent('message.received', 2, second * 1e6, { from: 1, delayUs: 500, sentLamport: second });
+    rows.tick(second * 1e6);
+  }
+  expect([0, 2e6, 3e6].map((sinceUs) => rows.after(sinceUs).droppedUntilUs)).toEqual([2_999_500, 2_999_500, undefined]);
+});

@@ -1,4 +1,4 @@
-/** Resuming a container, and the error if it is not paused. */
+/** The commands for a container, and their errors. */
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -31,7 +31,7 @@ function fakeDocker(script: string): void {
 it.skipIf(process.platform === 'win32')('resumes a container that Docker or the console has paused', async () => {
   fakeDocker('test "$1" = unpause');
   expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
-  fakeDocker('test "$1" = exec');
+  fakeDocker('test "$1 $2 $3 $4" = "exec c0ffee sh -c"');
   expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
 });
 
@@ -44,3 +44,14 @@ it.skipIf(process.platform === 'win32')(
     expect(await controlContainer(kmc, 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
   },
 );
+
+it.skipIf(process.platform === 'win32').each([
+  ['wipe', 'exit 0', /^run --rm --network none --volumes-from kmc \S+ find \/var\/lib\/lockstep -mindepth 1 -delete$/],
+  ['wipe', 'echo "c0ffee is not running"', /-delete$/],
+  ['wipe', 'echo Error:; echo more; echo denied', /^denied$/],
+  ['kill', 'echo "c0ffee is not running"', /^kmc is not running$/],
+  ['kill', 'true', /kill failed for kmc/],
+])('empties the volume only for a wipe of a container that has ended: %s, %s', async (command, kill, error) => {
+  fakeDocker(`case $1 in kill) ${kill};; exec) exit 0;; *) echo "$@";; esac >&2; exit 1`);
+  expect(await controlContainer(kmc, command)).toEqual({ ok: false, error: expect.stringMatching(error) });
+});

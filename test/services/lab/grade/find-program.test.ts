@@ -75,3 +75,14 @@ it('runs the best program of random saved work, and no text twice', () => {
     expect(texts).toEqual([...new Set(texts)]);
   }
 });
+
+it('checks eight saved programs at most, and names the others', () => {
+  const paths = [...'abcdefghi'].map((folder) => `${folder}/lab.py`);
+  const listed = Object.fromEntries(paths.map((path) => [path, 'ring']));
+  expect(grade(paths, { listed })).toEqual({ used: 'a/lab.py', note: expect.stringMatching(/not used: i\/lab.py$/) });
+});
+
+it('takes the one of two files with the right name that was not saved for another task', () => {
+  const paths = ['a/ring.py', 'b/ring.py'];
+  expect([grade(paths).used, grade(paths, { listed: { 'a/ring.py': 'lab' } }).used]).toEqual([undefined, 'b/ring.py']);
+});

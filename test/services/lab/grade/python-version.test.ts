@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { mayComeFromVersion } from '../../../../services/lab/grade/python-version.ts';
+import { findOlderPythonError, mayComeFromVersion } from '../../../../services/lab/grade/python-version.ts';
 import { pagePython } from '../../../../services/starter/languages.ts';
+import { temporaryFolder } from '../../../helpers/run-command.ts';
+import { writeFiles } from '../../../programs/messy-class.ts';
 
 it('names the Python of the web UI', () => {
   const { info } = JSON.parse(readFileSync('node_modules/pyodide/pyodide-lock.json', 'utf8'));
@@ -21,5 +23,29 @@ it.each([
   ["AttributeError: 'Ring' object has no attribute 'leader'", false],
   ["AttributeError: 'dict' object has no attribute 'type'", false],
   ["NameError: name 'leadr' is not defined", false],
+  ["AttributeError: 'collections.deque' object has no attribute 'new'", true],
+  ["AttributeError: 'Counter' object has no attribute 'total'", true],
+  ["NameError: name 'ExceptionGroup' is not defined", true],
+  ['TypeError: zip() takes no keyword arguments', true],
   ["KeyError: 'ids'", false],
-])('%s may come from the version: %s', (line, expected) => expect(mayComeFromVersion(line)).toBe(expected));
+])('%s may come from the version: %s', (line, expected) => {
+  expect(mayComeFromVersion(line)).toBe(expected);
+  expect(mayComeFromVersion(`ValueError: ${line}`)).toBe(false);
+});
+
+it.skipIf(process.platform === 'win32').each([
+  ['3.9', ['sh', 'python.sh', 'ring.py'], true],
+  ['3.11', 'sh python.sh "ring.py" a.pyc', true],
+  [pagePython, 'sh python.sh ring.py', false],
+  ['unknown', 'sh python.sh ring.py', false],
+  ['3.9', 'sh python.sh ring.mjs', false],
+])('asks Python %s for its version, through the command %j', (version, command, isOlder) => {
+  const cwd = temporaryFolder();
+  writeFiles(cwd, { 'python.sh': `test "$1" = --version && echo Using Python 2.7 && echo Python ${version}.1` });
+  const find = (...outputs) => findOlderPythonError(outputs, command, cwd);
+  const found = (line, mayBeVersion) => (isOlder ? { version, line, mayBeVersion } : undefined);
+  expect(find('KeyError: 1', 'KeyError: 2\nKeyError: 3\nSyntaxError: a\n  Error')).toEqual(
+    found('SyntaxError: a', true),
+  );
+  expect([find('text', 'KeyError: 1'), find('text')]).toEqual([found('KeyError: 1', false), undefined]);
+});

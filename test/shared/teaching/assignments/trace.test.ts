@@ -1,8 +1,10 @@
 /** The trace and the hint of a failure, for scenarios that do not depend on any stage. */
 import { expect, it } from 'vitest';
+import { describeCheck } from '../../../../services/web/views/editor/worker/report.ts';
 import { seconds } from '../../../../shared/core/time.ts';
+import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { createFailure } from '../../../../shared/teaching/assignments/failure.ts';
+import { createFailure, findViolation } from '../../../../shared/teaching/assignments/failure.ts';
 import { launcher, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';
 
 function failureOf(timeline, create, { marked = [], ...violation } = {}) {
@@ -119,4 +121,64 @@ it('moves the warnings of a library from the trace to the hint, once', () => {
   const { hint, trace } = failureOf([], warns, { hint: 'Look here.' });
   expect(hint).toBe('Lockstep never calls P.on_exit. Look here.');
   expect(trace.join('\n')).not.toContain('on_exit');
+});
+
+it('has each fault and its end in its place, and the clock of each step', () => {
+  const timeline = [
+    { at: 0, verb: 'kill', node: 'n3', lasts: seconds(2) },
+    { at: seconds(3), verb: 'pause', node: 'n2', lasts: seconds(1) },
+    loseAll(4),
+    { ...kill('n2', 5), lasts: seconds(5) },
+    kill('n3', 6),
+    kill('n1', 11),
+  ];
+  const { trace } = failureOf(timeline, asksAt(4), { at: seconds(10) });
+  expect(trace.join('\n')).toMatchInlineSnapshot(`
+    "time (s)   node  its clock  input                                 actions
+     0.000000  n1    0.100000   init                                  set timer "ask" to 4 s
+     0.000000  n1    0.100000   leader n3                             (nothing)
+     0.000000  n2    0.200000   init                                  (nothing)
+     0.000000  n2    0.200000   leader n3                             (nothing)
+     2.000000  -- n3 starts
+     2.000000  n3    2.300060   init                                  (nothing)
+     2.000000  n3    2.300060   leader n3                             (nothing)
+     3.000000  -- n2 is paused, for 1 s
+     3.999960  n1    4.100000   timer "ask"                           to n2, n3: ask
+     4.000000  -- 100 % of traffic between all nodes is lost, for 5 s
+     4.006967  n3    4.307087   from n1: ask [sent before the fault]  to n1: reply(text="xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx... [lost]
+     4.007592  n2    4.207672   from n1: ask [sent before the fault]  to n1: reply(text="xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx... [lost]
+     5.000000  -- n2 crashes
+     6.000000  -- n3 crashes
+     9.000000  -- the fault that began at 4 s ends
+    10.000000  -- n2 restarts
+    10.000000  n2    10.200200  init                                  (nothing)
+    10.000000  n2    10.200200  leader n3                             (nothing)
+    10.000000  !! clock.precision is violated"
+  `);
+});
+
+it('ends with a step that has no valid answer, and shows the message that led to it', () => {
+  const create = (id) => (line) => {
+    if (line.message?.type === 'reply') throw new ProgramError('it crashed', '');
+    return [...(line.name === 'tick' ? [] : asksAt(1)(id)(line)), ...ticks(() => 0.001)(id)(line)];
+  };
+  const played = runProgram(scenarioOf('clock', { election: undefined }), launcher(create));
+  const failure = createFailure({}, played, findViolation({}, played));
+  expect(failure.trace.join('\n')).toMatch(/from n1: ask +to n1: reply.*: reply[^\n]*\(no valid answer\)\n[^\n]*!!/s);
+  expect(Math.max(...failure.shown)).toBeLessThan(failure.steps.length);
+});
+
+it('gives the report the same trace as the terminal', () => {
+  const trial = { stage: 'one', seed: 1 };
+  const failure = { ...failureOf([kill('n3', 0.5)], asksAt(1), { marked: [-1] }), trial };
+  const program = { language: 'python', main: { name: 'a.py' } };
+  const request = { assignment: { name: 'own', stages: [{ name: 'one' }] }, program, reportAs: 'own' };
+  const [, table] = describeCheck(request, { failures: [failure], passedRuns: [] }).shows.sections;
+  const wordsOf = (text) =>
+    text
+      .replaceAll(/<[^>]*>|&[#\w]+;|"/g, ' ')
+      .trim()
+      .split(/\s+/);
+  expect(wordsOf(table)).toEqual(wordsOf(failure.trace.join(' ')));
+  expect(table.replaceAll(/<(t[dh])\b.*?<\/\1>/gs, '')).toMatch(/^(?:<[^>]*>|\n)+$/);
 });

@@ -77,6 +77,7 @@ describe("Cristian's client", () => {
     expect(client.sent).toEqual([{ to: five, message: { kind: 'cristian.request', attempt: 1, incarnation: 7 } }]);
     const leaderless = new Bench(cristian(config), member(four, [five])).fireTimer('cristian.reading', 0);
     expect(leaderless.sent).toEqual([]);
+    expect(leaderless.follow(five, leaderTerm).fireTimer('cristian.reading', 1).sent).toHaveLength(1);
   });
 
   it('sends a request after each reply until it has enough samples, and then corrects its clock', () => {
@@ -207,6 +208,12 @@ describe("Cristian's client", () => {
     receiveReply();
     receiveReply({ clock: (now + 500_000 + ahead) as ClockTime });
     expect(describeSync(client.state.sync)).toBe('disrupted, no error bound');
+  });
+
+  it('keeps a minimum delay that a round trip just reaches', () => {
+    client = new Bench(cristian({ ...config, leastDelay: 10_000 }), member(four, [five])).follow(five, leaderTerm);
+    read();
+    expect(describeSync(client.state.sync)).toMatch(/^synchronized, ±\d$/);
   });
 
   it('stops assuming a minimum delay that a round trip disproves', () => {

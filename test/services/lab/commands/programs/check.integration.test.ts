@@ -1,0 +1,46 @@
+/** After a pass, `check` plays the further runs. A failure there is a warning. */
+import { existsSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { furtherRunsPassed, furtherRunsStopped } from '../../../../../shared/teaching/assignments/result-lines.ts';
+import { lockstep, temporaryFolder } from '../../../../helpers/run-command.ts';
+
+const check = (path, ...options) =>
+  lockstep(
+    'check',
+    'ring',
+    '--seeds',
+    '1',
+    '--failures',
+    temporaryFolder(),
+    ...options,
+    '--',
+    process.execPath,
+    `test/programs/${path}.mjs`,
+  );
+const [right, warned] = ['solutions/ring', 'should-warn/ring-last-survivor'];
+
+it('gives the result first, and then the warning with the command that repeats it', async () => {
+  const { code, out } = await check(warned);
+  expect([code, out]).toEqual([0, expect.stringMatching(/passed.*\n\nWarning.*last-node.*--stage last-node/s)]);
+  expect(out.match(/^ring: .*/gm)).toEqual([expect.not.stringContaining('seed')]);
+  for (const text of [furtherRunsPassed, furtherRunsStopped]) expect(out).not.toContain(text);
+});
+
+it('repeats only that run, and has its failure and its files in the JSON', async () => {
+  const json = JSON.parse((await check(warned, '--stage', 'last-node', '--json')).out);
+  const failure = { seed: 1, invariant: 'election.agreement', replay: expect.stringContaining('--stage last-node') };
+  expect(json).toMatchObject({ ok: true, stages: [], warnings: [{ name: 'last-node', failure }] });
+  expect(existsSync(json.warnings[0].failure.files.scenario)).toBe(true);
+});
+
+it('says that a mended program passes the run, but not if its build fails', async () => {
+  expect(await check(right, '--stage', 'last-node')).toMatchObject({ code: 0, out: `${furtherRunsPassed}\n` });
+  const { code, out } = await check(right, '--stage', 'last-node', '--build', 'exit 1');
+  expect([code, out]).toEqual([1, expect.stringContaining(furtherRunsStopped)]);
+});
+
+it('plays no further run after one stage, or after a failure', async () => {
+  expect((await check(warned, '--stage', 'start')).out).not.toMatch(/further/i);
+  const { code, out } = await check('solutions/cristian', '--json');
+  expect([code, JSON.parse(out)]).toMatchObject([1, { ok: false, warnings: [] }]);
+});

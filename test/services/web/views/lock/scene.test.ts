@@ -1,0 +1,51 @@
+import { beforeEach, expect, it } from 'vitest';
+import { createStore } from '../../../../../services/web/data/state/store.ts';
+import { describeEntry, knowsMessagesOf } from '../../../../../services/web/views/lock/entry-diagram.ts';
+import { entriesUpTo, presentScene } from '../../../../../services/web/views/lock/scene.ts';
+import { messageRowOutcomes } from '../../../../../shared/monitor/frames/message-outcomes.ts';
+import { event } from '../../../../helpers/unit/frames.ts';
+
+let store;
+beforeEach(() => {
+  store = createStore();
+});
+
+const add = (ms, node, kind, timestamp) => store.lanes.addEvent(event(ms, kind, { node, timestamp, token: null }));
+const entriesAt = (ms) => entriesUpTo(store, { nodes: [{ id: 1 }, { id: 2 }, { id: 3 }] }, ms * 1_000);
+
+it('sorts the queue by the entries if all are known, and else by the timestamps or the requests', () => {
+  for (const [i, timestamp] of [5, 9, 5].entries()) add(i + 1, 3 - i, 'mutex.requested', timestamp);
+  for (const [i, node] of [2, 1, 3].entries()) add(10 + i, node, 'mutex.entered');
+  const queueOf = (knownMs, isByTimestamp, atMs = 3) => {
+    const { order, waiting } = presentScene(entriesAt(knownMs), atMs * 1_000, isByTimestamp);
+    return `${order} ${waiting.map(({ node }) => node)}`;
+  };
+  expect([queueOf(10, true), queueOf(10, false), queueOf(12, true)]).toEqual([
+    'timestamp 1,3,2',
+    'request 3,2,1',
+    'entry 2,1,3',
+  ]);
+  expect([queueOf(12, true, 2), queueOf(12, true, 10)]).toEqual(['entry 2,3', 'entry 1,3']);
+});
+
+it('has each request once, and gives no wait for an entry whose request it has not seen', () => {
+  const kinds = ['entered', 'exited', 'requested', 'entered'];
+  for (const [i, kind] of kinds.entries()) add(i + 1, 1, `mutex.${kind}`, 8);
+  add(6, 1, 'node.stopped');
+  const titlesAt = (ms) => entriesAt(ms).map((entry) => describeEntry(entry, 'kmc'));
+  expect(titlesAt(6)).toEqual(['kmc entered', expect.stringMatching(/after 1.*went down/)]);
+  expect(entriesAt(5)[1]).toMatchObject({ isCutShort: false, endUs: Number.POSITIVE_INFINITY, timestamp: 8 });
+});
+
+it.each([
+  [{}, 'received', true],
+  [{}, 'flying', false],
+  [{ timestamp: undefined }, 'received', false],
+  [{ requestUs: 0 }, 'received', false],
+  [{ endUs: 9_000 }, 'received', false],
+])('counts the messages of an entry with %j, whose last one is %s: %s', (fields, outcome, counts) => {
+  const row = (sentUs, name) => [1, 0, 1, 2, sentUs, 0, messageRowOutcomes.indexOf(name)];
+  const rows = [...row(1_000, 'received'), ...row(5_100, outcome)];
+  store.messages.addFrame({ uptoUs: 9_000, kinds: ['central.release'], rows, more: [] });
+  expect(knowsMessagesOf(store, { requestUs: 1_000, endUs: 5_000, timestamp: 1, ...fields })).toBe(counts);
+});
