@@ -44,10 +44,16 @@ it.each([
   expect(actions.y > input.y).toBe(isStacked);
   expect(actions.x + actions.width).toBeLessThan(width);
   expect(await seriousViolationsOn(page)).toEqual([]);
+  const marks = await page.locator('.trace-marked td.trace-mark').allTextContents();
+  expect(marks.join('')).toBe('ABCDEF'.slice(0, Math.max(2, marks.length)));
+  const trace = page.getByRole('table', { name: 'Trace' });
+  expect(await trace.textContent()).toMatch(/^time.*node.*input.*crashes.*to n\d.*is violated$/s);
+  expect(await code.result.textContent()).toMatch(/received .*\([A-F]\)/);
   const gap = page.locator('.trace-gap button').first();
   const expected = (await inputs.count()) + Number(/\d+/.exec(await gap.textContent()));
   await gap.click();
   await expect.poll(() => inputs.count()).toBe(expected);
+  expect(await trace.evaluate((table) => table === document.activeElement)).toBe(true);
 });
 
 describe('with Python', () => {

@@ -18,6 +18,8 @@ it('says what a switch changed, although the page was opened after it', async ()
 it('draws only what is known of a time before it was opened, and says so once in each view', async () => {
   const { lab, page, show, end } = await visitSimulated();
   onTestFinished(end);
+  const errors = [];
+  page.on('pageerror', (error) => errors.push(error));
   async function inject(verb, args) {
     await page.request.post(new URL('/api/commands', lab.url).href, {
       headers: { authorization: 'Bearer operator' },
@@ -34,11 +36,22 @@ it('draws only what is known of a time before it was opened, and says so once in
   await page.locator('.node.down', { hasText: 'mobile' }).waitFor();
   expect(await page.locator('.node.leads .name').allTextContents()).toEqual(['master']);
   expect(await page.locator('.links .cut, .inspector dd').count()).toBe(0);
+  const textOf = (name) => page.locator('.node', { has: page.locator('.name', { hasText: name }) }).textContent();
+  expect(await Promise.all(['mobile', 'laptop', 'master'].map(textOf))).toEqual(
+    [/down/, /running/, /leader/].map((word) => expect.stringMatching(word)),
+  );
   for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'Cluster']) {
     await show(view);
     await page.getByText('no full record').waitFor();
+    expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|runs no lock|in term|^Now/m);
   }
   await page.locator('.to-live').click();
   await page.locator('.inspector dd').first().waitFor();
   expect(await page.locator('.links .cut').count()).toBe(6);
+
+  await page.goto('about:blank');
+  await page.goto(`${lab.url}&view=cluster&at=${atUs + 9e6}`);
+  await page.getByText('no full record').waitFor();
+  await expect.poll(() => page.locator('.links .cut').count()).toBe(6);
+  expect(errors).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** A student's work on its way from the editor into the zip file, and back. */
-import { strFromU8, unzipSync } from 'fflate';
+import { strFromU8, unzipSync, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
@@ -73,5 +73,14 @@ it('saves, removes and opens the work', async () => {
   await press(page, 'Remove and open');
   await page.getByText(/^Opened ring.py/).waitFor();
   expect((await stored()).match(/VECTOR|OLDER|NEWER|1:10/g).toSorted()).toEqual(['1:10', 'OLDER', 'VECTOR']);
+
+  const missing = page.getByText('Missing from the zip file');
+  expect(await missing.count()).toBe(0);
+  const { 'ring.py': _, ...rest } = files;
+  await press(page, 'Remove my work');
+  await press(page, 'Remove');
+  await dropFile(page, { ...zip, bytes: Buffer.from(zipSync(rest)) });
+  await page.getByText(/^Opened vector_clock.py/).waitFor();
+  expect(await missing.textContent()).toContain('ring.py');
   expect(errors).toEqual([]);
 });

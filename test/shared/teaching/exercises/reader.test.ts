@@ -15,3 +15,20 @@ it.each(Object.keys(flagsOf))('reads the questions on %s', async (name) => {
   const blocks = questions.map((question) => [`> ${question}`, ...describeQuestion(name, question)].join('\n  '));
   await expect(`${blocks.join('\n')}\n`).toMatchFileSnapshot(file);
 });
+
+const list = (length, item, joiner = ', ') => Array.from({ length }, (_, i) => item(i + 1)).join(joiner);
+
+it.each([
+  ['berkeley', 'clocks', 200, (n) => `1${'\\n'.repeat(n)}2`],
+  ['ntp', 'times', 200, (n) => `1, 5, 6, ${'4'.repeat(n)}`],
+  ['ntp', 'times', 20, (n) => list(n, () => '1, 5, 6, 4', ';')],
+  ['cristian', 'round-trip', 20, (n) => list(n, () => '1s')],
+  ['cristian', 'clients', 49, (n) => `${list(n, (i) => `C${i}`)} | round-trip ${list(n, () => '1s')}`],
+  ['logical', 'events', 10, (n) => list(n, (i) => `P${i}: e${i}`, ';')],
+  ['logical', 'compare', 63, (n) => list(n, (i) => `[${i},0]`)],
+])('%s takes %s up to the size %i, and refuses more in a short sentence', (name, flag, limit, write) => {
+  expect(describeQuestion(name, `${flag} ${write(limit)}`)[0]).not.toMatch(/^refused/);
+  expect(describeQuestion(name, `${flag} ${write(limit + 1)}`)[0]).toMatch(
+    new RegExp(`^refused ${flag}: .{1,120}\\w, expected at most \\d+$`),
+  );
+});
