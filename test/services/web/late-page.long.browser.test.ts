@@ -43,7 +43,8 @@ it('draws only what is known of a time before it was opened, and says so once in
   for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'Cluster']) {
     await show(view);
     await page.getByText('no full record').waitFor();
-    expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|runs no lock|in term|^Now/m);
+    expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|runs no lock|in term/);
+    expect(await page.locator('li.present').count(), view).toBe(0);
   }
   await page.locator('.to-live').click();
   await page.locator('.inspector dd').first().waitFor();

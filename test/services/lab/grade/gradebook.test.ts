@@ -381,10 +381,8 @@ describe('Canvas', () => {
     [['a.zip', 'lockstep.py'], '901_feedback.txt'],
     [['lockstep.py', 'ring.pdf.py'], '901_feedback.txt'],
   ])('attaches the report for %j to the file that is nearest to a program', async (names, end) => {
-    const submitted = Object.fromEntries(names.map((name, i) => [`gil_31_${900 + i}_${name}`, 1]));
-    expect(
-      Object.keys(unzipSync((await fill({ ...submitted, 'eve_99_999_ring.py': 1 }, gradebook, 'Lab 6, ring')).zip)),
-    ).toEqual([`gil_31_${end}`]);
+    const submitted = Object.fromEntries(names.map((name, i) => [`gil_LATE_31_${900 + i}_${name}`, 1]));
+    expect(Object.keys(unzipSync((await fill(submitted, gradebook, 'Lab 6, ring')).zip))).toEqual([`gil_31_${end}`]);
   });
 
   test('counts the members of a group who get no mark', async () => {
