@@ -1,4 +1,8 @@
-/** A Vite plugin that adds the chapters, and all pages that they lead to, to the build. These pages have no script. */
+/**
+ * A Vite plugin that adds the chapters, and all pages that they lead to, to the build. These pages have no script. An
+ * `exercise`, `run` or `compare` command, or a lesson's title in italics, becomes a link; one that cannot be shown fails
+ * the build.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
