@@ -1,4 +1,7 @@
+import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../../../../helpers/run-command.ts';
+import { writeFiles } from '../../../../programs/messy-class.ts';
 
 it('gives up a download of Python when nothing arrives for 30 s, but not while it is only slow', async () => {
   onTestFinished(() => {
@@ -6,13 +9,15 @@ it('gives up a download of Python when nothing arrives for 30 s, but not while i
     vi.unstubAllGlobals();
   });
   const streams = [];
-  vi.stubGlobal('location', { href: 'file:///site/assets/worker.js' });
+  const site = temporaryFolder();
+  writeFiles(site, { 'pyodide/pyodide.js': 'export {};', 'pyodide/pyodide.asm.js': 'export {};' });
+  vi.stubGlobal('location', pathToFileURL(`${site}/assets/worker.js`));
   vi.stubGlobal('fetch', async () => new Response(new ReadableStream({ start: (stream) => streams.push(stream) })));
-  for (const name of ['pyodide.js', 'pyodide.asm.js']) vi.doMock(`/site/pyodide/${name}`, () => ({}));
   const { loadPython } = await import('../../../../../services/web/views/editor/worker/load-python.ts');
   vi.useFakeTimers();
   const onError = vi.fn();
   loadPython(() => undefined).catch(onError);
+  await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(20_000);
   streams[0].enqueue(new Uint8Array(1));
   await vi.advanceTimersByTimeAsync(20_000);
