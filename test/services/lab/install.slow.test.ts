@@ -290,5 +290,8 @@ it('starts in a folder that it cannot write to, if all is installed', () => {
 it('does not keep an earlier Node that cannot run Lockstep', () => {
   write(ownNode, 'v20.1.0');
   failDownload('npm error code ENOTFOUND');
-  expect(install()).toMatchObject({ status: 78, stderr: expect.stringContaining('ENOTFOUND') });
+  expect(install()).toMatchObject({
+    status: 78,
+    stderr: expect.stringMatching(/^.*20\.20\.2.* Downloading[\s\S]*ENOTFOUND/),
+  });
 });

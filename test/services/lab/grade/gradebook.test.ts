@@ -205,10 +205,15 @@ describe('Moodle', () => {
     }
   });
 
+  test('takes the column Grade, although another column has a number after a text', async () => {
+    const exported = 'Identifier,Full name,Grade,Out of,Tutor,Room\nParticipant 1,Ana,,10,Roe,12\n';
+    expect((await fill(from('Ana_1'), exported)).csv).toBe(exported.replace(',,', ',10,'));
+  });
+
   test('finds the names behind a column that the lecturer has inserted', async () => {
     const rows = ['1,x,Ana', '2,x,Bea', '3,y,Chen'].map((row) => `Teilnehmer/in${row},-,,10\n`);
     const exported = `ID,Raum,Name,Status,Bewertung,Bestwertung\n${rows.join('')}`;
-    const { csv } = await fill(from('Ana_1', 'Bea_2', 'Eve_3'), exported);
+    const { csv } = await fill(from('Ana_1', 'Bea_2', 'Chen_9'), exported);
     expect(csv).toBe(exported.replaceAll('a,-,', 'a,-,10'));
   });
 
@@ -404,7 +409,7 @@ describe('Canvas', () => {
     [gradebook.replace('Section', 'Class'), undefined, 'no title Section'],
     [gradebook.replace('Points Possible', ''), undefined, 'no row Points Possible'],
     [gradebook.replace('"Poe, Eve"', 'Poe, Eve'), undefined, 'line 8 has 10 cells'],
-    ['Student,ID,Section,Total\nPoints Possible,,,5\n', undefined, 'no assignment'],
+    ['Student,ID,Year (2027),Section,Total\nPoints Possible,,,,5\n', undefined, 'no assignment'],
     ['Student,ID,Section,Lab (1)\nPoints Possible,,,5\nAna,3e1,A,\nBea,3.2,A,', undefined, 'line 4 has "3.2"'],
     [gradebook, 'Lab 7', 'choose the assignment with --column'],
     [gradebook.replace('5.00', '0.00'), 'Lab 5', 'the assignment has no points'],

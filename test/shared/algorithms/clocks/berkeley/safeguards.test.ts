@@ -1,5 +1,6 @@
 /** When a coordinator waits, and whose clocks it counts. */
 import { expect, it } from 'vitest';
+import { noteJump } from '../../../../../shared/algorithms/clocks/berkeley/fitted/spread-rounds.ts';
 import { findReadingFault } from '../../../../../shared/algorithms/clocks/berkeley/safeguards/coordinator.ts';
 import { reportedStatusOf, statusOf } from '../../../../../shared/algorithms/clocks/berkeley/safeguards/eligibility.ts';
 import { awaitsMembers } from '../../../../../shared/algorithms/clocks/berkeley/safeguards/missing-members.ts';
@@ -72,4 +73,16 @@ it('tells a jump of its own clock from a freeze', () => {
   const earlier = [100, 60, 59].map((raw) => ({ raw, mono: 90 }));
   expect(earlier.map((before) => hasJumpedSince(before, now, 20))).toEqual([false, false, true]);
   expect([...earlier, now].map((before) => isFrozenSince(before, now))).toEqual([true, false, false, false]);
+});
+
+it('counts only the peers that it has read since a jump', () => {
+  const peer = (jumped, exchanges = [{}]) => ({ jumped, track: { exchanges } });
+  const reports = [
+    [1, peer(false), peer(false)],
+    [1, peer(true), peer(true)],
+    [2, undefined, peer(true, [])],
+    [3, peer(false), peer(true)],
+  ];
+  const { heardSinceJump } = reports.reduce((gathering, report) => noteJump(gathering, ...report), {});
+  expect(heardSinceJump).toEqual(new Set([3]));
 });

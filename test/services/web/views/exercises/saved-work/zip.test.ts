@@ -248,3 +248,13 @@ it('names a mistake in the assignment of a download', async () =>
   expect((await read(zipSync({ 'assignment/assignment.yaml': strToU8('a: 1') }))).refusal).toMatch(
     /mistake \(.{9,}\)$/,
   ));
+
+it('has the library that each program needs to run', () => {
+  for (const path of ['python/lockstep.py', 'javascript/lockstep.mjs'])
+    expect(Buffer.from(files[path.split('/')[1]]).toString()).toBe(readFileSync(`services/starter/${path}`, 'utf8'));
+});
+
+it('opens an added file as the program whose list entry has none', async () =>
+  expect((await read(withRest({ programs: [{ ...entry, file: undefined }] }))).programs[0].text).toBe(
+    work.programs[0].text,
+  ));

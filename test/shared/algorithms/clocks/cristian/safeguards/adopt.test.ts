@@ -1,6 +1,7 @@
 /** A leader that has just started takes the time of its members, and does not impose its own. */
 import { expect, it } from 'vitest';
 import { cristian, defaults } from '../../../../../../shared/algorithms/clocks/cristian/cristian.ts';
+import { maxExchanges } from '../../../../../../shared/algorithms/clocks/estimation/track.ts';
 import { Bench, member, term } from '../../../../../helpers/unit/bench.ts';
 
 const config = { ...defaults, discipline: 'offset', samples: 2, rho: 0 };
@@ -65,4 +66,11 @@ it('repeats a slow reading twice, with the members that answered first', () => {
     reply(leader, 2, 9e6, { at });
   }
   expect(leader.fireTimer('cristian.reading', 5e6).applied).toBe(1e6);
+});
+
+it('reads the members again to learn their rate, until it has enough samples', () => {
+  const fitted = { ...config, discipline: 'strip', samples: maxExchanges / 2 };
+  const leader = new Bench(cristian(fitted), member(4, [1, 4])).follow(4, term(4, 1, 2));
+  reply(leader, 1, 1e6);
+  expect([1e6, 3e6].map((at) => asked(leader.fireTimer('cristian.reading', at)))).toEqual([[1], []]);
 });
