@@ -41,4 +41,12 @@ it('marks the selected row, and explains its event', async () => {
     .getByRole('complementary', { name: 'Selected event' })
     .getByText('The node wants to write to the ledger')
     .waitFor();
+  await page.locator('.to-live').click();
+});
+
+it('kills the leader from the view Elections', async () => {
+  await show('Elections');
+  await page.getByRole('heading', { name: 'master is the leader, in term 1' }).waitFor();
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await page.getByRole('heading', { name: /^sols is the leader/ }).waitFor();
 });

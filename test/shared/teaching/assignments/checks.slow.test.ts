@@ -65,6 +65,7 @@ const programs = {
       }),
     ],
     ['crowd', 'enters at once, and when it leaves', reenters],
+    ['alone', 'sends too many types of message for a list', on('want', () => [...'abcd'].map((type) => send(3, type)))],
     ['alone', 'never replies', dropping(ricartAgrawala, isReply)],
     ['crowd', 'never enters', dropping(ricartAgrawala, ({ type }) => type === 'enter')],
     ['crowd', 'sends nothing when it leaves', dropping(ricartAgrawala, (_, { type }) => type === 'release')],

@@ -47,3 +47,13 @@ it('plays no further run after one stage, or after a failure', async () => {
   const { code, out } = await check('solutions/cristian', '--json');
   expect([code, JSON.parse(out)]).toMatchObject([1, { ok: false, warnings: [] }]);
 });
+
+it("has no further run for a lecturer's folder, even with the name of a built-in assignment", async () => {
+  const folder = temporaryFolder();
+  await lockstep('new', 'ring', folder, '--copy-for', 'lecturer');
+  const { code, err } = await lockstep('check', folder, '--stage', 'last-node', '--', process.execPath);
+  expect([code, err]).toEqual([2, expect.stringContaining('ring has no stage last-node')]);
+});
+
+it('names a random seed, so that the check can be repeated', async () =>
+  expect((await check(right, '--stage', 'start', '--seed', 'random')).out).toMatch(/first seed was \d+/));
