@@ -1,7 +1,7 @@
 /**
  * Questions on both sides of each rule of the reader, with the values that it reads, or the field that it refuses and the
  * correction that it offers. To add one, write a line that begins with `> `, run vitest with `--update`, and read the
- * diff. The results are recorded, and model-labelled as right.
+ * diff. The results are recorded, so they also show the limits of the reader.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
