@@ -3,11 +3,12 @@ import { createStore } from '../../../../../services/web/data/state/store.ts';
 import { describeEntry, knowsMessagesOf } from '../../../../../services/web/views/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene } from '../../../../../services/web/views/lock/scene.ts';
 import { messageRowOutcomes } from '../../../../../shared/monitor/frames/message-outcomes.ts';
-import { event } from '../../../../helpers/unit/frames.ts';
+import { event, hello } from '../../../../helpers/unit/frames.ts';
 
 let store;
 beforeEach(() => {
   store = createStore();
+  store.apply(hello, 0);
 });
 
 const add = (ms, node, kind, timestamp) => store.lanes.addEvent(event(ms, kind, { node, timestamp, token: null }));
