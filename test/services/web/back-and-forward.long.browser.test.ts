@@ -48,7 +48,8 @@ it.each([
   await page.locator('.lesson').getByRole('button', { name: 'Close' }).click();
   await walk(page, 'goBack', 'Lessons', 'Lock', 'Clocks', 'Overview');
   await page.goBack();
-  expect(page.url()).toBe('about:blank');
+  // `goBack` also returns if the page rewrites its URL before it is left.
+  await page.waitForURL('about:blank');
 });
 
 it('takes a token that is pasted into an open tab, and leaves it in no entry', async () => {
