@@ -88,10 +88,7 @@ function explainTokenOrder(event: ConsoleEvent): string {
   if (event.kind !== 'mutex.fenced') return '';
   const [token, highest] = [event.token, event.highest] as readonly (FencingToken | null | undefined)[];
   if (!token?.term || !highest?.term) return '';
-  if (compareTokens(token, highest) >= 0) return ' (newer: from a restarted or switched lock)';
-  return token.term.number === highest.term.number && token.count >= highest.count
-    ? ' (newer: from a later leader)'
-    : '';
+  return compareTokens(token, highest) >= 0 ? ' (newer: from a restarted or switched lock)' : '';
 }
 
 /** Returns the sentence for an event, or `undefined` if the event does not belong in the log. */

@@ -6,7 +6,7 @@
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { isSilent } from '../../core/node-state.ts';
 import { describeClockReason } from '../../core/offset.ts';
-import { describeToken, type FencingToken, type NodeId } from '../../core/protocol.ts';
+import { compareTerms, describeToken, type FencingToken, type NodeId } from '../../core/protocol.ts';
 import { decodeReason } from '../../core/reasons.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { Duration } from '../../core/time.ts';
@@ -67,6 +67,20 @@ const sayWithDetail = (tone: Tone, brief: string, detail: string): EventSentence
 const reasonOf = ({ why }: { readonly why: string }, g: Grammar): string => describeReason(decodeReason(why), g.nameOf);
 
 const nameToken = (token: FencingToken | null): string => (token ? `token ${describeToken(token)}` : 'no token');
+
+/** Two terms can have the same number. Their leaders then decide the order of the tokens, and not the counts. */
+function nameHighestToken(
+  { token, highest }: Readonly<Record<'token' | 'highest', FencingToken | null>>,
+  g: Grammar,
+): string {
+  const name = nameToken(highest);
+  if (!token || !highest || token.term.number !== highest.term.number) return name;
+  const isLaterTerm = compareTerms(highest.term, token.term) > 0;
+  if (!isLaterTerm) return name;
+  const { number, node } = highest.term;
+  const older = node === token.term.node ? 'before its restart' : `of ${g.nameOf(token.term.node)}`;
+  return `${name} (term ${number} of ${g.nameOf(node)} counts as newer than term ${number} ${older})`;
+}
 
 const describeCrash = (g: Grammar): EventSentence => say('bad', g.does('crash'));
 
@@ -217,7 +231,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
   'mutex.fenced': (e, g) =>
     say('warn', `the ledger ${g.conjugate('reject')} ${g.possessive} write with ${nameToken(e.token)}`, {
       brief: `the ledger ${g.conjugate('reject')} ${g.possessive} write: it has seen a newer fencing token`,
-      reason: `the ledger has already seen ${nameToken(e.highest)}`,
+      reason: `the ledger has already seen ${nameHighestToken(e, g)}`,
     }),
   'mutex.unwritten': (_, g) =>
     say('bad', `${g.does('leave')} the critical section without writing`, { reason: 'the ledger does not answer' }),
@@ -230,7 +244,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
       : say('plain', `${g.subject}accepted a write from ${g.nameOf(e.from)}`),
   'ledger.refused': (e, g) =>
     say('warn', `${g.subject}rejected a stale write from ${g.nameOf(e.from)} with ${nameToken(e.token)}`, {
-      reason: `it has already seen ${nameToken(e.highest)}`,
+      reason: `it has already seen ${nameHighestToken(e, g)}`,
     }),
 
   'clock.fault': describeClockFault,

@@ -227,10 +227,11 @@ it('marks repeated events as routine, and has no sentence for single samples', (
 it.each([
   [[5, 5, 18], [6, 2, 1], 'token 6/1'],
   [[6, 2, 12], [5, 5, 17], 'token 5/17 (newer: from a restarted or switched lock)'],
-  [[4, 4, 19], [4, 5, 1], 'token 4/1 (newer: from a later leader)'],
+  [[2, 1, 18], [2, 2, 4], 'token 2/4 (term 2 of mit counts as newer than term 2 of kmc)'],
+  [[2, 1, 18], [2, 1, 4, 2], 'token 2/4 (term 2 of kmc counts as newer than term 2 before its restart)'],
 ])('says why token %j is older than %j, if the numbers do not', (rejected, seen, ending) => {
-  const [token, highest] = [rejected, seen].map(([number, node, count]) => ({
-    term: { number, node, incarnation: 1 },
+  const [token, highest] = [rejected, seen].map(([number, node, count, incarnation = 1]) => ({
+    term: { number, node, incarnation },
     count,
   }));
   expect(sentenceOf('mutex.fenced', { token, highest }).text.split('already seen ')[1]).toBe(ending);
