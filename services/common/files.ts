@@ -25,13 +25,12 @@ export function checkWritable(directory: string): string | undefined {
     accessSync(directory, constants.W_OK);
     return undefined;
   } catch (error) {
-    return describeStateDirError(error);
+    return `${describeFileError(error)}; set STATE_DIR to a writable directory with free space`;
   }
 }
 
-/** The error message for a failed write to the state directory. */
-export const describeStateDirError = (error: unknown): string =>
-  `${describeFileError(error)}; set STATE_DIR to a writable directory with free space`;
+export const isDiskFull = (error: unknown): boolean =>
+  ['ENOSPC', 'EDQUOT'].includes((error as NodeJS.ErrnoException).code ?? '');
 
 /** Describes a file system error as a phrase that follows the path. */
 export function describeFileError(error: unknown): string {
@@ -39,7 +38,7 @@ export function describeFileError(error: unknown): string {
   if (code === 'ENOENT') return 'does not exist';
   if (code === 'EACCES' || code === 'EPERM') return 'is not accessible to this program';
   if (code === 'ENOTDIR' || code === 'EEXIST') return 'is not a directory';
-  if (code === 'ENOSPC' || code === 'EDQUOT') return 'has no space left';
+  if (isDiskFull(error)) return 'has no space left';
   if (code === 'EROFS') return 'is read-only';
   return `cannot be used (${code})`;
 }

@@ -18,6 +18,8 @@ const deadlineMs = 1_800;
 
 function exitWithErrors(lines: readonly string[]): never {
   new Printer(2).write(`${lines.join('\n')}\n`);
+  // The launcher's log file may be on a full disk.
+  if (process.connected) process.send?.({ type: 'errors', lines });
   process.exit(configErrorCode);
 }
 

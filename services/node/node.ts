@@ -19,6 +19,7 @@ import { FirstSamples } from '../common/first-samples.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import type { Logger } from '../common/log.ts';
 import { Ticker } from '../common/ticker.ts';
+import { BackgroundWrites } from './background-writes.ts';
 import { createContext, type NodeContext } from './context.ts';
 import { History } from './control/history.ts';
 import { watchStalls } from './control/stalls.ts';
@@ -59,7 +60,7 @@ const closeTimeoutMs = 500;
 
 /**
  * Assembles a node, which starts when its `server` listens. `host` reports the error of this host's true time. `exit`
- * is called if the state cannot be persisted, at the start or later. It must end the process at once, because a node
+ * is called if a write fails that the node must wait for. It must end the process at once, because a node
  * must not send a vote or an acknowledgement that it would forget in a restart.
  */
 export function startNode(
@@ -81,7 +82,8 @@ export function startNode(
   // The state and the clock, which survive a restart.
   const restored = restoreOrExit(config, log, exit);
   const disk = new DiskWatch(log, config.logFormat);
-  const stopPersisting = keepPersistingFrequency(restored, log, () =>
+  const background = new BackgroundWrites(restored, log);
+  const stopPersisting = keepPersistingFrequency(restored, background, () =>
     isStarted ? runtime.snapshot().reading.frequency : undefined,
   );
 
@@ -133,7 +135,7 @@ export function startNode(
         mesh: transport,
         counts: node.counts,
         stored: restored.stored,
-        persist: createPersist(restored, disk, exit),
+        persist: createPersist(restored, background, disk, exit),
         record,
       });
     } catch (error) {

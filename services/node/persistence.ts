@@ -3,7 +3,8 @@ import type { Ppm } from '../../shared/core/time.ts';
 import type { Ports } from '../../shared/runtime/driver/ports.ts';
 import { bootId, trueNow, wallNow } from '../common/clock.ts';
 import type { Config } from '../common/config/node-config.ts';
-import { createLogThrottle, type Logger } from '../common/log.ts';
+import type { Logger } from '../common/log.ts';
+import type { BackgroundWrites } from './background-writes.ts';
 import type { DiskWatch } from './log/disk-watch.ts';
 import { type RestoredState, restoreState, StateError } from './state.ts';
 
@@ -23,15 +24,11 @@ const stateFound: Readonly<Record<RestoredState['found'], string>> = {
 
 type Exit = (reason: string) => never;
 
-function exitBecause(error: unknown, exit: Exit): never {
-  throw error instanceof StateError ? exit(error.message) : error;
-}
-
 function runOrExit<Result>(operation: () => Result, exit: Exit): Result {
   try {
     return operation();
   } catch (error) {
-    exitBecause(error, exit);
+    throw error instanceof StateError ? exit(error.message) : error;
   }
 }
 
@@ -54,38 +51,37 @@ export function restoreOrExit(config: Config, log: Logger, exit: Exit): Restored
   return restored;
 }
 
-/** Returns the runtime's `persist`, which calls `exit` if a write fails. */
-export function createPersist(restored: RestoredState, disk: DiskWatch, exit: Exit): Ports['persist'] {
+/** Returns the runtime's `persist`. It calls `exit` if a write fails that the node must wait for. */
+export function createPersist(
+  restored: RestoredState,
+  background: BackgroundWrites,
+  disk: DiskWatch,
+  exit: Exit,
+): Ports['persist'] {
   return (stored, inBackground) => {
-    if (inBackground) restored.persistInBackground(stored).catch((error) => exitBecause(error, exit));
+    if (inBackground) background.watch('the term', restored.persistInBackground(stored));
     else runOrExit(() => disk.measure(() => restored.persist(stored)), exit);
   };
 }
 
 /**
- * Persists the frequency correction regularly, and a last time when the returned function is called. The value only
- * helps the clock to synchronise sooner after a restart, so a failed write is logged and the node continues.
+ * Persists the frequency correction regularly. The value only helps the clock to synchronise sooner after a restart.
+ * The returned function persists it a last time, and ends all writes in the background.
  */
-export function keepPersistingFrequency(restored: RestoredState, log: Logger, read: () => Ppm | undefined): () => void {
-  const throttle = createLogThrottle();
-  function warn(error: unknown): void {
-    if (!(error instanceof StateError)) throw error;
-    throttle('drift file', (repeats) =>
-      log.warn(repeats, `could not save the clock's drift estimate: ${error.message}`),
-    );
-  }
+export function keepPersistingFrequency(
+  restored: RestoredState,
+  background: BackgroundWrites,
+  read: () => Ppm | undefined,
+): () => void {
+  const subject = "the clock's drift estimate";
   function persist(): void {
     const frequency = read();
-    if (frequency !== undefined) restored.persistFrequency(frequency).catch(warn);
+    if (frequency !== undefined) background.watch(subject, restored.persistFrequency(frequency));
   }
   const timer = setInterval(persist, persistFrequencyEveryMs);
   return () => {
     clearInterval(timer);
     persist();
-    try {
-      restored.finishWrites();
-    } catch (error) {
-      warn(error);
-    }
+    background.finish(subject);
   };
 }

@@ -14,7 +14,7 @@ const fileOptions = { mode: 0o600, flush: true } as const;
 
 interface BackgroundWrite {
   text: string;
-  phase: 'waiting' | 'flushing' | 'renaming' | 'ended';
+  phase: 'waiting' | 'flushing' | 'renaming' | 'failed' | 'ended';
 }
 
 export class StateWriter {
@@ -55,6 +55,12 @@ export class StateWriter {
     return this.#newestResult;
   }
 
+  /** Writes the newest text again if its write has failed. Resolves when it is on disk. */
+  async retry(): Promise<void> {
+    if (this.#newest?.phase === 'failed') await this.writeInBackground(this.#newest.text);
+    else if (this.#newest?.phase !== 'ended') await this.#newestResult;
+  }
+
   /** Returns when the newest text is on disk. */
   finish(): void {
     if (this.#newest !== undefined && this.#newest.phase !== 'ended') this.write(this.#newest.text);
@@ -68,10 +74,11 @@ export class StateWriter {
         await writeFile(this.#backgroundFile, write.text, fileOptions);
       });
       await runPhase(write, 'renaming', () => rename(this.#backgroundFile, this.#file));
-    } catch (error) {
-      if (write.phase !== 'ended') throw error;
-    } finally {
       write.phase = 'ended';
+    } catch (error) {
+      if (write.phase === 'ended') return;
+      write.phase = 'failed';
+      throw error;
     }
   }
 

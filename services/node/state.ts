@@ -6,8 +6,7 @@
  * the same simulated oscillator. The file stores the oscillator's start time and the seed of its random rate changes.
  * From these, the node computes the oscillator's current value.
  *
- * Writes are atomic. A damaged file is renamed, and the node logs a warning and starts without its state. If the state
- * cannot be written, the node exits, because a restart would lose its votes and acknowledged writes. The node also
+ * Writes are atomic. A damaged file is renamed, and the node logs a warning and starts without its state. The node
  * exits, and leaves the file unchanged, if the file has a later version or the system refuses to read it: such a file
  * may hold a valid term and fencing token.
  */
@@ -19,7 +18,7 @@ import { stream } from '../../shared/core/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/core/time.ts';
 import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
-import { describeFileError, describeStateDirError } from '../common/files.ts';
+import { describeFileError, isDiskFull } from '../common/files.ts';
 import { isRefusal, renamePath, retryWhileHeld } from '../common/held-files.ts';
 import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';
 import { StateWriter } from './state-writer.ts';
@@ -43,6 +42,8 @@ export interface RestoredState {
   readonly persistInBackground: (stored: PersistentState) => Promise<void>;
   /** Persists the frequency correction in the background, like an NTP drift file, if it has changed noticeably. */
   readonly persistFrequency: (frequency: Ppm) => Promise<void>;
+  /** Repeats a write that has failed in the background, with the newest state. */
+  readonly retryWrite: () => Promise<void>;
   /** Returns when the writes in the background are on disk. */
   readonly finishWrites: () => void;
   /** What the node found at the start, for the log. */
@@ -51,7 +52,7 @@ export interface RestoredState {
   readonly unreadable?: string;
 }
 
-/** The state cannot be read or written, so the node must not run. The message says what to do. */
+/** The state cannot be read or written. The message says what to do. */
 export class StateError extends Error {}
 
 type ProtocolFields = Pick<NodeState, 'term' | 'register' | 'program'>;
@@ -99,6 +100,7 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
     async persistFrequency(frequency) {
       if (Math.abs(frequency - latest.frequency) > minFrequencyChange) await updateInBackground({ frequency });
     },
+    retryWrite: () => writer.retry().catch((error) => throwStateError(file, error)),
     finishWrites: () => runFileOperation(file, () => writer.finish()),
     found,
     ...(unreadable === undefined ? {} : { unreadable }),
@@ -148,7 +150,7 @@ function readState(file: string, wallUs: number): NodeState | 'unreadable' | und
   return parsed.kind === 'state' ? parsed.state : 'unreadable';
 }
 
-const startEmpty = 'set STATE_DIR to an empty directory to start without the stored term, counter and fencing token.';
+const startEmpty = 'remove it to start without the stored term, counter and fencing token.';
 
 function readText(file: string): string | undefined {
   try {
@@ -180,10 +182,14 @@ function runFileOperation(file: string, change: () => void): void {
   }
 }
 
-/** Tells the user what to do about a failed write. */
 function throwStateError(file: string, error: unknown): never {
-  const message = `STATE_DIR=${dirname(file)} ${describeStateDirError(error)}`;
+  const problem = `STATE_DIR=${dirname(file)} ${describeFileError(error)}`;
   const cause = `The system did not replace ${file} (${(error as NodeJS.ErrnoException).code}).`;
-  const advice = isRefusal(error) ? ' If another program has this file open, close that program.' : '';
-  throw new StateError(`${message}. ${cause}${advice}`);
+  throw new StateError(`${problem}; ${adviseOn(error)}. ${cause}`);
+}
+
+/** Another STATE_DIR is no remedy, because `lockstep up` and the containers choose that folder themselves. */
+function adviseOn(error: unknown): string {
+  if (isDiskFull(error)) return 'free some space on its disk';
+  return isRefusal(error) ? 'close any program that has its files open, or make it writable' : 'make it writable';
 }

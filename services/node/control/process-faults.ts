@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import type { Duration } from '../../../shared/core/time.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 import type { LocalProcessFault } from '../../common/control/commands.ts';
-import { describeFileError } from '../../common/files.ts';
+import { describeFileError, isDiskFull } from '../../common/files.ts';
 import { hasSignals } from '../../common/platform.ts';
 import { writeKillMarker } from './kill-marker.ts';
 
@@ -43,7 +43,8 @@ export function prepareProcessFault({ action: fault, duration }: LocalProcessFau
     try {
       writeKillMarker(stateDir, duration ?? maxFaultDuration);
     } catch (error) {
-      return { ok: false, error: `STATE_DIR=${stateDir} ${describeFileError(error)}` };
+      // On a full disk the node stays down without the marker, because it cannot start.
+      if (!isDiskFull(error)) return { ok: false, error: `STATE_DIR=${stateDir} ${describeFileError(error)}` };
     }
   }
   // SIGKILL runs no handler, so the node does not notify its peers, as in a real crash.

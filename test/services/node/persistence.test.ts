@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { BackgroundWrites } from '../../../services/node/background-writes.ts';
 import { DiskWatch } from '../../../services/node/log/disk-watch.ts';
 import { createPersist, keepPersistingFrequency, restoreOrExit } from '../../../services/node/persistence.ts';
 import { restoreState } from '../../../services/node/state.ts';
@@ -23,13 +24,14 @@ const winner = {
 function startOnDisk(protocol) {
   const disk = controlDisk();
   const restored = restoreState(disk.folder, start);
-  const log = { warn: vi.fn() };
+  const log = { warn: vi.fn(), info: vi.fn() };
+  const background = new BackgroundWrites(restored, log);
   const exit = (reason) => {
     throw new Error(`exit: ${reason}`);
   };
   const context = {
     now: () => ({ clock: 0 }),
-    persist: createPersist(restored, new DiskWatch(log, 'text'), exit),
+    persist: createPersist(restored, background, new DiskWatch(log, 'text'), exit),
     send: () => disk.calls.push('send'),
     observe: () => undefined,
   };
@@ -37,7 +39,15 @@ function startOnDisk(protocol) {
   driver.start();
   disk.calls.length = 0;
   const deliver = () => driver.deliver({ kind: 'message', from: 2, message: write });
-  return { disk, restored, log, deliver, restart: () => restoreState(disk.folder, start).stored };
+  return {
+    disk,
+    restored,
+    log,
+    background,
+    persist: context.persist,
+    deliver,
+    restart: () => restoreState(disk.folder, start).stored,
+  };
 }
 
 it.each([0, 2_000])('the ledger answers after its flush, with renames refused for %i ms', (ms) => {
@@ -68,7 +78,7 @@ it('does not wait for the drift estimate until the node stops', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => vi.useRealTimers());
   const { disk, restored, log } = startOnDisk(winner);
-  const stop = keepPersistingFrequency(restored, log, () => 50);
+  const stop = keepPersistingFrequency(restored, new BackgroundWrites(restored, log), () => 50);
   vi.advanceTimersByTime(60_000);
   expect(disk.calls).toEqual([]);
   stop();
@@ -102,7 +112,7 @@ it.each(['member', 'ledger'])('a %s logs its seed, and what it has lost with a d
 });
 
 it.each([
-  ['EPERM', /\(EPERM\).*close that program/],
+  ['EPERM', /close any program.*\(EPERM\)/],
   ['EIO', /\(EIO\)\.$/],
 ])('gives the cause %s of a failed write in the background', async (code, message) => {
   const { disk, restored } = startOnDisk(winner);
@@ -115,7 +125,7 @@ it('saves the drift estimate only if it has changed, and not after the node has 
   onTestFinished(() => vi.useRealTimers());
   const { disk, restored, log } = startOnDisk(winner);
   const estimates = [undefined, 50, 50.05, 49, 48, 47];
-  const stop = keepPersistingFrequency(restored, log, () => estimates.shift());
+  const stop = keepPersistingFrequency(restored, new BackgroundWrites(restored, log), () => estimates.shift());
   const tick = () => vi.advanceTimersByTime(30_000);
   const saved = [];
   for (const act of [tick, tick, tick, tick, stop, tick]) {
@@ -129,6 +139,50 @@ it('saves the drift estimate only if it has changed, and not after the node has 
 it('only warns if the drift estimate cannot be saved', () => {
   const { disk, restored, log } = startOnDisk(winner);
   disk.refusesUntilMs = Number.POSITIVE_INFINITY;
-  keepPersistingFrequency(restored, log, () => 50)();
-  expect(log.warn).toHaveBeenCalledExactlyOnceWith(expect.anything(), expect.stringContaining('EPERM'));
+  keepPersistingFrequency(restored, new BackgroundWrites(restored, log), () => 50)();
+  expect(log.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('EPERM'));
+});
+
+it.each(['ENOSPC', 'EPERM'])(
+  'after %s in the background, warns once and saves the newest term when it can',
+  async (code) => {
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    onTestFinished(() => vi.useRealTimers());
+    const { disk, log, persist, restart } = startOnDisk(winner);
+    const passSecond = async () => {
+      vi.advanceTimersByTime(1_000);
+      await disk.drain();
+    };
+    for (const outage of [1, 2]) {
+      Object.assign(disk, { code, refusesUntilMs: Number.POSITIVE_INFINITY });
+      for (const number of [1, 2, 3]) {
+        persist({ term: { ...term, number: 10 * outage + number } }, true);
+        await passSecond();
+      }
+      disk.refusesUntilMs = 0;
+      await passSecond();
+      expect(restart().term.number).toBe(10 * outage + 3);
+      expect(log.warn.mock.calls).toEqual(Array(outage).fill([expect.stringContaining(code)]));
+      expect(log.info).toHaveBeenCalledTimes(outage);
+      expect(vi.getTimerCount()).toBe(0);
+    }
+  },
+);
+
+it.each([
+  ['a stop', ({ background }) => background.finish('it'), 2],
+  ['a vote', ({ persist }) => persist({ term: { ...term, number: 3 } }, false), 3],
+])('%s after a failed write leaves the newest term on disk', async (_, act, number) => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => vi.useRealTimers());
+  const node = startOnDisk(winner);
+  Object.assign(node.disk, { code: 'ENOSPC', refusesUntilMs: Number.POSITIVE_INFINITY });
+  node.deliver();
+  await node.disk.drain();
+  node.disk.refusesUntilMs = 0;
+  act(node);
+  vi.advanceTimersByTime(1_000);
+  await node.disk.drain();
+  expect(node.restart().term.number).toBe(number);
+  expect(vi.getTimerCount()).toBe(0);
 });

@@ -69,25 +69,26 @@ describe('a node', () => {
     expect(stderr).not.toContain('    at ');
   });
 
-  it.skipIf(process.platform !== 'linux')('explains what to do about a full disk, at startup and later', async () => {
-    cluster = await createLocalCluster('1', '2');
-    const env = cluster.env(1, { WAIT_FOR_MEMBERS: 'off' });
-    const child = cluster.fork(env);
-    await child.ready;
-    await until('node 1 leads', async () => (await cluster.state(1)).leader === 'n1');
-    const file = join(env.STATE_DIR ?? '', 'node.json');
-    await until('its term is on disk', () => JSON.parse(readFileSync(file, 'utf8')).term !== null);
-    for (const ending of ['new', 'next']) symlinkSync('/dev/full', `${file}.${ending}`);
-    const expectedExit = {
-      code: 78,
-      signal: null,
-      stderr: expect.stringMatching(/^STATE_DIR=\S+ has no space left; set STATE_DIR to .*\n$/),
-    };
-    // Node 2 takes over in a new term, which node 1 must persist.
-    await cluster.start(2);
-    expect(await child.ended).toEqual(expectedExit);
-    expect(await cluster.fork(env).ended).toEqual(expectedExit);
-  });
+  it.skipIf(process.platform !== 'linux')(
+    'exits on a full disk in safe mode, at startup and later, and says what to do',
+    async () => {
+      cluster = await createLocalCluster('1', '2');
+      const env = cluster.env(1, { MODE: 'safe' });
+      const child = cluster.fork(env);
+      await child.ready;
+      const file = join(env.STATE_DIR ?? '', 'node.json');
+      for (const ending of ['new', 'next']) symlinkSync('/dev/full', `${file}.${ending}`);
+      const expectedExit = {
+        code: 78,
+        signal: null,
+        stderr: expect.stringMatching(/^STATE_DIR=\S+ has no space left; free some space .*\n$/),
+      };
+      // Node 2 asks for a vote, which node 1 must persist.
+      await cluster.start(2, { MODE: 'safe' });
+      expect(await child.ended).toEqual(expectedExit);
+      expect(await cluster.fork(env).ended).toEqual(expectedExit);
+    },
+  );
 
   it('exits with 78 if its state file is of a later version, and leaves the file unchanged', async () => {
     cluster = await createLocalCluster('1');

@@ -105,7 +105,7 @@ describe('a node that starts', () => {
     const first = restoreState(folder, start);
     const before = readFileSync(join(folder, 'node.json'), 'utf8');
     symlinkSync('/dev/full', join(folder, 'node.json.new'));
-    const full = `STATE_DIR=${folder} has no space left; set STATE_DIR to a writable directory with free space`;
+    const full = `STATE_DIR=${folder} has no space left; free some space on its disk`;
     expect(() => first.persist({ term: null })).toThrow(full);
     expect(() => restoreState(folder, start)).toThrow(full);
     expect(readFileSync(join(folder, 'node.json'), 'utf8')).toBe(before);

@@ -115,7 +115,7 @@ export class LocalCluster {
       child.once('exit', (code, signal) => void stderrClosed.then(() => resolve({ code, signal, stderr })));
     });
     const ready = new Promise<void>((resolve, reject) => {
-      child.once('message', () => resolve());
+      child.on('message', ({ type }) => type === 'ready' && resolve());
       void ended.then(({ code }) => reject(new Error(`exited with code ${code} before it was ready: ${stderr}`)));
     });
     ready.catch(() => undefined);
