@@ -14,9 +14,6 @@
 
 import type { RawData, WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/core/backoff.ts';
-import { isSilent } from '../../shared/core/node-state.ts';
-import type { Result } from '../../shared/monitor/commands/results.ts';
-import { commandTimeoutMs, deliveryErrorsOf } from '../../shared/monitor/commands/results.ts';
 import type { Monitor } from '../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../shared/monitor/node-record.ts';
 import type { LinkCommand, Unreadable } from '../../shared/monitor/types.ts';
@@ -26,8 +23,8 @@ import { createDialler, type HandshakeOutcome, type Identity, runHandshake } fro
 import { keepAlive, slowKeepAlive } from '../common/net/liveness.ts';
 import { connectTimeoutMs, payloadLimits } from '../common/net/socket-limits.ts';
 import type { Ticker } from '../common/ticker.ts';
-import type { Command } from './control/commands.ts';
-import type { NodeReply, SendCommand } from './control/process-control.ts';
+import { createNodeCommands } from './control/node-commands.ts';
+import type { SendCommand } from './control/process-control.ts';
 import { createNodeDialler, type NodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
@@ -120,10 +117,9 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
   const sockets = new Set<WebSocket>();
   /** The connections that are open and authenticated. */
   const connections = new Map<NodeRecord, WebSocket>();
-  const pendingCommands = new Map<string, (result: Result) => void>();
+  const commands = createNodeCommands(connections);
   const reconnectTimers = new Set<NodeJS.Timeout>();
   const logThrottled = createLogThrottle();
-  let commandCount = 0;
   let isClosed = false;
   /** One function for each frame that has arrived and is not decoded yet, in order of arrival. */
   const waiting: (() => void)[] = [];
@@ -203,11 +199,12 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     let aheadUs = 0;
     let isElsewhere = false;
     let isFirst = true;
+    socket.on('pong', () => commands.handlePong(socket));
     socket.on('message', (data, binary) => {
       const arrivedUs = nowUs();
       waiting.push(() => handleFrame(data, binary, arrivedUs));
       waitingBytes += (data as Buffer).length + frameOverheadBytes;
-      if (ticker === undefined || isFirst || pendingCommands.size > 0 || waitingBytes > maxWaitingBytes)
+      if (ticker === undefined || isFirst || commands.awaitsResult() || waitingBytes > maxWaitingBytes)
         handleWaitingFrames();
       isFirst = false;
     });
@@ -228,7 +225,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
         logThrottled(node.name, (since) =>
           warn({ peer: node.name, ...since }, `rejected a malformed message from ${node.name}`),
         );
-      else if (frame.type === 'result') pendingCommands.get(frame.id)?.(frame);
+      else if (frame.type === 'result') commands.handleResult(frame.id, frame);
       else {
         if (frame.type === 'hello') {
           isElsewhere = frame.bootId !== bootId;
@@ -266,34 +263,8 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     warn({ peer: node.name }, `ignored an unreadable event from ${node.name}: ${sanitise(`${kind}, ${why}`)}`);
   }
 
-  function sendCommand(node: NodeRecord, verb: string, args: Command['args']): ReturnType<SendCommand> {
-    const socket = connections.get(node);
-    const errors = deliveryErrorsOf(node.name);
-    if (socket === undefined)
-      return Promise.resolve({
-        ok: false,
-        error: isSilent(node.state) ? errors.silent : errors.down,
-        isUndelivered: true,
-      });
-    commandCount += 1;
-    const id = `console-${commandCount}`;
-    return new Promise((resolve) => {
-      const timeout = setTimeout(
-        () => finish({ ok: false, error: errors.silent, isUndelivered: true }),
-        commandTimeoutMs,
-      );
-      const finish = ({ ok, error, isUndelivered }: NodeReply): void => {
-        clearTimeout(timeout);
-        pendingCommands.delete(id);
-        resolve({ ok, ...(error !== undefined && { error }), ...(isUndelivered && { isUndelivered }) });
-      };
-      pendingCommands.set(id, finish);
-      socket.send(JSON.stringify({ type: 'command', id, verb, args }));
-    });
-  }
-
   return {
-    sendCommand,
+    sendCommand: commands.send,
     handleWaitingFrames,
     close() {
       isClosed = true;

@@ -15,14 +15,8 @@ export interface ClusterUrls {
   readonly prometheusUrl?: string | null;
 }
 
-/** How long each node took to become ready, in milliseconds. */
-export type ReadyTimes = readonly (readonly [name: string, ms: number])[];
-
 export const webUiUrl = ({ consoleUrl, token }: Pick<ClusterUrls, 'consoleUrl' | 'token'>): string =>
   `${consoleUrl.replace(/\/$/, '')}/#token=${token}`;
-
-export const formatReadyLine = (times: ReadyTimes, totalMs: number): string =>
-  `  Ready in ${describeDuration(totalMs * 1_000, 100_000)}: ${times.map(([name, ms]) => `${name} ${describeDuration(ms * 1_000, 100_000)}`).join(', ')}`;
 
 export function formatUrlLines(urls: ClusterUrls): readonly string[] {
   const { grafanaUrl, prometheusUrl } = urls;
@@ -37,17 +31,15 @@ export function formatUrlLines(urls: ClusterUrls): readonly string[] {
 /** Synchronised clocks are never this far apart. */
 const largeSpreadUs = 50_000;
 
-export function formatLeaderLine(
-  state: Pick<StateView, 'leader' | 'term'>,
-  spreadUs: number | null,
-  suggestion: string,
-  gap = '     ',
-): string {
+export function formatLeaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null): string {
   const term = state.term?.split('.')[0] ?? '-';
   const leader = state.leader === null ? 'No leader yet' : `Leader ${state.leader} (term ${term})`;
   const spread =
     spreadUs === null
       ? 'not known yet'
       : `${describeDuration(spreadUs)}${spreadUs > largeSpreadUs ? ' -> watch it fall' : ''}`;
-  return `  ${leader}   spread ${spread}${gap}Try:  ${suggestion}`;
+  return `  ${leader}   spread ${spread}`;
 }
+
+/** The command ends the line, so that it is easy to copy. */
+export const formatSuggestion = (command: string): string => `  Open a second terminal. Try:  ${command}`;

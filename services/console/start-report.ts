@@ -10,7 +10,7 @@ import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { containerCommand } from '../../shared/monitor/frames/shell-commands.ts';
 import { areSynchronised } from '../../shared/runtime/sentences/sync-status.ts';
 import type { Config } from './config.ts';
-import { formatLeaderLine, formatUrlLines } from './report.ts';
+import { formatLeaderLine, formatSuggestion, formatUrlLines } from './report.ts';
 
 const timeoutMs = 5_000;
 
@@ -44,7 +44,8 @@ export function startReport(
       '',
       '  Ready: all nodes are up, and their clocks are synchronised.',
       ...urlLines,
-      formatLeaderLine(state, state.spreadUs, suggestion),
+      formatLeaderLine(state, state.spreadUs),
+      formatSuggestion(suggestion),
       '',
     ])
       print(line);

@@ -2,6 +2,9 @@
  * Sends process commands (kill, restart, pause and so on) over any message channel, and matches the replies to the
  * requests. The receiver is the launcher (the `lockstep up` process), or the agent (`lockstep agent`, which controls
  * the containers from the Docker host).
+ *
+ * A request may wait at the receiver until the console has reported it as failed. So the receiver asks before it begins.
+ * A deadline would not do, because the clock of Docker's virtual machine can differ from the host's.
  */
 
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
@@ -9,22 +12,28 @@ import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { RunProcessCommand } from './process-control.ts';
 
 /** The console's request. `ActedMessage` is the reply. */
-export interface ActMessage {
+interface ActMessage {
   readonly type: 'act';
   readonly id: number;
   readonly verb: ProcessCommandName;
   readonly node: string;
   /** The duration in microseconds, after which the command is undone. */
   readonly lasts?: number;
+  /** The console answers `confirm`. One before version 0.11.0 does not. */
+  readonly confirms?: true;
 }
-export interface ActedMessage extends Result {
+interface ActedMessage extends Result {
   readonly type: 'acted';
   readonly id: number;
 }
 
+export type ConsoleMessage =
+  ActMessage | { readonly type: 'confirmed'; readonly id: number; readonly isWanted: boolean };
+export type ReceiverMessage = ActedMessage | { readonly type: 'confirm'; readonly id: number };
+
 export interface ProcessChannel {
   readonly act: RunProcessCommand;
-  /** Call this with each incoming message. It ignores everything but replies. */
+  /** Call this with each incoming message. */
   handleMessage(message: unknown): void;
   /** Fails all pending requests. Call this when the channel closes. */
   handleClose(): void;
@@ -33,8 +42,8 @@ export interface ProcessChannel {
 const replyTimeoutMs = 15_000;
 
 /** `receiver` names the other side in error messages. */
-export function createProcessChannel(receiver: string, send: (message: ActMessage) => void): ProcessChannel {
-  const pending = new Map<number, (result: Result) => void>();
+export function createProcessChannel(receiver: string, send: (message: ConsoleMessage) => void): ProcessChannel {
+  const pending = new Map<number, { readonly timeout: NodeJS.Timeout; finish(result: Result): void }>();
   let requestCount = 0;
   return {
     act: (verb, node, lasts) =>
@@ -47,16 +56,23 @@ export function createProcessChannel(receiver: string, send: (message: ActMessag
           pending.delete(id);
           resolve(result);
         };
-        pending.set(id, finish);
-        send({ type: 'act', id, verb, node, ...(lasts === undefined ? {} : { lasts }) });
+        pending.set(id, { timeout, finish });
+        send({ type: 'act', id, verb, node, confirms: true, ...(lasts === undefined ? {} : { lasts }) });
       }),
-    handleMessage(message) {
-      const { type, id, ok, error } = (message ?? {}) as Partial<ActedMessage>;
-      if (type !== 'acted' || id === undefined || ok === undefined) return;
-      pending.get(id)?.(error === undefined ? { ok } : { ok, error });
+    handleMessage(data) {
+      const message = (data ?? {}) as Partial<ReceiverMessage>;
+      if (message.id === undefined) return;
+      const request = pending.get(message.id);
+      if (message.type === 'confirm') {
+        request?.timeout.refresh();
+        send({ type: 'confirmed', id: message.id, isWanted: request !== undefined });
+      } else if (message.type === 'acted' && message.ok !== undefined) {
+        const { ok, error } = message;
+        request?.finish(error === undefined ? { ok } : { ok, error });
+      }
     },
     handleClose() {
-      for (const finish of pending.values()) finish({ ok: false, error: `${receiver} has disconnected` });
+      for (const { finish } of pending.values()) finish({ ok: false, error: `${receiver} has disconnected` });
     },
   };
 }

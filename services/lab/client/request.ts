@@ -27,23 +27,35 @@ export interface HttpResponse {
   readonly body: string;
 }
 
-/** Rejects if the connection fails or the response does not arrive in time. */
+/**
+ * Rejects if the connection fails or the response does not arrive in time. The body leaves only when the server asks
+ * for it, so that a server that was paused finds no command that has already failed.
+ */
 export function sendRequest(
   url: string,
   { method = 'GET', headers = {}, body, timeoutMs }: HttpRequestOptions,
 ): Promise<HttpResponse> {
+  const expectation = body === undefined ? {} : { expect: '100-continue', 'content-length': Buffer.byteLength(body) };
   return new Promise((resolve, reject) => {
-    const outgoing = request(url, { agent: directAgent, method, headers: { ...headers } }, (response) => {
-      let text = '';
-      response.setEncoding('utf8').on('data', (chunk: string) => {
-        text += chunk;
-      });
-      response.once('error', reject).once('end', () => resolve({ status: response.statusCode ?? 0, body: text }));
-    });
+    const outgoing = request(
+      url,
+      { agent: directAgent, method, headers: { ...headers, ...expectation } },
+      (response) => {
+        let text = '';
+        response.setEncoding('utf8').on('data', (chunk: string) => {
+          text += chunk;
+        });
+        response.once('error', reject).once('end', () => {
+          resolve({ status: response.statusCode ?? 0, body: text });
+          if (!outgoing.writableEnded) outgoing.destroy();
+        });
+      },
+    );
     // Loading the code of `AbortSignal.timeout` and `node:stream/consumers` would take longer than a request on
     // loopback.
     const timer = setTimeout(() => outgoing.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs).unref();
     outgoing.on('error', reject).once('close', () => clearTimeout(timer));
-    outgoing.end(body);
+    if (body === undefined) outgoing.end();
+    else outgoing.once('continue', () => outgoing.end(body));
   });
 }

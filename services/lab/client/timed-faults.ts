@@ -3,6 +3,7 @@
  * back when the last one ends.
  */
 
+import type { Duration } from '../../../shared/core/time.ts';
 import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
@@ -28,12 +29,20 @@ export interface ExpiryResult extends Result {
 }
 
 export interface TimedFaults {
-  readonly control: RunProcessCommand;
+  /** Commands for one node run in order. `isWanted` is asked when the turn of this one has come. */
+  readonly control: (
+    command: ProcessCommandName,
+    node: string,
+    duration?: Duration,
+    isWanted?: () => boolean | Promise<boolean>,
+  ) => Promise<Result>;
   /** Undoes the faults of a node now, unless one of them lasts beyond `deadline`, in wall-clock milliseconds. */
   expire(node: string, deadline: number): Promise<ExpiryResult>;
   /** Ends the timed faults that `control` began, without waiting for their deadlines. */
   undoAll(): Promise<readonly ExpiryResult[]>;
 }
+
+const abandoned: Result = { ok: false, error: 'not done, because its sender has stopped waiting' };
 
 export function createTimedFaults(control: RunProcessCommand, store: UndoStore = new Map()): TimedFaults {
   const deadlines = new Map<string, number>();
@@ -90,7 +99,8 @@ export function createTimedFaults(control: RunProcessCommand, store: UndoStore =
   }
 
   return {
-    control: (command, node, duration) => enqueue(node, () => inject(command, node, duration)),
+    control: (command, node, duration, isWanted) =>
+      enqueue(node, async () => ((await isWanted?.()) === false ? abandoned : inject(command, node, duration))),
     expire,
     undoAll: () => Promise.all([...deadlines].map(([node, deadline]) => expire(node, deadline))),
   };

@@ -7,10 +7,12 @@
  */
 
 import { type ChildProcess, fork } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { heapLimits } from '../../common/engine.ts';
 import { hasSignals, requestStop } from '../../common/platform.ts';
 import { guardPausedProcess } from './guard.ts';
+import { readLastLines } from './log-file.ts';
 
 interface Program {
   /** Passed as an argument, so that it appears in process listings. */
@@ -31,6 +33,8 @@ export interface Child {
   /** Resolves to `true` when the child listens on its port, or to `false` if it exits first. */
   readonly ready: Promise<boolean>;
   readonly exited: Promise<ExitStatus>;
+  /** Resolves after the exit: to the errors that the child has reported, or else to the last lines of its log. */
+  explainExit(logLines: number): Promise<readonly string[]>;
   isAlive(): boolean;
   isPaused(): boolean;
   signal(signal: NodeJS.Signals): void;
@@ -41,6 +45,8 @@ export interface Child {
 
 /** The same Node options as in the Docker image. The last removes `__proto__`, which malicious input could abuse. */
 const nodeOptions: readonly string[] = [...heapLimits, '--disable-proto=delete'];
+
+const lastMessageWithinMs = 1_000;
 
 export function startChild({ name, script, env, logFile }: Program, onMessage: (message: unknown) => void): Child {
   const log = openSync(logFile, 'a', 0o600);
@@ -53,6 +59,7 @@ export function startChild({ name, script, env, logFile }: Program, onMessage: (
   });
   closeSync(log);
   let exitStatus: ExitStatus | undefined;
+  let errors: readonly string[] | undefined;
   let isPaused = false;
   let cancelGuard = (): void => undefined;
 
@@ -67,7 +74,9 @@ export function startChild({ name, script, env, logFile }: Program, onMessage: (
   });
   const ready = new Promise<boolean>((resolve) => {
     child.on('message', (message) => {
-      if ((message as { readonly type?: unknown }).type === 'ready') resolve(true);
+      const { type, lines } = message as { readonly type?: unknown; readonly lines?: readonly string[] };
+      if (type === 'ready') resolve(true);
+      if (type === 'errors') errors = lines;
       onMessage(message);
     });
     child.once('exit', () => resolve(false));
@@ -88,6 +97,13 @@ export function startChild({ name, script, env, logFile }: Program, onMessage: (
     pid: child.pid,
     ready,
     exited,
+    async explainExit(logLines) {
+      await exited;
+      // The last message can arrive after the exit.
+      if (child.connected)
+        await once(child, 'disconnect', { signal: AbortSignal.timeout(lastMessageWithinMs) }).catch(() => undefined);
+      return errors ?? readLastLines(logFile, logLines);
+    },
     isAlive: () => exitStatus === undefined,
     isPaused: () => exitStatus === undefined && isPaused,
     signal,

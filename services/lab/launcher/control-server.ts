@@ -34,10 +34,10 @@ export interface ControlServer {
 /** The limit on unauthenticated connections. It can be low, because each command sends one request and disconnects. */
 const maxUnauthenticated = 64;
 
-/** Listens on a free port of loopback. */
+/** Listens on a free port of loopback. `isWanted` says whether the client still waits for the result. */
 export async function openControlServer(
   operatorToken: string,
-  handleRequest: (request: LauncherRequest) => Promise<Result>,
+  handleRequest: (request: LauncherRequest, isWanted: () => boolean) => Promise<Result>,
 ): Promise<ControlServer> {
   const access: Access = {
     hosts: new Set(loopbackHosts),
@@ -57,7 +57,9 @@ export async function openControlServer(
     response.setTimeout(0);
     json(request)
       .then((body) =>
-        isLauncherRequest(body) ? handleRequest(body) : { ok: false, error: 'this is not a valid request' },
+        isLauncherRequest(body)
+          ? handleRequest(body, () => !response.closed)
+          : { ok: false, error: 'this is not a valid request' },
       )
       .then((result) => respond(200, result))
       .catch(() => respond(400, { ok: false, error: 'this is not a valid request' }));

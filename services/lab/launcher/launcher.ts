@@ -13,7 +13,6 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Duration } from '../../../shared/core/time.ts';
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
 import { processErrorsOf, type Result } from '../../../shared/monitor/commands/results.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
@@ -24,7 +23,7 @@ import { packageFolder } from '../../common/package.ts';
 import { hasSignals } from '../../common/platform.ts';
 import { readConfig as readConsoleConfig } from '../../console/config.ts';
 import type { DoneMessage } from '../../console/control/launcher-channel.ts';
-import type { ActedMessage, ActMessage } from '../../console/control/process-channel.ts';
+import { serveConsoleRequests } from '../client/console-requests.ts';
 import { findRuns, privateFolder, runFileIn } from '../client/run-file.ts';
 import { createTimedFaults, type ExpiryResult } from '../client/timed-faults.ts';
 import { cannotStart, exitCodes, Failure, isSystemError, reasonOf } from '../failure.ts';
@@ -40,7 +39,7 @@ import {
   stateDirIn,
   type Workspace,
 } from './environment.ts';
-import { readLastLines, rotateLog } from './log-file.ts';
+import { rotateLog } from './log-file.ts';
 import { choosePorts, loopback, type Ports } from './ports.ts';
 import { publicUrl } from './public-url.ts';
 import { removeStaleClusters, writeRunFile } from './run-file-writer.ts';
@@ -100,7 +99,6 @@ export class Launcher {
   readonly #home: string;
   readonly #onUnexpectedExit: LaunchOptions['onUnexpectedExit'];
   readonly #programs: ReadonlyMap<string, ManagedProcess>;
-  readonly #readyMs = new Map<string, number>();
   readonly #rotation = setInterval(() => {
     for (const { logFile } of this.#programs.values()) rotateLog(logFile);
   }, rotateEveryMs).unref();
@@ -164,24 +162,15 @@ export class Launcher {
     return this.workspace.ports;
   }
 
-  /** How long each process took to listen, in milliseconds, in the order in which they became ready. */
-  get readyMs(): ReadonlyMap<string, number> {
-    return this.#readyMs;
-  }
-
   pidOf(name: string): number | undefined {
     return this.#programs.get(name)?.child.pid;
   }
 
   async ready(): Promise<void> {
-    const began = performance.now();
-    await Promise.all(
-      [...this.#programs.values()].map(async (program) => {
-        await waitUntilListening(program);
-        this.#readyMs.set(program.name, performance.now() - began);
-      }),
+    await Promise.all([...this.#programs.values()].map(waitUntilListening));
+    this.#controlServer = await openControlServer(this.workspace.token, (request, isWanted) =>
+      this.#handleRequest(request, isWanted),
     );
-    this.#controlServer = await openControlServer(this.workspace.token, (request) => this.#handleRequest(request));
     this.#publishRunFile();
     // Write the run file again if it is missing. Operating systems delete old temporary files, and a cluster may run
     // for weeks.
@@ -218,9 +207,12 @@ export class Launcher {
   /**
    * Handles a request to the control server, and reports the command to the console, which records it in the history.
    */
-  async #handleRequest({ verb: command, node, lasts: duration, deadline }: LauncherRequest): Promise<ExpiryResult> {
+  async #handleRequest(
+    { verb: command, node, lasts: duration, deadline }: LauncherRequest,
+    isWanted: () => boolean,
+  ): Promise<ExpiryResult> {
     const outcome: ExpiryResult = await (deadline === undefined
-      ? this.control(command, node, duration)
+      ? this.control(command, node, duration, isWanted)
       : this.#timedFaults.expire(node, deadline));
     const { undid, remains, ...result } = outcome;
     if (deadline === undefined || undid || !result.ok)
@@ -291,13 +283,16 @@ export class Launcher {
     const logFile = join(this.workspace.folder, `${name}.log`);
     const spawnChild = (): Child => {
       const env = { NODE_COMPILE_CACHE: join(this.#home, 'compiled'), ...process.env, ...environment };
-      const child = startChild({ name, script, env, logFile }, (message) => this.#handleMessage(child, message));
+      const requests = serveConsoleRequests(this.control, (message) => child.send(message));
+      const child = startChild({ name, script, env, logFile }, requests.handleMessage);
       void child.exited.then(async (ended) => {
+        requests.handleClose();
         // If the process never listened, `waitUntilListening` reports a failed start, so this exit is not reported as
         // unexpected.
         if (!(await child.ready) || this.#stopping) return;
         if (name === consoleName) this.#publishRunFile();
-        if (!program.isExitExpected) this.#onUnexpectedExit?.({ name, ...ended, lastLines: readLastLines(logFile, 5) });
+        if (!program.isExitExpected)
+          this.#onUnexpectedExit?.({ name, ...ended, lastLines: await child.explainExit(5) });
       });
       return child;
     };
@@ -310,15 +305,6 @@ export class Launcher {
       queue: Promise.resolve(),
     };
     return program;
-  }
-
-  /** Handles a command that the console forwards from an operator. */
-  #handleMessage(child: Child, message: unknown): void {
-    const { type, id, verb: command, node, lasts: duration } = message as Partial<ActMessage>;
-    if (type !== 'act' || id === undefined || command === undefined || node === undefined) return;
-    void this.control(command, node, duration as Duration | undefined).then((result) =>
-      child.send({ type: 'acted', id, ...result } satisfies ActedMessage),
-    );
   }
 
   /** Creates the cluster's folder, key file and state folders if they are missing. */
@@ -379,7 +365,7 @@ interface ManagedProcess {
 const refusal = (error: string): Result => ({ ok: false, error });
 
 /** Waits until the process listens. If it exits instead, throws a `Failure` with its last log lines. */
-async function waitUntilListening({ name, child, logFile }: ManagedProcess): Promise<void> {
+async function waitUntilListening({ name, child }: ManagedProcess): Promise<void> {
   const timeout = AbortSignal.timeout(readyWithinMs);
   const timedOut = new Promise<never>((_, reject) => {
     timeout.addEventListener('abort', () =>
@@ -388,7 +374,7 @@ async function waitUntilListening({ name, child, logFile }: ManagedProcess): Pro
   });
   if (await Promise.race([child.ready, timedOut])) return;
   const { code } = await child.exited;
-  const why = readLastLines(logFile, 3).join(' | ');
+  const why = (await child.explainExit(3)).join(' | ');
   const message = `${name} could not start: ${why === '' ? `it exited with code ${code}` : why}`;
   throw new Failure(message, code === exitCodes.cannotStart ? exitCodes.cannotStart : exitCodes.failed);
 }

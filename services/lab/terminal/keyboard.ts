@@ -1,18 +1,21 @@
-/**
- * The keyboard shortcuts of `lockstep up` on a terminal. The terminal is in raw mode, so Ctrl-C arrives as a key and
- * not as a signal.
- */
+/** The shortcuts of `lockstep up` on a terminal. A shortcut is a whole line, so that the letters of a command do nothing. */
 
 import { spawn } from 'node:child_process';
 import { browserOpener } from '../../common/platform.ts';
 import { webUiUrl } from '../../console/report.ts';
 import type { Launcher } from '../launcher/launcher.ts';
+import { readTypedLines } from './typed-line.ts';
 
 export interface KeyHandlers {
   quit(): void;
   show(lines: readonly string[]): void;
   clear(): void;
+  showTyped(text: string): void;
 }
+
+export const shortcutLine = 'A letter and Enter:  h help   u URLs   o open   c clear   r restart   q quit';
+
+const noShortcut = 'Nothing was done. Type commands in a second terminal, in the same folder.';
 
 const help = [
   'h  this help',
@@ -23,8 +26,11 @@ const help = [
   'q  stop the cluster',
 ];
 
-export function bindKeyboard(launcher: Launcher, { quit, show, clear }: KeyHandlers): void {
-  const { stdin } = process;
+export function bindKeyboard(
+  launcher: Launcher,
+  { quit, show, clear, showTyped }: KeyHandlers,
+  stdin: NodeJS.ReadStream = process.stdin,
+): void {
   if (!stdin.isTTY) return;
   const url = webUiUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
   const actions: Readonly<Record<string, () => void>> = {
@@ -43,17 +49,23 @@ export function bindKeyboard(launcher: Launcher, { quit, show, clear }: KeyHandl
     c: clear,
     r: () => {
       show(['restarting every node']);
-      void Promise.all(launcher.nodes.map(({ name }) => launcher.control('restart', name))).then(() =>
-        show(['every node was restarted']),
+      void Promise.all(launcher.nodes.map(({ name }) => launcher.control('restart', name))).then((results) =>
+        show([results.find(({ ok }) => !ok)?.error ?? 'every node was restarted']),
       );
     },
     q: quit,
-    '\x03': () => process.emit('SIGINT'),
   };
   stdin.setRawMode(true).setEncoding('utf8').resume();
   process.once('exit', () => stdin.setRawMode(false));
-  stdin.on('data', (keys: string) => {
-    for (const key of keys) actions[key.toLowerCase()]?.();
+  readTypedLines(stdin, {
+    onChange: showTyped,
+    onLine(line) {
+      const action = line.length === 1 ? actions[line.toLowerCase()] : undefined;
+      if (action === undefined) show([noShortcut]);
+      else action();
+    },
+    onQuit: quit,
+    onInterrupt: () => process.emit('SIGINT'),
   });
 }
 

@@ -4,7 +4,6 @@ import type { WriteStream } from 'node:tty';
 const cursorUp = (lines: number): string => (lines > 0 ? `\x1b[${lines}A` : '');
 const clearToEnd = '\x1b[0J';
 const clearAll = '\x1b[2J\x1b[H';
-/** Wrapping is turned off while drawing. A wide character could otherwise wrap a line and make the row count wrong. */
 const wrap = { off: '\x1b[?7l', on: '\x1b[?7h' };
 const colour = new RegExp(`(${String.fromCharCode(27)}\\[[\\d;]*m)`);
 
@@ -30,20 +29,33 @@ export function truncateLine(line: string, columns: number): string {
   return `${shown.join('')}${mark.slice(0, columns)}`;
 }
 
+/**
+ * A wide character could wrap a line and make the row count wrong. Other lines leave the terminal's mode alone, because
+ * the output may be cut off before it restores the mode.
+ */
+function preventWrapping(line: string, columns: number): string {
+  const maxWidth = line.length + (line.match(/\P{ASCII}/gu)?.length ?? 0);
+  return maxWidth < columns && !line.includes('\t') ? line : `${wrap.off}${line}${wrap.on}`;
+}
+
 export interface Screen {
   /** The number of lines that can be drawn. The cursor cannot move above the top of the window to redraw more. */
   readonly rows: number;
   readonly columns: number;
-  draw(lines: readonly string[]): void;
+  /** `typed` is shown below the lines, with the cursor after it. */
+  draw(lines: readonly string[], typed?: string): void;
   clear(): void;
 }
 
-export function createScreen(stream: Pick<WriteStream, 'write' | 'rows' | 'columns' | 'on'>): Screen {
+export function createScreen(
+  stream: Pick<WriteStream, 'write' | 'rows' | 'columns' | 'on'>,
+  output: { write(text: string): unknown } = stream,
+): Screen {
   let drawn = 0;
   const rows = (): number => (stream.rows || defaultSize.rows) - 1;
   const columns = (): number => stream.columns || defaultSize.columns;
   const clear = (): void => {
-    stream.write(clearAll);
+    output.write(clearAll);
     drawn = 0;
   };
   // A resized terminal rewraps its lines, so the position of the first drawn line is unknown.
@@ -56,11 +68,10 @@ export function createScreen(stream: Pick<WriteStream, 'write' | 'rows' | 'colum
     get columns() {
       return columns();
     },
-    draw(lines) {
+    draw(lines, typed = '') {
       const shown = lines.slice(0, rows()).map((line) => truncateLine(line, columns()));
-      stream.write(
-        `${wrap.off}${cursorUp(drawn)}\r${clearToEnd}${shown.map((line) => `${line}\n`).join('')}${wrap.on}`,
-      );
+      const block = [...shown, typed.slice(1 - columns())].map((line) => preventWrapping(line, columns()));
+      output.write(`${cursorUp(drawn)}\r${clearToEnd}${block.join('\n')}`);
       drawn = shown.length;
     },
   };

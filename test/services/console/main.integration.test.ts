@@ -64,15 +64,16 @@ describe('the console', () => {
   it('reports once that all nodes are up, and prints its URLs', async () => {
     const { env, console } = await secondConsoleSettings();
     const program = startConsole({ ...env, PUBLIC_URL: 'http://classroom:9000', OPERATOR_TOKEN: 'token-token-token' });
-    const last = await program.waitForLine(/Leader/);
+    const last = await program.waitForLine(/Try:/);
     const report = program.lines.filter((line) => line !== '' && !line.startsWith('{'));
     expect(report).toEqual([
       '  Ready: all nodes are up, and their clocks are synchronised.',
       '  Web UI        http://classroom:9000/#token=token-token-token',
       '  Grafana       http://localhost:3000     Prometheus  http://localhost:9090',
+      '  Leader kmc (term 1)   spread not known yet',
       last,
     ]);
-    expect(last).toMatch(/^ {2}Leader kmc \(term 1\) {3}spread not known yet {5}Try: {2}docker compose kill kmc$/);
+    expect(last).toBe('  Open a second terminal. Try:  docker compose kill kmc');
 
     const headers = { authorization: 'Bearer token-token-token', 'content-type': 'application/json' };
     const response = await sendRequest(console, '/api/commands', {
@@ -94,7 +95,7 @@ describe('the console', () => {
     const { env, console, metrics } = await secondConsoleSettings();
     const CLUSTER = env.CLUSTER.replaceAll('127.0.0.1', 'localhost');
     const program = startConsole({ ...env, CLUSTER, KUBERNETES_NAMESPACE: 'lab', OPERATOR_TOKEN: 'token-token-token' });
-    expect(await program.waitForLine(/Leader/)).toMatch(
+    expect(await program.waitForLine(/Try:/)).toMatch(
       /Try: {2}kubectl -n lab exec localhost -- \/etc\/lockstep\/control.sh kill$/,
     );
     expect(program.lines.join('\n')).not.toMatch(/Grafana|Prometheus|compose/);

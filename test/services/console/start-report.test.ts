@@ -44,7 +44,7 @@ it('prints the URL even while a node is down', () => {
   expect(links()).toBe(1);
   expect(lines[1]).toBe('  Waiting for mit to start.');
   report(allUp);
-  expect(lines.at(-3)).toContain('#token=secret');
+  expect(lines.at(-4)).toContain('#token=secret');
 });
 
 it('does not name nodes that are up and only wait for their first correction', () => {

@@ -22,7 +22,7 @@ it.each([
   ['hands', '/hands', ['/agent', '/hands'], 'another agent replaced this one'],
   ['agent', 'no route', ['/agent', '/hands'], 'the console refused the agent (status 404)'],
 ])('lockstep %s, with a console that has %s', async (command, route, expectedRoutes, expectedError) => {
-  vi.spyOn(console, 'log').mockReturnValue();
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const routes = [];
   const sockets = new WebSocketServer({ noServer: true });
   const server = createServer().on('upgrade', (request, socket, head) => {
@@ -44,7 +44,7 @@ it.each([
 });
 
 it('tries again after kubectl has failed, and undoes its timed faults when an error ends it', async () => {
-  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const log = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const server = createServer((_, response) => response.writeHead(403).end());
   onTestFinished(() => void server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -58,7 +58,9 @@ it('tries again after kubectl has failed, and undoes its timed faults when an er
   const err = vi.fn();
   await runLab(['agent', '--kubernetes', 'fake'], { out: vi.fn(), err }, {});
   expect(err.mock.calls).toEqual([['the console refused the agent (status 403)\n']]);
-  expect(log.mock.calls.flat()).toEqual(expect.arrayContaining(['trying again: kubectl failed', 'cannot resume kmc']));
+  expect(log.mock.calls.flat()).toEqual(
+    expect.arrayContaining(['trying again: kubectl failed\n', 'cannot resume kmc\n']),
+  );
   expect(undoTimedFaults).toHaveBeenCalledOnce();
   expect(cluster.close).toHaveBeenCalledTimes(2);
 });

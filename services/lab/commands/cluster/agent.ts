@@ -9,13 +9,15 @@
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/core/backoff.ts';
+import { parseJson } from '../../../../shared/core/json.ts';
 import { processCommands } from '../../../../shared/monitor/commands/process-commands.ts';
-import type { ActedMessage, ActMessage } from '../../../console/control/process-channel.ts';
+import { serveConsoleRequests } from '../../client/console-requests.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import type { TimedFaults } from '../../client/timed-faults.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
+import { TerminalOutput } from '../../terminal/output.ts';
 import { addClusterOptions } from '../live.ts';
 
 const examples = `
@@ -24,6 +26,8 @@ Examples:
   npx lockstep agent --project lockstep
   npx lockstep kill master       the same from the command line, without the agent
 `;
+
+type Print = (line: string) => void;
 
 const goingAwayCode = 1001;
 
@@ -43,19 +47,23 @@ async function runAgent(flags: ClusterFlags): Promise<void> {
     throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: \`lockstep up\` does this job`);
   const { control, undoTimedFaults } = cluster;
   const stopSignal = createInterruptSignal();
+  const output = new TerminalOutput(process.stdout);
+  const print: Print = (line) => output.write(`${line}\n`);
   try {
     for (let failures = 0; !stopSignal.aborted; ) {
-      const current = cluster.runtime === 'kubernetes' ? await tryToReachConsole(flags) : await openCluster(flags);
+      const current =
+        cluster.runtime === 'kubernetes' ? await tryToReachConsole(flags, print) : await openCluster(flags);
       const wasConnected =
         current !== undefined &&
         !stopSignal.aborted &&
-        (await serve(current, control, stopSignal).finally(current.close));
+        (await serve(current, control, print, stopSignal).finally(current.close));
       failures = wasConnected ? 0 : failures + 1;
       if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
     }
   } finally {
-    console.log('ending timed faults: paused nodes resume and killed nodes restart');
-    for (const { error } of (await undoTimedFaults?.()) ?? []) if (error !== undefined) console.log(error);
+    print('ending timed faults: paused nodes resume and killed nodes restart');
+    for (const { error } of (await undoTimedFaults?.()) ?? []) if (error !== undefined) print(error);
+    await output.close();
   }
   process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.success : exitCodes.interrupted);
 }
@@ -64,14 +72,14 @@ async function runAgent(flags: ClusterFlags): Promise<void> {
  * Any call of kubectl can fail for a moment, and a console on Kubernetes has no URL or token while its pod is being
  * replaced.
  */
-async function tryToReachConsole(flags: ClusterFlags): Promise<RunningCluster | undefined> {
+async function tryToReachConsole(flags: ClusterFlags, print: Print): Promise<RunningCluster | undefined> {
   let cluster: RunningCluster | undefined;
   try {
     cluster = await openCluster(flags);
     if (cluster.console.token !== undefined) return cluster;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    console.log(`trying again: ${error.message}`);
+    print(`trying again: ${error.message}`);
   }
   cluster?.close?.();
   return undefined;
@@ -81,6 +89,7 @@ async function tryToReachConsole(flags: ClusterFlags): Promise<RunningCluster | 
 function serve(
   cluster: RunningCluster,
   control: TimedFaults['control'],
+  print: Print,
   stopSignal: AbortSignal,
   route = '/agent',
 ): Promise<boolean> {
@@ -94,25 +103,27 @@ function serve(
   let wasConnected = false;
   socket.on('open', () => {
     wasConnected = true;
-    console.log(
+    print(
       `the console can now ${processCommands.join(', ')} the containers of the ${cluster.name}; press Ctrl-C to stop`,
     );
   });
-  socket.on('message', async (data) => {
-    const { id, verb: command, node, lasts: duration } = JSON.parse(String(data)) as ActMessage;
-    const result = await control(command, node, duration as Parameters<TimedFaults['control']>[2]).catch(
-      (error: Error) => ({
+  const requests = serveConsoleRequests(
+    async (command, node, ...rest) => {
+      const result = await control(command, node, ...rest).catch(({ message }: Error) => ({
         ok: false,
-        error: error.message,
-      }),
-    );
-    console.log(`${command} ${node}: ${result.ok ? 'done' : result.error}`);
-    socket.send(JSON.stringify({ type: 'acted', id, ...result } satisfies ActedMessage), () => undefined);
-  });
+        error: message,
+      }));
+      print(`${command} ${node}: ${result.ok ? 'done' : result.error}`);
+      return result;
+    },
+    (message) => socket.send(JSON.stringify(message), () => undefined),
+  );
+  socket.on('message', (data) => requests.handleMessage(parseJson(String(data))));
+  socket.once('close', requests.handleClose);
   return new Promise((resolve, reject) => {
     socket.once('unexpected-response', (_, { statusCode }) => {
       // A console of version 0.1.0 has only the route /hands.
-      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, control, stopSignal, '/hands'));
+      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, control, print, stopSignal, '/hands'));
       else reject(new Failure(`the console refused the agent (status ${statusCode})`));
       socket.terminate();
     });

@@ -26,7 +26,7 @@ export class SentCommands {
   takeRefused(edits: readonly string[], answers: EditAnswers, otherwise?: EditAnswer): SentCommand | undefined {
     for (const command of this.#waiting.keys()) {
       const answer = answerTo(command, edits, answers) ?? otherwise;
-      if (answer === undefined || answer.isTaken) continue;
+      if (answer === undefined || answer.response.ok) continue;
       this.#respond(command, answer.response);
       return command;
     }

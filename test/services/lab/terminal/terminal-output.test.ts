@@ -2,7 +2,7 @@
 
 import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
-import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../services/console/report.ts';
+import { formatLeaderLine, formatUrlLines, webUiUrl } from '../../../../services/console/report.ts';
 import { checkMemory } from '../../../../services/lab/commands/cluster/doctor.ts';
 import { checkSecondUp } from '../../../../services/lab/doctor/docker.ts';
 import { changesOf } from '../../../../services/lab/terminal/changes.ts';
@@ -215,22 +215,11 @@ describe('the start report', () => {
       })[1],
     ).toBe('  Grafana       http://localhost:3000     Prometheus  http://localhost:9090');
   });
-  it('gives the start time, the leader and the clock spread', () => {
-    expect(
-      formatReadyLine(
-        [
-          ['console', 412],
-          ['kmc', 1_640],
-        ],
-        2_049,
-      ),
-    ).toEqual(lineWith('2 s', 'console 400 ms', 'kmc 1.6 s'));
-    expect(formatLeaderLine(state(), 412_345, 'npx lockstep kill master')).toEqual(
-      lineWith('master', 'term 1', '412 ms', 'fall', 'npx lockstep kill master'),
-    );
-    expect(formatLeaderLine(state(), 2_345, 'x')).toEqual(lineWith('master', 'term 1', '2.35 ms', ' x'));
-    expect(formatLeaderLine(state(), 2_345, 'x')).not.toContain('fall');
-    expect(formatLeaderLine({ leader: null, term: null }, null, 'x')).toEqual(lineWith('No leader', 'not known'));
+  it('gives the leader and the clock spread', () => {
+    expect(formatLeaderLine(state(), 412_345)).toEqual(lineWith('master', 'term 1', '412 ms', 'fall'));
+    expect(formatLeaderLine(state(), 2_345)).toEqual(lineWith('master', 'term 1', '2.35 ms'));
+    expect(formatLeaderLine(state(), 2_345)).not.toContain('fall');
+    expect(formatLeaderLine({ leader: null, term: null }, null)).toEqual(lineWith('No leader', 'not known'));
   });
 });
 
@@ -267,6 +256,14 @@ describe('a screen', () => {
     expect(window.rows).toBe(4);
     expect(written[1]?.match(/\n/g)).toHaveLength(4);
     expect(ups()).toEqual([undefined, '4']);
+  });
+
+  it('keeps the end of a long typed line in one row, and turns wrapping off only for a line that may not fit', () => {
+    const { window, written } = terminal(24);
+    window.draw(['±1 ms'], `${'a'.repeat(100)}z`);
+    expect(written[0].split('\n')[1]).toBe(`${'a'.repeat(78)}z`);
+    window.draw(['時'.repeat(50)]);
+    expect(written.map((text) => text.includes('[?7l'))).toEqual([false, true]);
   });
 
   it('truncates a line after a whole word, and resets its colours', () => {

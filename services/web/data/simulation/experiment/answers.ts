@@ -4,12 +4,10 @@ import type { CommandResponse } from '../../connection/api.ts';
 /** The cluster's answer to the command in an edit. */
 export interface EditAnswer {
   readonly response: CommandResponse;
-  /** Whether the command has an effect. A paused node takes a command that it does not answer. */
-  readonly isTaken: boolean;
   /** The leader and its term just before the command. */
   readonly before?: Pick<StateView, 'leader' | 'term'>;
 }
 /** By the index of the edit. An edit has no answer until the run has reached it. */
 export type EditAnswers = ReadonlyMap<number, EditAnswer>;
 
-export const refusal = (error: string): EditAnswer => ({ response: { ok: false, error }, isTaken: false });
+export const refusal = (error: string): EditAnswer => ({ response: { ok: false, error } });

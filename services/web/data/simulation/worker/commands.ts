@@ -37,7 +37,7 @@ import type { Simulator } from '../../../../../shared/simulation/simulator/simul
 import { type EditAnswer, refusal } from '../experiment/answers.ts';
 import type { CommandEdit, HealEdit, SwitchEdit } from '../experiment/experiment.ts';
 
-const accepted: EditAnswer = { response: { ok: true }, isTaken: true };
+const accepted: EditAnswer = { response: { ok: true } };
 const isRunning = ({ up, paused }: Process): boolean => up && !paused;
 
 export class SimulatedCommands {
@@ -192,9 +192,7 @@ export class SimulatedCommands {
       return verb === 'resume' && untilOf('resume') === 0 ? refusal(processErrorsOf(node).notPaused) : accepted;
     }
     if (state === undefined) return refusal(deliveryErrorsOf(node).down);
-    // A paused node still takes the command, although the console has given up waiting for its reply.
-    if (untilOf('resume') > this.#sim.now() + 1_000 * commandTimeoutMs)
-      return { ...refusal(deliveryErrorsOf(node).silent), isTaken: true };
+    if (untilOf('resume') > this.#sim.now() + 1_000 * commandTimeoutMs) return refusal(deliveryErrorsOf(node).silent);
     const error = verb === 'enter' ? entryRefusalOf(state) : undefined;
     return error === undefined ? accepted : refusal(error);
   }
