@@ -15,7 +15,7 @@ export interface KeyHandlers {
 
 export const shortcutLine = 'A letter and Enter:  h help   u URLs   o open   c clear   r restart   q quit';
 
-const noShortcut = 'Nothing was done. Type commands in a second terminal, in the same folder.';
+const noShortcut = 'That is not a shortcut. Type commands in a second terminal, in the same folder.';
 
 const help = [
   'h  this help',
