@@ -1,10 +1,11 @@
 /**
  * URLs of the released dashboards still open what they named. A URL has the uid of a dashboard, and may have the id of
- * a panel (`viewPanel=8`) and values of variables (`var-node=kmc`). Each JSON file lists those of one release.
+ * a panel (`viewPanel=8`) and values of variables (`var-node=kmc`). A release's `dashboards.json` lists them.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { dashboards, panelsOf } from '../helpers/grafana/dashboards.ts';
+import { releasedPath } from '../helpers/interface/records.ts';
 
 interface Released {
   readonly variables: readonly { readonly name: string; readonly multi: boolean }[];
@@ -14,7 +15,7 @@ interface Released {
 
 const released = ['9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].flatMap(
   (commit) =>
-    Object.entries<Released>(JSON.parse(readFileSync(new URL(`released-${commit}.json`, import.meta.url), 'utf8'))).map(
+    Object.entries<Released>(JSON.parse(readFileSync(releasedPath(`${commit}/dashboards.json`), 'utf8'))).map(
       ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
     ),
 );
