@@ -13,6 +13,7 @@ import {
   recordedCommandLines,
   recordsOf,
 } from '../helpers/interface/records.ts';
+import { commitsSince } from '../helpers/releases.ts';
 import { readReleased } from '../programs/released.ts';
 
 let seen: Awaited<ReturnType<typeof tourCluster>>;
@@ -57,8 +58,8 @@ describe.each(Object.keys(checks))('%s', (section) => {
   );
 });
 
-it('sends a viewer every recorded key of the frames that it asks for', () => {
-  const file = '87fdd1d8/live-frames-on-request.json';
+it.each(commitsSince('0.9.0'))('sends a viewer the frames that it asks for, with every key of %s', (commit) => {
+  const file = `${commit}/live-frames-on-request.json`;
   const { keys } = JSON.parse(readReleased(file));
   assertNothingMissing(file, missingFromEach(seen.requestedFrameKeys, keys), seen.timeouts);
 });

@@ -20,6 +20,7 @@ import {
   recordedCommandLines,
   records,
   recordsOf,
+  releasedFiles,
   root,
 } from '../helpers/interface/records.ts';
 import {
@@ -32,6 +33,7 @@ import {
   readNodeConfig,
 } from '../helpers/interface/source.ts';
 import { baseEnvironments, composeVariables, missingVariables } from '../helpers/interface/variables.ts';
+import { releases } from '../helpers/releases.ts';
 
 const program = await loadProgram();
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-interface-'));
@@ -103,20 +105,12 @@ describe.each(Object.keys(checks).filter((section) => recordsOf(section).length 
 
 describe('the records', () => {
   it('include every release', () => {
-    const files = [
-      '0913cc4',
-      '86be207',
-      '6ff4177',
-      '9d941c63',
-      '690dceca',
-      '8d7ef3b7',
-      'd0694a04',
-      '729c4230',
-      'afb936a7',
-      '87fdd1d8',
-    ].map((commit) => join(commit, 'surface.json'));
+    const files = releases.map(({ commit }) => join(commit, 'surface.json'));
     expect(records.map(({ file }) => file)).toEqual(expect.arrayContaining(files));
   });
+
+  it('are in the folders that the table of releases names', () =>
+    expect(releasedFiles('*')).toEqual(releases.map(({ commit }) => commit).toSorted()));
 
   it('have no section that the tests ignore', () => {
     const checkedWithProcesses = [

@@ -17,6 +17,7 @@ import { createChoice } from '../../services/web/views/editor/assignment-choice.
 import { createDrafts } from '../../services/web/views/editor/work/drafts.ts';
 import { openPackaged } from '../../services/web/views/editor/work/starter-files.ts';
 import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
+import { commitsSince } from '../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
@@ -80,12 +81,11 @@ describe('the editor', () => {
   it.each([
     ['6ff4177', 'bully', { bully: 'javascript' }],
     ['9d941c63', 'lowest', { lowest: 'python', 'lock-lab': 'javascript' }],
-    ['690dceca', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
-    ['8d7ef3b7', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
-    ['d0694a04', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
-    ['729c4230', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
-    ['afb936a7', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
-    ['87fdd1d8', 'time-lab', { 'vector-clock': 'javascript', 'time-lab': 'javascript' }],
+    ...commitsSince('0.4.0').map((commit) => [
+      commit,
+      'time-lab',
+      { 'vector-clock': 'javascript', 'time-lab': 'javascript' },
+    ]),
   ])('finds the last assignment and every draft that %s stored', async (commit, last, languages) => {
     const stored = new Map<string, string>(Object.entries(JSON.parse(textOf(`${commit}/editor-local-storage.json`))));
     const ownValues = [...stored].filter(([key]) => !key.includes('.skeleton.')).map(([, value]) => value);

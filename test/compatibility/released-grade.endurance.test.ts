@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { openPackaged, starterProgram } from '../../services/web/views/editor/work/starter-files.ts';
 import { zipWork } from '../../services/web/views/exercises/stored-work.ts';
 import { root } from '../helpers/interface/records.ts';
+import { releasesSince } from '../helpers/releases.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { browserOn, lecturersAssignment, writeInEditor } from '../helpers/unit/saved-work.ts';
 import { storageOf } from '../helpers/unit/storage.ts';
@@ -27,12 +28,9 @@ async function checkOut(commit) {
   return folder;
 }
 
-it.for([
-  ['0.7.0', '729c4230'],
-  ['0.8.0', 'afb936a7'],
-  ['0.9.0', '87fdd1d8'],
-  ['this build', undefined],
-])('the grade of %s gives full marks in each language', { timeout: 600_000 }, async ([, commit]) => {
+const builds = [...releasesSince('0.7.0'), { version: 'this build', commit: undefined }];
+
+it.for(builds)('the grade of $version gives full marks in each language', { timeout: 600_000 }, async ({ commit }) => {
   const main = join(commit === undefined ? root : await checkOut(commit), 'services/lab/main.ts');
   const cwd = temporaryFolder();
   const lab = await lecturersAssignment('my-lab', 'Leader.py');

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { expectFullyReadable } from '../helpers/released-history.ts';
+import { isSince, releases } from '../helpers/releases.ts';
 import { lockstep } from '../helpers/run-command.ts';
 
 const execute = promisify(execFile);
@@ -29,24 +30,12 @@ async function checkOut(commit) {
 /** Releases before 0.4.0 gave `at-risk` for a follower that is overdue at the end, although that is a violation. */
 const overdue = { holdover: ['holdover clock.progress expected-violation'] };
 
-/** `corrected` has the violations that a release missed, by scenario. */
-const releases = [
-  { commit: '0913cc4', scenarios: 46, hasTodaysEvents: false, corrected: overdue },
-  { commit: '86be207', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
-  { commit: '6ff4177', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
-  { commit: '9d941c63', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
-  { commit: '690dceca', scenarios: 57, hasTodaysEvents: true, corrected: {} },
-  { commit: '8d7ef3b7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
-  { commit: 'd0694a04', scenarios: 57, hasTodaysEvents: true, corrected: {} },
-  { commit: '729c4230', scenarios: 57, hasTodaysEvents: true, corrected: {} },
-  { commit: 'afb936a7', scenarios: 57, hasTodaysEvents: true, corrected: {} },
-  { commit: '87fdd1d8', scenarios: 57, hasTodaysEvents: true, corrected: {} },
-];
-
 it.for(releases)(
   'opens the history of every scenario of $commit',
   { timeout: 900_000 },
-  async ({ commit, scenarios: count, hasTodaysEvents, corrected }) => {
+  async ({ commit, scenarios: count }) => {
+    const hasTodaysEvents = isSince(commit, '0.1.0');
+    const corrected = isSince(commit, '0.4.0') ? {} : overdue;
     const { folder, run } = await checkOut(commit);
     const { scenarios } = await run('scenarios');
     expect(scenarios).toHaveLength(count);

@@ -10,6 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../helpers/interface/cli.ts';
 import { releasedPath, root } from '../helpers/interface/records.ts';
+import { commitsSince } from '../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { importCanvasGrades } from '../programs/importers.ts';
 import { copyReleased, copySolution, readReleased, releasedSolutions } from '../programs/released.ts';
@@ -67,18 +68,10 @@ describe('an assignment folder', () => {
     ['9d941c63/assignments/copy-of-bully', '6ff4177', 'python', 'python3 bully.py', 6],
     ['9d941c63/assignments/copy-of-majority-election', '9d941c63', 'javascript', 'node majority-election.mjs', 10],
     ['9d941c63/assignments/clock-lab', '6ff4177', 'javascript', 'node cristian.mjs', 4],
-    ['690dceca/assignments/copy-of-vector-clock', '690dceca', 'javascript', 'node vector-clock.mjs', 5],
-    ['8d7ef3b7/assignments/copy-of-vector-clock', '8d7ef3b7', 'javascript', 'node vector-clock.mjs', 5],
-    ['d0694a04/assignments/copy-of-vector-clock', 'd0694a04', 'javascript', 'node vector-clock.mjs', 5],
-    ['729c4230/assignments/copy-of-vector-clock', '729c4230', 'javascript', 'node vector-clock.mjs', 5],
-    ['afb936a7/assignments/copy-of-vector-clock', 'afb936a7', 'javascript', 'node vector-clock.mjs', 5],
-    ['87fdd1d8/assignments/copy-of-vector-clock', '87fdd1d8', 'javascript', 'node vector-clock.mjs', 5],
-    ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
-    ['8d7ef3b7/assignments/time-lab', '8d7ef3b7', 'python', 'python3 lamport_clock.py', 4.5],
-    ['d0694a04/assignments/time-lab', 'd0694a04', 'python', 'python3 lamport_clock.py', 4.5],
-    ['729c4230/assignments/time-lab', '729c4230', 'python', 'python3 lamport_clock.py', 4.5],
-    ['afb936a7/assignments/time-lab', 'afb936a7', 'python', 'python3 lamport_clock.py', 4.5],
-    ['87fdd1d8/assignments/time-lab', '87fdd1d8', 'python', 'python3 lamport_clock.py', 4.5],
+    ...commitsSince('0.4.0').flatMap((commit) => [
+      [`${commit}/assignments/copy-of-vector-clock`, commit, 'javascript', 'node vector-clock.mjs', 5],
+      [`${commit}/assignments/time-lab`, commit, 'python', 'python3 lamport_clock.py', 4.5],
+    ]),
     ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
@@ -99,15 +92,7 @@ describe('an assignment folder', () => {
   });
 });
 
-it.each([
-  ['9d941c63', 'lock-lab', 6, 10],
-  ['690dceca', 'time-lab', 2.5, 4.5],
-  ['8d7ef3b7', 'time-lab', 2.5, 4.5],
-  ['d0694a04', 'time-lab', 2.5, 4.5],
-  ['729c4230', 'time-lab', 2.5, 4.5],
-  ['afb936a7', 'time-lab', 2.5, 4.5],
-  ['87fdd1d8', 'time-lab', 2.5, 4.5],
-])(
+it.each([['9d941c63', 'lock-lab', 6, 10], ...commitsSince('0.4.0').map((commit) => [commit, 'time-lab', 2.5, 4.5])])(
   "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
   async (commit, lab, shown, all) => {
     const folder = copyReleased(commit, 'download');
@@ -141,7 +126,7 @@ const following = (leader: number) => ({
 const faultyPrograms = [
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
-  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].map((commit) => ({
+  ...commitsSince('0.4.0').map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'lamport_clock.py',
@@ -225,7 +210,7 @@ function scoresIn(csv: string): readonly (readonly string[])[] {
 it.for([
   { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
   { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
-  ...['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].map((commit) => ({
+  ...commitsSince('0.4.0').map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'time_lab.py',
@@ -245,7 +230,7 @@ it.for([
 
 const splitWords = (line) => line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
 
-const gradebookCommands = ['690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].flatMap((commit) =>
+const gradebookCommands = commitsSince('0.4.0').flatMap((commit) =>
   readReleased(`${commit}/gradebook/commands.txt`)
     .match(/.+/g)
     .map((line) => [commit, line]),
@@ -288,7 +273,7 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
   });
 });
 
-const labCommands = ['729c4230', 'afb936a7', '87fdd1d8'].flatMap((commit) => {
+const labCommands = commitsSince('0.7.0').flatMap((commit) => {
   const grades = readReleased(`${commit}/lab-record/grades.jsonl`).match(/.+/g);
   return readReleased(`${commit}/lab-record/commands.txt`)
     .match(/.+/g)

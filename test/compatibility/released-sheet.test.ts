@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createRemembered, withoutEmptyFields } from '../../services/web/views/exercises/saved-work/remembered.ts';
 import { releasedPath } from '../helpers/interface/records.ts';
+import { commitsSince } from '../helpers/releases.ts';
 import { lockstep } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
 const read = (commit, name) => readFileSync(releasedPath(`${commit}/${name}`), 'utf8');
-const tasks = ['729c4230', 'afb936a7', '87fdd1d8'].flatMap((commit) =>
+const tasks = commitsSince('0.7.0').flatMap((commit) =>
   read(commit, 'lab-record/tasks.jsonl')
     .match(/.+/g)
     .map((line) => ({ commit, ...JSON.parse(line) })),

@@ -17,6 +17,7 @@ import { compareTerms, compareTokens, type Register, type Term } from '../../sha
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';
 import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
+import { releasesSince } from '../helpers/releases.ts';
 
 const MINUTE = 60_000;
 const FIVE = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
@@ -36,18 +37,8 @@ interface Build {
   readonly tag: string;
   readonly options?: readonly string[];
 }
-/** `stateVersion` is the version in the marker of a state file. Release 0.1.0 writes no marker. */
-const releases = [
-  { version: '0.1.0', commit: '86be207', stateVersion: undefined },
-  { version: '0.2.0', commit: '6ff4177', stateVersion: 3 },
-  { version: '0.3.0', commit: '9d941c63', stateVersion: 3 },
-  { version: '0.4.0', commit: '690dceca', stateVersion: 3 },
-  { version: '0.5.0', commit: '8d7ef3b7', stateVersion: 3 },
-  { version: '0.6.0', commit: 'd0694a04', stateVersion: 3 },
-  { version: '0.7.0', commit: '729c4230', stateVersion: 3 },
-  { version: '0.8.0', commit: 'afb936a7', stateVersion: 3 },
-  { version: '0.9.0', commit: '87fdd1d8', stateVersion: 3 },
-].map((release) => ({
+
+const releases = releasesSince('0.1.0').map((release) => ({
   ...release,
   folder: join(scratch, release.commit),
   tag: `upgrade-${process.pid}-${release.commit}`,

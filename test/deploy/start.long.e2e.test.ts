@@ -5,6 +5,7 @@ import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { cluster, eventually, json, report } from '../helpers/e2e/cluster.ts';
+import { releasesSince } from '../helpers/releases.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 
 const rounds = Number(process.env.ROUNDS ?? 1);
@@ -114,18 +115,13 @@ test('starts without a missing member, and says so once', async () => {
   expect(verdicts.filter(({ verdict }) => verdict === 'bug' || verdict === 'inconclusive')).toEqual([]);
 });
 
-test.each([
-  ['0.3.0', '9d941c63'],
-  ['0.4.0', '690dceca'],
-  ['0.5.0', '8d7ef3b7'],
-  ['0.6.0', 'd0694a04'],
-  ['0.7.0', '729c4230'],
-  ['0.8.0', 'afb936a7'],
-  ['0.9.0', '87fdd1d8'],
-])('runs the Compose file of %s with the image of this checkout', async (_, commit) => {
-  const compose = composeWithFile(execFileSync('git', ['show', `${commit}:docker-compose.yml`]), []);
-  const { having } = await watchStart(() => compose('up', '--detach', '--no-build'));
-  expect(having(/starts without it/)).toEqual([]);
-  const status = await compose('run', '--rm', '-T', 'lockstep', 'status', '--json');
-  expect(JSON.parse(status)).toMatchObject({ leader: 'master' });
-});
+test.each(releasesSince('0.3.0'))(
+  'runs the Compose file of $version with the image of this checkout',
+  async ({ commit }) => {
+    const compose = composeWithFile(execFileSync('git', ['show', `${commit}:docker-compose.yml`]), []);
+    const { having } = await watchStart(() => compose('up', '--detach', '--no-build'));
+    expect(having(/starts without it/)).toEqual([]);
+    const status = await compose('run', '--rm', '-T', 'lockstep', 'status', '--json');
+    expect(JSON.parse(status)).toMatchObject({ leader: 'master' });
+  },
+);

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { dashboards, panelsOf } from '../helpers/grafana/dashboards.ts';
 import { releasedPath } from '../helpers/interface/records.ts';
+import { commitsSince } from '../helpers/releases.ts';
 
 interface Released {
   readonly variables: readonly { readonly name: string; readonly multi: boolean }[];
@@ -13,11 +14,10 @@ interface Released {
   readonly panels: Readonly<Record<string, string>>;
 }
 
-const released = ['9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'].flatMap(
-  (commit) =>
-    Object.entries<Released>(JSON.parse(readFileSync(releasedPath(`${commit}/dashboards.json`), 'utf8'))).map(
-      ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
-    ),
+const released = commitsSince('0.3.0').flatMap((commit) =>
+  Object.entries<Released>(JSON.parse(readFileSync(releasedPath(`${commit}/dashboards.json`), 'utf8'))).map(
+    ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
+  ),
 );
 
 const verdicts = 'Invariants';

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { releasedPath } from '../helpers/interface/records.ts';
+import { releasesSince } from '../helpers/releases.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { python } from './solutions.ts';
 
@@ -35,36 +36,13 @@ export const releasedSolutions: readonly ReleasedSolution[] = [
     ['javascript', 'majority-election', 'node majority-election.mjs'],
     ['typescript', 'ricart-agrawala', 'node ricart-agrawala.mts'],
   ]),
-  ...solutionsOf('0.4.0', '690dceca', [
-    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
-    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
-    ['typescript', 'vector-clock', 'node vector-clock.mts'],
-  ]),
-  ...solutionsOf('0.5.0', '8d7ef3b7', [
-    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
-    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
-    ['typescript', 'vector-clock', 'node vector-clock.mts'],
-  ]),
-  ...solutionsOf('0.6.0', 'd0694a04', [
-    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
-    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
-    ['typescript', 'vector-clock', 'node vector-clock.mts'],
-  ]),
-  ...solutionsOf('0.7.0', '729c4230', [
-    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
-    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
-    ['typescript', 'vector-clock', 'node vector-clock.mts'],
-  ]),
-  ...solutionsOf('0.8.0', 'afb936a7', [
-    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
-    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
-    ['typescript', 'vector-clock', 'node vector-clock.mts'],
-  ]),
-  ...solutionsOf('0.9.0', '87fdd1d8', [
-    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
-    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
-    ['typescript', 'vector-clock', 'node vector-clock.mts'],
-  ]),
+  ...releasesSince('0.4.0').flatMap(({ version, commit }) =>
+    solutionsOf(version, commit, [
+      ['python', 'lamport-clock', 'python3 lamport_clock.py'],
+      ['javascript', 'vector-clock', 'node vector-clock.mjs'],
+      ['typescript', 'vector-clock', 'node vector-clock.mts'],
+    ]),
+  ),
 ];
 
 /** `name` starts with the commit, as in `6ff4177/check/failed.json`. */

@@ -10,6 +10,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type RestoredState, restoreState, type StartContext, StateError } from '../../../services/node/state.ts';
 import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../shared/core/time.ts';
+import { isSince, releases } from '../../helpers/releases.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -178,18 +179,9 @@ const released = (path: string): string =>
 describe('the state file', () => {
   const file = () => join(folder, 'node.json');
 
-  describe.each([
-    ['0913cc4', ['member', 'device', 'ledger']],
-    ['86be207', ['member', 'device', 'ledger']],
-    ['6ff4177', ['member', 'member-program', 'device', 'ledger']],
-    ['9d941c63', ['member', 'member-program', 'device', 'ledger']],
-    ['690dceca', ['member', 'member-program', 'device', 'ledger']],
-    ['8d7ef3b7', ['member', 'member-program', 'device', 'ledger']],
-    ['d0694a04', ['member', 'member-program', 'device', 'ledger']],
-    ['729c4230', ['member', 'member-program', 'device', 'ledger']],
-    ['afb936a7', ['member', 'member-program', 'device', 'ledger']],
-    ['87fdd1d8', ['member', 'member-program', 'device', 'ledger']],
-  ])('written by %s', (commit, roles) => {
+  describe.each(releases)('written by $commit', ({ commit }) => {
+    const roles = ['member', 'device', 'ledger', ...(isSince(commit, '0.2.0') ? ['member-program'] : [])];
+
     it.each(roles)('for a %s is stored as version 3 with all its content', (role) => {
       const text = released(`${commit}/state-${role}.json`);
       const old = JSON.parse(text);

@@ -11,6 +11,7 @@ import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
 import { recordsOf, releasedPath as released } from '../../helpers/interface/records.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
+import { isSince, releasesSince } from '../../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
 const longTimeout = { timeout: 60_000 };
@@ -87,16 +88,7 @@ it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   expect(saved).toMatchObject({ format: 'lockstep-run', version: 2, scenario, edits });
 });
 
-it.each([
-  ['0.2.0', '6ff4177'],
-  ['0.3.0', '9d941c63'],
-  ['0.4.0', '690dceca'],
-  ['0.5.0', '8d7ef3b7'],
-  ['0.6.0', 'd0694a04'],
-  ['0.7.0', '729c4230'],
-  ['0.8.0', 'afb936a7'],
-  ['0.9.0', '87fdd1d8'],
-])('opens a URL of %s with its changes', async (version, commit) => {
+it.each(releasesSince('0.2.0'))('opens a URL of $version with its changes', async ({ version, commit }) => {
   const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
   await page.locator('.share .soft', { hasText: new RegExp(`the same run|recorded with ${version}`) }).waitFor();
@@ -153,17 +145,10 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   for (const { recorded } of recordsOf('localStorageKeys')) expect(tested).toEqual(expect.arrayContaining(recorded));
 });
 
-it.each([
-  ['0.3.0', '9d941c63', 'lock-lab'],
-  ['0.4.0', '690dceca', 'time-lab'],
-  ['0.5.0', '8d7ef3b7', 'time-lab'],
-  ['0.6.0', 'd0694a04', 'time-lab'],
-  ['0.7.0', '729c4230', 'time-lab'],
-  ['0.8.0', 'afb936a7', 'time-lab'],
-  ['0.9.0', '87fdd1d8', 'time-lab'],
-])(
-  'opens the URL of an assignment of %s with the text that its editor saved, which still passes',
-  async (_, commit, name) => {
+it.each(releasesSince('0.3.0'))(
+  'opens the URL of an assignment of $version with the text that its editor saved, which still passes',
+  async ({ commit }) => {
+    const name = isSince(commit, '0.4.0') ? 'time-lab' : 'lock-lab';
     const stored = JSON.parse(readFileSync(released(`${commit}/editor-local-storage.json`), 'utf8'));
     const page = await open('about:blank');
     await page.addInitScript((items) => Object.assign(localStorage, items), stored);

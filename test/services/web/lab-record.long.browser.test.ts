@@ -20,6 +20,7 @@ import {
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
 import { releasedPath } from '../../helpers/interface/records.ts';
+import { commitsSince, isSince } from '../../helpers/releases.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
 let [site, browser] = [];
@@ -133,7 +134,7 @@ async function expectLecturersProgram(page) {
   await codeViewOf(page).editor.getByText('Every receipt is an event').waitFor();
 }
 
-it.each(['729c4230', 'afb936a7', '87fdd1d8'])(
+it.each(commitsSince('0.7.0'))(
   'shows what %s left in the browser, and a refused file changes nothing',
   async (commit) => {
     const stored = JSON.parse(readReleased(`${commit}/sheet-local-storage.json`));
@@ -150,16 +151,16 @@ it.each(['729c4230', 'afb936a7', '87fdd1d8'])(
     expect(await seriousViolationsOn(page)).toEqual([]);
     await press(page, 'Open');
     const after = await page.evaluate(() => ({ ...localStorage }));
-    // Only the download of 0.9.0 differs from the browser's program, which then stays as its other text.
+    // From 0.9.0 on, the download differs from the browser's program, which then stays as its other text.
     const replaced = Object.keys(stored).filter((key) => after[key] !== stored[key]);
-    expect(replaced).toHaveLength(commit === '87fdd1d8' ? 1 : 0);
+    expect(replaced).toHaveLength(isSince(commit, '0.9.0') ? 1 : 0);
     for (const key of replaced)
       expect(Object.entries(after)).toContainEqual([expect.stringContaining('.other.folder.time-lab.'), stored[key]]);
     await expectLecturersProgram(page);
   },
 );
 
-it.each(['afb936a7', '87fdd1d8'])('opens the zip file of %s whole', async (commit) => {
+it.each(commitsSince('0.8.0'))('opens the zip file of %s whole', async (commit) => {
   const page = await openSheet();
   await openZip(page, releasedPath(`${commit}/lab-record/Lab programs - 007 - Amal Gil.zip`));
   const unchecked = shownBy(commit).map((text) => text.replace(/(.*) passes/, 'Check $1'));
@@ -170,7 +171,7 @@ it.each(['afb936a7', '87fdd1d8'])('opens the zip file of %s whole', async (commi
   await page.getByRole('dialog').getByText('Zoë’s text from another tab').waitFor();
 });
 
-it.each(['afb936a7', '87fdd1d8'])('shows the programs that the editor of %s stored', async (commit) => {
+it.each(commitsSince('0.8.0'))('shows the programs that the editor of %s stored', async (commit) => {
   const page = await openSheet(JSON.parse(readReleased(`${commit}/editor-local-storage.json`)));
   await expectLecturersProgram(page);
   await codeViewOf(page).choose('vector-clock', 'JavaScript');

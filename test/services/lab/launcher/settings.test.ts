@@ -7,6 +7,7 @@ import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment, nodeEnvironment } from '../../../../services/lab/launcher/environment.ts';
 import { launcherVariables, readSettings } from '../../../../services/lab/launcher/settings.ts';
 import { releasedPath } from '../../../helpers/interface/records.ts';
+import { releasesSince } from '../../../helpers/releases.ts';
 import { lockstep } from '../../../helpers/run-command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-settings-'));
@@ -105,5 +106,6 @@ it.each([
   expect(await lockstep('up', ...args)).toMatchObject({ code: 2, err: expect.stringContaining(error) });
 });
 
-it('reads the file that 0.8.0 accepted', () =>
-  expect(readSettings(releasedPath('afb936a7/lab.env'), [])).toEqual({ values: { LINK_DELAY: '50ms' }, notices: [] }));
+it.each(releasesSince('0.8.0'))('reads the file that $version accepted', ({ commit }) =>
+  expect(readSettings(releasedPath(`${commit}/lab.env`), [])).toEqual({ values: { LINK_DELAY: '50ms' }, notices: [] }),
+);

@@ -10,6 +10,7 @@ import {
   parseConversations,
   playConversations,
 } from '../../../helpers/interface/program-protocol.ts';
+import { commitsSince } from '../../../helpers/releases.ts';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 // Release 0.4.0 added the workload `logical`.
@@ -39,7 +40,7 @@ it('still sends every recorded input, and accepts every recorded action', () => 
   expect(missingFromProtocol(record)).toEqual([]);
 });
 
-it.each(['8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'])(
+it.each(commitsSince('0.5.0'))(
   "serves the conversation of %s, in which only the program's own message differs from the probe's",
   (commit) => {
     const recorded = parseConversations(read(`../../../fixtures/released/${commit}/program-protocol-1.txt`));

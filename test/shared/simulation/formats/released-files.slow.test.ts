@@ -24,6 +24,7 @@ import { runScenario } from '../../../../shared/simulation/simulator/run-scenari
 import { releasedFiles as found } from '../../../helpers/interface/records.ts';
 import { baseEnvironments } from '../../../helpers/interface/variables.ts';
 import { expectFullyReadable, parseHistory } from '../../../helpers/released-history.ts';
+import { commitsSince, isSince, releases, releasesSince } from '../../../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 
 const scenarios = [...homeScenarios, ...catalogue];
@@ -38,17 +39,9 @@ const jsonLinesOf = (name) =>
 describe('a released history', () => {
   it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectFullyReadable(join(folder, name)));
 
-  it('has the version of its release', () => {
-    expect(found('0913cc4/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([1, 1, 1]);
-    expect(found('86be207/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([2, 2, 2, 2]);
-    expect(found('6ff4177/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3, 3, 3, 3, 3]);
-    expect(found('9d941c63/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
-    expect(found('690dceca/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
-    expect(found('8d7ef3b7/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([3, 4]);
-    expect(found('d0694a04/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 5, 5]);
-    expect(found('729c4230/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 6]);
-    expect(found('afb936a7/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 5, 6]);
-    expect(found('87fdd1d8/history-*').map((name) => jsonLinesOf(name)[0].version)).toEqual([5, 6, 5, 5, 6]);
+  it.each(releases)('has the version that $commit wrote', ({ commit, historyVersions }) => {
+    const versionOf = (name) => (isSince(commit, '0.5.0') ? jsonLinesOf(name)[0] : parseHistory(textOf(name))).version;
+    expect(found(`${commit}/history-*`).map(versionOf)).toEqual(historyVersions);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -71,7 +64,7 @@ describe('a released history', () => {
     expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
-  it.each(found('{690dceca,8d7ef3b7,d0694a04,729c4230,afb936a7,87fdd1d8}/check/failures/*/history.jsonl'))(
+  it.each(commitsSince('0.4.0').flatMap((commit) => found(`${commit}/check/failures/*/history.jsonl`)))(
     'of a logical clock opens completely: %s',
     (name) => expectFullyReadable(join(folder, name)),
   );
@@ -146,16 +139,7 @@ describe('a run shared by 0.1.0', () => {
   });
 });
 
-describe.each([
-  ['0.2.0', '6ff4177'],
-  ['0.3.0', '9d941c63'],
-  ['0.4.0', '690dceca'],
-  ['0.5.0', '8d7ef3b7'],
-  ['0.6.0', 'd0694a04'],
-  ['0.7.0', '729c4230'],
-  ['0.8.0', 'afb936a7'],
-  ['0.9.0', '87fdd1d8'],
-])('a run shared by %s', (release, commit) => {
+describe.each(releasesSince('0.2.0'))('a run shared by $version', ({ version, commit }) => {
   const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
 
   it.each(urls.filter(({ holds }) => holds?.scenario))(
@@ -173,24 +157,21 @@ describe.each([
     expect(state).toMatchObject({ view: 'lab', atUs: 3_900_000 });
     const { shared } = await decodeSharedRun(state.run);
     expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({
-      text: `recorded with ${release}, run with this version`,
+      text: `recorded with ${version}, run with this version`,
       isWarning: false,
     });
   });
 });
 
-it.each(['6ff4177', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'])(
-  'a run that %s saved opens from its file',
-  (commit) => {
-    const text = textOf(`${commit}/saved-run.json`);
-    const { scenario, edits, recorded } = JSON.parse(text);
-    const { shared } = readSavedRun(text, 'run.json');
-    expect(shared).toEqual({ scenario, edits, recorded });
-    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
-  },
-);
+it.each(['6ff4177', ...commitsSince('0.5.0')])('a run that %s saved opens from its file', (commit) => {
+  const text = textOf(`${commit}/saved-run.json`);
+  const { scenario, edits, recorded } = JSON.parse(text);
+  const { shared } = readSavedRun(text, 'run.json');
+  expect(shared).toEqual({ scenario, edits, recorded });
+  expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+});
 
-it.each(['729c4230', 'afb936a7', '87fdd1d8'])(
+it.each(commitsSince('0.7.0'))(
   'a run of version 3 of %s opens from its URL and from its file, with all commands',
   async (commit) => {
     const text = textOf(`${commit}/saved-run-version-3.json`);
@@ -226,45 +207,42 @@ describe('an export of 0.2.0', () => {
   });
 });
 
-describe.each(['6ff4177', '9d941c63', '690dceca', '8d7ef3b7', 'd0694a04', '729c4230', 'afb936a7', '87fdd1d8'])(
-  'an exercise of %s',
-  (commit) => {
-    const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
-    const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
+describe.each(commitsSince('0.2.0'))('an exercise of %s', (commit) => {
+  const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
+  const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
 
-    it.each(commands.map((line, i) => [line, results[i]]))(
-      'has the same result and lab sheet lines: %s',
-      async (line, recorded) => {
-        const { exercise, runtime, input, lines, result } = recorded;
-        expect(JSON.parse((await lockstep(...line.split(' '), '--json')).out)).toMatchObject({
-          exercise,
-          runtime,
-          input,
-          lines,
-          result,
-        });
-      },
-    );
+  it.each(commands.map((line, i) => [line, results[i]]))(
+    'has the same result and lab sheet lines: %s',
+    async (line, recorded) => {
+      const { exercise, runtime, input, lines, result } = recorded;
+      expect(JSON.parse((await lockstep(...line.split(' '), '--json')).out)).toMatchObject({
+        exercise,
+        runtime,
+        input,
+        lines,
+        result,
+      });
+    },
+  );
 
-    /** The words of the command in a report, with their quotes. */
-    const commandIn = (html: string): readonly string[] =>
-      /<code>npx lockstep (.*?)<\/code><\/footer>/
-        .exec(html)[1]
-        .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
-        .match(/"[^"]*"|\S+/g);
+  /** The words of the command in a report, with their quotes. */
+  const commandIn = (html: string): readonly string[] =>
+    /<code>npx lockstep (.*?)<\/code><\/footer>/
+      .exec(html)[1]
+      .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
+      .match(/"[^"]*"|\S+/g);
 
-    it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
-      const words = commandIn(textOf(name));
-      const report = join(temporaryFolder(), 'report.html');
-      const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
-      // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
-      for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
-        expect(out).toContain(paragraph);
-      // The new report quotes a list, which PowerShell would split.
-      expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
-    });
-  },
-);
+  it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
+    const words = commandIn(textOf(name));
+    const report = join(temporaryFolder(), 'report.html');
+    const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
+    // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
+    for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
+      expect(out).toContain(paragraph);
+    // The new report quotes a list, which PowerShell would split.
+    expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
+  });
+});
 
 it('a node accepts the CLUSTER that 0.2.0 wrote', () => {
   const [base] = baseEnvironments(temporaryFolder());

@@ -14,6 +14,7 @@ import { readWorkZip } from '../../../../../../services/web/views/exercises/save
 import { writeWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-writer.ts';
 import { collectWork, storeWork, zipWork } from '../../../../../../services/web/views/exercises/stored-work.ts';
 import { releasedFiles, releasedPath } from '../../../../../helpers/interface/records.ts';
+import { commitsSince } from '../../../../../helpers/releases.ts';
 import { browserOn } from '../../../../../helpers/unit/saved-work.ts';
 import { storageOf } from '../../../../../helpers/unit/storage.ts';
 
@@ -161,11 +162,11 @@ describe('a file of a release has the programs that its browser had', () => {
 
   const browserOf = (name) => browserOn(storageOf(new Map(Object.entries(JSON.parse(bytesOf(name))))));
 
-  it('version 3 has all the work', async () => {
-    const expected = await read(await zipWork(browserOf('87fdd1d8/sheet-local-storage.json')));
+  it.each(commitsSince('0.9.0'))('version 3 of %s has all the work', async (commit) => {
+    const expected = await read(await zipWork(browserOf(`${commit}/sheet-local-storage.json`)));
     expect([expected.programs.length, Object.keys(expected.numbers).length]).toEqual([10, 8]);
     const home = browserOn(storageOf());
-    storeWork(home, await read(bytesOf('87fdd1d8/lab-record/Lab programs - 007 - Amal Gil.zip')), 'keep');
+    storeWork(home, await read(bytesOf(`${commit}/lab-record/Lab programs - 007 - Amal Gil.zip`)), 'keep');
     const opened = await read(await zipWork(home));
     expect({ ...opened, programs: new Set(opened.programs) }).toEqual({
       ...expected,
