@@ -9,7 +9,8 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../helpers/interface/cli.ts';
-import { releasedPath, root } from '../helpers/interface/records.ts';
+import { stableKeyPaths } from '../helpers/interface/key-paths.ts';
+import { missingFrom, releasedPath, root } from '../helpers/interface/records.ts';
 import { commitsSince } from '../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { importCanvasGrades } from '../programs/importers.ts';
@@ -24,6 +25,11 @@ const outcomesOf = (stages) =>
 /** `line` is what follows `lockstep check`. */
 const check = async (line: string, folder: string) =>
   JSON.parse((await run(`check ${line.replace(' -- ', ' --json -- ')}`, {}, folder)).out);
+
+function useCurrentLibrary(language: string, folder: string): void {
+  for (const { source, name } of libraryOf(language))
+    cpSync(join(root, 'services/starter', source), join(folder, name));
+}
 
 const failsOnAlgorithm = {
   status: 'failed',
@@ -45,8 +51,7 @@ describe.for(releasedSolutions)('$version in $language', (solution) => {
 
   it('the solution passes with the current library', () => {
     const folder = copySolution(solution);
-    for (const { source, name } of libraryOf(language))
-      cpSync(join(root, 'services/starter', source), join(folder, name));
+    useCurrentLibrary(language, folder);
     // Every stage runs. More seeds would test the algorithm again, and not the library.
     return expectToPass(folder, '--seeds 1 ');
   });
@@ -122,35 +127,53 @@ const following = (leader: number) => ({
   action: `{"type":"leader","id":${leader}}`,
 });
 
-/** The paths start at the release's folder `check`. Each failure has `event`, and each of its nodes takes `action`. */
+const failing = { place: 'check', report: 'failed.json', language: 'python' };
+const warned = { place: 'warning', report: 'warned.json', language: 'javascript' };
+
+/**
+ * The paths start at the release's folder `place`, and `report` has the output of `check --json`. Each failure has
+ * `event`, and each of its nodes takes `action`.
+ */
 const faultyPrograms = [
-  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
-  { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
+  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...failing, ...following(2) },
+  { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...failing, ...following(1) },
   ...commitsSince('0.4.0').map((commit) => ({
     commit,
     assignment: '../assignments/time-lab',
     file: 'lamport_clock.py',
+    ...failing,
     event: [expect.any(Number), 'message.received', '{"time":1}'],
     action: '{"type":"report","timestamp":1}',
   })),
+  ...commitsSince('0.10.0').map((commit) => ({
+    commit,
+    assignment: 'ring',
+    file: 'ring.mjs',
+    ...warned,
+    ...following(2),
+  })),
 ];
 
-describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assignment, file, event, action }) => {
+describe.for(faultyPrograms)('$file of $commit with a bug', (program) => {
+  const { commit, place, report, language, assignment, file, event, action } = program;
+  const interpreter = language === 'python' ? 'python3' : 'node';
   const found = (pattern: string): readonly string[] =>
-    globSync(pattern, { cwd: releasedPath(`${commit}/check`) }).toSorted();
-  const readRecorded = (name: string): string => readReleased(`${commit}/check/${name}`);
+    globSync(pattern, { cwd: releasedPath(`${commit}/${place}`) }).toSorted();
+  const readRecorded = (name: string): string => readReleased(`${commit}/${place}/${name}`);
 
-  it('fails the same stages, in JSON, JUnit XML, the results for Gradescope and the files of each failure', async () => {
-    const folder = copyReleased(commit, 'check');
+  it('has the same results, in JSON, JUnit XML, the results for Gradescope and the files of each failure', async () => {
+    const folder = copyReleased(commit, place);
     rmSync(join(folder, 'failures'), { recursive: true });
     const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
     const { code, out } = await run(
-      `check ${assignment} --seeds 1 --junit new.xml --gradescope new.json --json -- python3 ${file}`,
+      `check ${assignment} --seeds 1 --junit new.xml --gradescope new.json --json -- ${interpreter} ${file}`,
       {},
       folder,
     );
-    const recorded = JSON.parse(readRecorded('failed.json'));
-    expect([code, outcomesOf(JSON.parse(out).stages)]).toEqual([1, outcomesOf(recorded.stages)]);
+    const recorded = JSON.parse(readRecorded(report));
+    const result = JSON.parse(out);
+    expect([code, outcomesOf(result.stages)]).toEqual([recorded.ok ? 0 : 1, outcomesOf(recorded.stages)]);
+    expect(outcomesOf(result.warnings ?? [])).toEqual(expect.arrayContaining(outcomesOf(recorded.warnings ?? [])));
     const tagsOf = (xml) => xml.match(/<test[^>]*>|<failure type="[^"]*"/g);
     expect(tagsOf(read('new.xml'))).toEqual(tagsOf(readRecorded('junit.xml')));
     const scoresOf = (text) => JSON.parse(text).tests.map(({ output: _, ...test }) => test);
@@ -163,13 +186,13 @@ describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assig
   });
 
   it.each(found('failures/*'))('is played again from the scenario in %s', async (failure) => {
-    const folder = copyReleased(commit, 'check');
+    const folder = copyReleased(commit, place);
     const history = join(folder, 'again.jsonl');
     await lockstep(
       'run',
       join(folder, failure, 'scenario.yaml'),
       '--program',
-      `python3 '${join(folder, file)}'`,
+      `${interpreter} '${join(folder, file)}'`,
       '--history',
       history,
     );
@@ -188,12 +211,33 @@ describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assig
   });
 
   it.each(found('failures/*/input-*.jsonl'))('answers %s with the current library', (name) => {
-    const folder = copyReleased(commit, 'check');
-    cpSync(join(root, 'services/starter/python/lockstep.py'), join(folder, 'lockstep.py'));
+    const folder = copyReleased(commit, place);
+    useCurrentLibrary(language, folder);
     const input = readRecorded(name);
-    const { status, stdout } = spawnSync(python, [file], { cwd: folder, input, encoding: 'utf8' });
+    const executable = language === 'python' ? python : process.execPath;
+    const { status, stdout } = spawnSync(executable, [file], { cwd: folder, input, encoding: 'utf8' });
     expect([status, stdout.match(/"step":\d+/g)]).toEqual([0, input.match(/"step":\d+/g)]);
     expect(stdout).toContain(action);
+  });
+});
+
+describe.each(commitsSince('0.10.0'))('a warning of %s', (commit) => {
+  const recorded = readJson(`${commit}/warning/warned.json`);
+
+  it('has every key, and costs no points', async () => {
+    const result = await check('ring --seeds 1 -- node ring.mjs', copyReleased(commit, 'warning'));
+    expect(missingFrom(stableKeyPaths(result), stableKeyPaths(recorded))).toEqual([]);
+    expect(result).toMatchObject({ ok: true, score: recorded.score, maxScore: recorded.maxScore });
+  });
+
+  it.each(recorded.warnings)('is repeated by its command, with the same marked steps: $name', async (warning) => {
+    const line = warning.failure.replay.replace('npx lockstep check ', '');
+    const { warnings } = await check(line, copyReleased(commit, 'warning'));
+    expect(outcomesOf(warnings)).toEqual(outcomesOf([warning]));
+    const marksOf = ({ failure }) =>
+      failure.trace.flatMap((row) => /^ *([\d.]+) +(n\d+) +([A-Z]) /.exec(row)?.slice(1) ?? []);
+    expect(marksOf(warning)).not.toEqual([]);
+    expect(marksOf(warnings[0])).toEqual(marksOf(warning));
   });
 });
 

@@ -8,3 +8,7 @@ export function keyPaths(value, path = '') {
     : Object.entries(value).map(([key, item]) => [path === '' ? key : `${path}.${key}`, item]);
   return [...new Set(children.flatMap(([childPath, child]) => [childPath, ...keyPaths(child, childPath)]))].toSorted();
 }
+
+/** The pieces of a sentence change with its wording, so they are no part of the interface. */
+export const stableKeyPaths = (value: unknown): readonly string[] =>
+  keyPaths(value).filter((path) => !/\.(?:parts|summaryParts|outlookParts)\b/.test(path));

@@ -21,7 +21,8 @@ import { withParsedFile } from '../../../../services/web/data/simulation/scenari
 import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
 import { scenarios as catalogue } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { releasedFiles as found } from '../../../helpers/interface/records.ts';
+import { stableKeyPaths } from '../../../helpers/interface/key-paths.ts';
+import { releasedFiles as found, missingFrom } from '../../../helpers/interface/records.ts';
 import { baseEnvironments } from '../../../helpers/interface/variables.ts';
 import { expectFullyReadable, parseHistory } from '../../../helpers/released-history.ts';
 import { commitsSince, isSince, releases, releasesSince } from '../../../helpers/releases.ts';
@@ -69,6 +70,14 @@ describe('a released history', () => {
     (name) => expectFullyReadable(join(folder, name)),
   );
 
+  it.each(commitsSince('0.10.0'))('of a program that %s warned of ends without agreement', async (commit) => {
+    const [{ failure }] = JSON.parse(textOf(`${commit}/warning/warned.json`)).warnings;
+    const name = `${commit}/warning/${failure.files.history}`;
+    const { events, verdicts } = JSON.parse((await lockstep('replay', join(folder, name), '--json')).out);
+    expect(events).toBe(jsonLinesOf(name).length);
+    expect(verdicts).toContainEqual(expect.objectContaining({ rule: failure.invariant, isViolated: true }));
+  });
+
   it('is decided by its own run record from version 3 on', async () => {
     const { code, out } = await lockstep(
       'replay',
@@ -94,6 +103,27 @@ it.each(found('*/scenario-*'))('a released scenario file meets its own expectati
   const options = textOf(name).includes('logical: program') ? ['--program', vectorClock] : [];
   const { code, out } = await lockstep('run', join(folder, name), ...options, '--json');
   expect([code, JSON.parse(out).held]).toEqual([0, true]);
+});
+
+describe.each(commitsSince('0.10.0'))('a run of %s with two faults', (commit) => {
+  const recorded = JSON.parse(textOf(`${commit}/run-two-faults.json`));
+  /** The wording of the causes may improve, and so may the choice of the probable one. */
+  const outcomeOf = ({ rule, verdict, isViolated, atUs, possibleCauses }) => ({
+    rule,
+    verdict,
+    isViolated,
+    atUs,
+    causes: possibleCauses?.map((cause) => `${cause.assumption} ${cause.nodes} ${cause.atUs}`).toSorted(),
+  });
+
+  it.each([
+    ['run', 'scenario-version-5-two-faults.yaml', recorded],
+    ['replay', 'history-of-scenario-version-5-two-faults.jsonl', { verdicts: recorded.verdicts }],
+  ])('has the same keys, verdicts and possible causes in %s', async (command, name, expected) => {
+    const result = JSON.parse((await lockstep(command, join(folder, commit, name), '--json')).out);
+    expect(missingFrom(stableKeyPaths(result), stableKeyPaths(expected))).toEqual([]);
+    expect(result.verdicts.map(outcomeOf)).toEqual(expected.verdicts.map(outcomeOf));
+  });
 });
 
 describe('a run shared by 0.1.0', () => {
