@@ -6,9 +6,10 @@
  * a checkout. With `--if-dependency`, nothing is built in the second case.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, realpathSync, rmSync } from 'node:fs';
+import { cpSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { removePath } from './held-files.cjs';
 
 const root = realpathSync(fileURLToPath(new URL('../..', import.meta.url)));
 
@@ -27,7 +28,7 @@ function run(command) {
 const isDependency = realpathSync(process.env.npm_config_local_prefix ?? root) !== root;
 
 if (isDependency || !process.argv.includes('--if-dependency')) {
-  rmSync(join(root, 'dist', 'docker'), { recursive: true, force: true });
+  removePath(join(root, 'dist', 'docker'));
   run('vite build services/web --logLevel warn');
   run('npm run -s build:programs');
   for (const path of dockerFiles) cpSync(join(root, path), join(root, 'dist', 'docker', path), { recursive: true });

@@ -4,7 +4,7 @@
  *
  * - `--build-only`, as in `npm start` and the Dockerfile, does not add the tools for development.
  * - `--prepare` ends a user's own `npm ci`. It adds only Node, and the native packages that npm has left out.
- *   It removes nothing, because `npm pack` runs it too.
+ *   It removes nothing that is installed, because `npm pack` runs it too.
  *
  * A shell remembers where it first found `node`. So a script runs this file in parentheses, and then finds the new Node.
  *
@@ -14,9 +14,9 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { findProblem, findUnsupportedTools, listMissingNatives, readProject } = require('./install/inspect.cjs');
-const { withLock } = require('./install/lock.cjs');
+const { removeAbandonedClaims, withLock } = require('./install/lock.cjs');
 const { describeSystem, nameOf } = require('./install/native-packages.cjs');
-const { findReadyNode, prepareNode, removeOldPrograms } = require('./install/own-node.cjs');
+const { findReadyNode, prepareNode, removeFailedDownloads, removeOldPrograms } = require('./install/own-node.cjs');
 const { addNativePackage, installPackages } = require('./install/packages.cjs');
 const { selectBuildPackages } = require('./install/select-packages.cjs');
 const { findFolderProblem } = require('./requirements.cjs');
@@ -92,6 +92,8 @@ const describeError = ({ code, message }) =>
 
 function main() {
   checkFolder();
+  removeFailedDownloads();
+  removeAbandonedClaims(claims);
   const all = readProject(root);
   const build = selectBuildPackages(all);
   const projects = { all, build, used: isBuildOnly ? build : all };

@@ -58,10 +58,11 @@ function fetchNode() {
   var name = path.join('.cache', 'lockstep', download.nodePackage, download.programName);
   var file = path.join(root, 'node_modules', name);
   if (!fs.existsSync(file) && !canCreate(file)) file = path.join(require('os').homedir(), name);
+  download.removeAbandonedDownloads(file);
   try {
     if (!fs.existsSync(file)) download.downloadNode(file, nodeProblem || nodeBug);
   } catch (error) {
-    // Another command may have downloaded it at the same time, and Windows cannot replace a running program.
+    // Another command may have downloaded it at the same time.
     if (!fs.existsSync(file))
       return reportMissingNode(error.message + '\nCorrect this, or install Node from nodejs.org.');
   }

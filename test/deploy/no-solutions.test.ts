@@ -53,6 +53,7 @@ it('builds the package and the image without test/, and without docs/ as it is',
   expect(JSON.parse(read('package.json')).files).toEqual([
     'services/lab/lockstep.cjs',
     'services/lab/download-node.cjs',
+    'services/lab/held-files.cjs',
     'services/lab/requirements.cjs',
     ...['page', 'program', 'docker'].map((folder) => `dist/${folder}`),
   ]);

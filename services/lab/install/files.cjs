@@ -2,6 +2,7 @@
 'use strict';
 const fs = require('node:fs');
 const path = require('node:path');
+const { removePath, renamePath, renameUnlessHeld } = require('../held-files.cjs');
 
 /** Returns an empty object if the file is missing or incomplete. */
 function readJson(...names) {
@@ -14,42 +15,14 @@ function readJson(...names) {
 
 const listFolder = (folder) => (fs.existsSync(folder) ? fs.readdirSync(folder) : []);
 
-/** The installer must also run on the versions of Node whose `rmSync` is broken (requirements.cjs). */
-function remove(file) {
-  try {
-    if (!fs.lstatSync(file).isDirectory()) return fs.unlinkSync(file);
-    for (const name of fs.readdirSync(file)) remove(path.join(file, name));
-    fs.rmdirSync(file);
-  } catch (error) {
-    if (error.code !== 'ENOENT') throw error;
-  }
-}
-
-function removeUnlessInUse(folder) {
-  try {
-    remove(folder);
-  } catch (_) {
-    // Windows cannot delete a file that is in use. A later run removes it.
-  }
-}
-
 function moveFile(from, to) {
   try {
-    fs.renameSync(from, to);
+    renamePath(from, to);
   } catch (error) {
     // node_modules may be on another drive or volume.
     if (error.code !== 'EXDEV') throw error;
     fs.copyFileSync(from, to);
-    fs.unlinkSync(from);
-  }
-}
-
-function tryRename(from, to) {
-  try {
-    fs.renameSync(from, to);
-    return true;
-  } catch (_) {
-    return false;
+    removePath(from);
   }
 }
 
@@ -64,10 +37,10 @@ function mergeFolder(from, to) {
     const source = path.join(from, entry.name);
     const target = path.join(to, entry.name);
     const exists = fs.existsSync(target);
-    if (!exists && tryRename(source, target)) continue;
+    if (!exists && renameUnlessHeld(source, target)) continue;
     if (entry.isDirectory()) mergeFolder(source, target);
     else if (!exists) fs.copyFileSync(source, target);
   }
 }
 
-module.exports = { listFolder, mergeFolder, moveFile, readJson, remove, removeUnlessInUse };
+module.exports = { listFolder, mergeFolder, moveFile, readJson };

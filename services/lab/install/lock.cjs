@@ -9,7 +9,8 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { Worker } = require('node:worker_threads');
-const { listFolder, readJson, removeUnlessInUse } = require('./files.cjs');
+const { isOtherProcess, removeAbandoned, removeTemporary, removeUnlessHeld } = require('../held-files.cjs');
+const { listFolder, readJson } = require('./files.cjs');
 
 const heartbeatMs = 1000;
 const meanPauseMs = 200;
@@ -25,14 +26,6 @@ function startHeartbeat(claim) {
   const worker = new Worker(code, { eval: true, execArgv: [], workerData: heartbeatOf(claim) });
   worker.on('error', (error) => console.error(`Other commands could not see this installation: ${error.message}`));
   worker.unref();
-}
-
-function isOtherProcess(pid) {
-  try {
-    return pid > 0 && pid !== process.pid && process.kill(pid, 0);
-  } catch (error) {
-    return error.code === 'EPERM';
-  }
 }
 
 const pidOf = (claim) => Number.parseInt(path.basename(claim), 10);
@@ -62,10 +55,10 @@ function waitForTurn(folder) {
       .filter((other) => other !== claim);
     const running = others.filter(isRunning);
     if (running.length === 0) {
-      others.forEach(removeUnlessInUse);
+      others.forEach(removeUnlessHeld);
       return claim;
     }
-    removeUnlessInUse(claim);
+    removeTemporary(claim);
     if (attempt === 0)
       console.error(`Waiting for another command (process ${pidOf(running[0])}), which is installing in this folder.`);
     pause();
@@ -79,8 +72,11 @@ function withLock(folder, work) {
     startHeartbeat(claim);
     return work(path.join(claim, 'project'));
   } finally {
-    removeUnlessInUse(claim);
+    removeTemporary(claim);
   }
 }
 
-module.exports = { withLock };
+/** A claim can contain a copy of all packages. */
+const removeAbandonedClaims = (folder) => removeAbandoned(folder, /^(\d+)-/);
+
+module.exports = { removeAbandonedClaims, withLock };

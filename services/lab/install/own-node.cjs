@@ -3,9 +3,16 @@
 const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const path = require('node:path');
-const { downloadNode, nodeVersion, programName } = require('../download-node.cjs');
+const {
+  downloadNode,
+  nodeVersion,
+  programName,
+  removeAbandonedDownloads,
+  temporaryName,
+} = require('../download-node.cjs');
+const { removePath, removeUnlessHeld } = require('../held-files.cjs');
 const { findNodeBug, findNodeProblem } = require('../requirements.cjs');
-const { moveFile, remove, removeUnlessInUse } = require('./files.cjs');
+const { listFolder, moveFile } = require('./files.cjs');
 
 const root = path.join(__dirname, '..', '..', '..');
 const modules = path.join(root, 'node_modules');
@@ -61,13 +68,13 @@ function moveAway(program) {
 }
 
 function removeEarlierNode() {
-  earlierScripts.forEach(remove);
+  earlierScripts.forEach(removePath);
   earlierPrograms.forEach(moveAway);
 }
 
 function removeOwnNode() {
   removeEarlierNode();
-  remove(shellScript);
+  removePath(shellScript);
   moveAway(path.join(modules, '.bin', 'node.exe'));
 }
 
@@ -114,9 +121,23 @@ function prepareNode(keepsOwn) {
   return usersNode;
 }
 
-const removeOldPrograms = () => removeUnlessInUse(oldPrograms);
+const removeOldPrograms = () => removeUnlessHeld(oldPrograms);
+const removeFailedDownloads = () => removeAbandonedDownloads(ownNode);
 
-/** The files that stay when the packages are replaced. */
-const listOwnFiles = ({ file }) => (file === ownNode ? [ownNode, shellScript] : []);
+/** The files that stay when the packages are replaced. What a download has left is still held, and must not stop that. */
+function listOwnFiles({ file }) {
+  const folder = path.dirname(ownNode);
+  const held = listFolder(folder)
+    .filter((name) => temporaryName.test(name))
+    .map((name) => path.join(folder, name));
+  return file === ownNode ? [ownNode, shellScript, ...held] : held;
+}
 
-module.exports = { findReadyNode, listOwnFiles, prepareNode, removeEarlierNode, removeOldPrograms };
+module.exports = {
+  findReadyNode,
+  listOwnFiles,
+  prepareNode,
+  removeEarlierNode,
+  removeFailedDownloads,
+  removeOldPrograms,
+};

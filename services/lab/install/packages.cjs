@@ -8,7 +8,8 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { runNpm } = require('../download-node.cjs');
-const { listFolder, mergeFolder, readJson, remove } = require('./files.cjs');
+const { removePath } = require('../held-files.cjs');
+const { listFolder, mergeFolder, readJson } = require('./files.cjs');
 const { findMissingPackage, record } = require('./inspect.cjs');
 const { nameOf, selectNativePackage, withoutOtherSystems } = require('./native-packages.cjs');
 const { listOwnFiles, removeEarlierNode } = require('./own-node.cjs');
@@ -25,7 +26,7 @@ const quickRetries = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout
 
 /** Returns whether npm reports success. */
 function stage({ manifest, lockfile }, { root, staging, node, system }, options = []) {
-  remove(staging);
+  removePath(staging);
   fs.mkdirSync(staging);
   fs.writeFileSync(path.join(staging, 'package.json'), JSON.stringify(manifest));
   fs.writeFileSync(path.join(staging, 'package-lock.json'), JSON.stringify(withoutOtherSystems(lockfile, system)));
@@ -41,7 +42,7 @@ function removeAllBut(folder, kept) {
   for (const file of listFolder(folder).map((name) => path.join(folder, name))) {
     if (kept.includes(file)) continue;
     if (kept.some((other) => other.startsWith(file + path.sep))) removeAllBut(file, kept);
-    else remove(file);
+    else removePath(file);
   }
 }
 
@@ -59,8 +60,8 @@ function installPackages({ project, reason, isAddition }, target, claims) {
       `The installation failed. npm reported no error, but its packages cannot be used, because ${problem}. If this happens again, check your settings with npm config list.`,
     );
   const newRecord = readJson(staging, record);
-  remove(path.join(staging, record));
-  remove(path.join(root, record));
+  removePath(path.join(staging, record));
+  removePath(path.join(root, record));
   const modules = path.join(root, 'node_modules');
   if (!isAddition) {
     removeEarlierNode();
@@ -75,7 +76,7 @@ function addNativePackage(lockfile, folder, target) {
   console.error(`Installing ${nameOf(folder)}, because it is missing.`);
   const staged = path.join(target.staging, folder);
   if (!stage(selectNativePackage(lockfile, folder), target, quickRetries) || !fs.existsSync(staged)) return;
-  remove(path.join(target.root, folder));
+  removePath(path.join(target.root, folder));
   mergeFolder(staged, path.join(target.root, folder));
 }
 

@@ -26,7 +26,7 @@ export const checksumOf = (archive: Buffer): string =>
 /** The copy differs only in its checksums, which are those of `archive`. */
 export function copyInstaller(root: string, archive: Buffer): void {
   cpSync('services/lab/install', join(root, 'services/lab/install'), { recursive: true });
-  for (const name of ['install.cjs', 'download-node.cjs', 'lockstep.cjs', 'requirements.cjs']) {
+  for (const name of ['install.cjs', 'download-node.cjs', 'held-files.cjs', 'lockstep.cjs', 'requirements.cjs']) {
     const source = readFileSync(join('services/lab', name), 'utf8');
     writeFileSync(join(root, 'services/lab', name), source.replace(/sha512-\S+==/g, checksumOf(archive)));
   }

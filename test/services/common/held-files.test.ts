@@ -2,6 +2,7 @@ import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSy
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
+import installer from '../../../services/lab/held-files.cjs';
 import { removeStaleClusters } from '../../../services/lab/launcher/run-file-writer.ts';
 import { replaceFile } from '../../../services/lab/output.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
@@ -17,6 +18,8 @@ describe.each([
   ['renamePath', (file) => renamePath(file, `${file}.moved`)],
   ['removePath', removePath],
   ['removeFile', removeFile],
+  ["the installer's renamePath", (file) => installer.renamePath(file, `${file}.moved`)],
+  ["the installer's removePath", installer.removePath],
 ])('%s', (_, change) => {
   it.each(['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'])('outlasts %s for four seconds', (code) => {
     const { file } = holdFile(code, 4_000);
@@ -65,8 +68,8 @@ it('a held file is still replaced by a rename', () => {
 });
 
 it('no other module renames or removes a file only once', () => {
-  const callers = globSync('services/{common,console,lab,node}/**/*.ts').filter((path) =>
-    /\b(?:rename|rm|rmdir|unlink)Sync\b/.test(readFileSync(path, 'utf8')),
+  const callers = globSync('services/{common,console,lab,node}/**/*.{ts,cjs,mjs}').filter((path) =>
+    /\b(?:rename|rm|rmdir|unlink)Sync\b(?!`)/.test(readFileSync(path, 'utf8')),
   );
-  expect(callers.map((path) => basename(path))).toEqual(['held-files.ts']);
+  expect(callers.map((path) => basename(path)).toSorted()).toEqual(['held-files.cjs', 'held-files.ts']);
 });

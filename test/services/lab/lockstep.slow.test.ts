@@ -14,7 +14,7 @@ let checkout: string;
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'lockstep-entry-'));
   mkdirSync(join(checkout, 'services/lab'), { recursive: true });
-  for (const name of ['lockstep.cjs', 'download-node.cjs', 'requirements.cjs'])
+  for (const name of ['lockstep.cjs', 'download-node.cjs', 'held-files.cjs', 'requirements.cjs'])
     copyFileSync(join(sources, name), join(checkout, 'services/lab', name));
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs");');
 });

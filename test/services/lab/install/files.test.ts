@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { mergeFolder, moveFile, remove, removeUnlessInUse } from '../../../../services/lab/install/files.cjs';
+import { mergeFolder, moveFile } from '../../../../services/lab/install/files.cjs';
 import { clone, createClone, removeClone, write } from '../../../helpers/unit/mock-clone.ts';
 
 beforeEach(createClone);
@@ -16,19 +16,15 @@ const refuse = (operation, code) =>
     throw Object.assign(new Error(code), { code });
   });
 
-it('reports a file that it cannot remove, unless a later run can remove it', () => {
-  refuse('unlinkSync', 'EBUSY');
-  expect(() => remove(at('node_modules'))).toThrow('EBUSY');
-  expect(() => removeUnlessInUse(at('node_modules'))).not.toThrow();
-});
-
-it('moves a file to another drive, and reports any other refusal', () => {
+it('moves a file to another drive, and reports a refusal that lasts', () => {
+  const wait = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
   write('a', 'text');
   refuse('renameSync', 'EXDEV');
   moveFile(at('a'), at('b'));
   expect([fs.existsSync(at('a')), fs.readFileSync(at('b'), 'utf8')]).toEqual([false, 'text']);
   refuse('renameSync', 'EPERM');
   expect(() => moveFile(at('b'), at('a'))).toThrow('EPERM');
+  expect(wait).toHaveBeenCalled();
 });
 
 it('copies package.json last, and replaces no file of a running cluster', () => {
