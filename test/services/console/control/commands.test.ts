@@ -446,3 +446,11 @@ it('a killed container that starts again has restarted, even if its answer is lo
   };
   expect(await operator(monitor, undefined, send).execute(command('restart', 'kmc'))).toMatchObject({ ok: true });
 });
+
+it('a running container that does not answer has not restarted', async () => {
+  const monitor = new Monitor([{ id: 1, name: 'kmc', role: 'member' }], 'docker', { rho: 200 });
+  const [kmc] = monitor.nodes;
+  monitor.handleFrame(kmc, { type: 'hello', bootId: 'b', name: 'kmc', role: 'member', incarnation: 1, trueUs: 0 }, 0);
+  const send = async () => ({ ok: false, error: 'kmc does not answer' });
+  expect(await operator(monitor, undefined, send).execute(command('restart', 'kmc'))).toMatchObject({ ok: false });
+});

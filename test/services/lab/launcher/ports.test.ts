@@ -26,6 +26,7 @@ describe('an unavailable port is reported with the reason and a value that works
     const [problem = ''] = await findPortProblems(nodes, ports);
     expect(problem).toMatch(expected);
     const [, option, value] = /up (\S+) (\d+)$/.exec(problem) ?? [];
+    expect(Number(value)).toBeGreaterThan(0);
     const advised =
       option === '--console-port' ? { ...ports, console: Number(value) } : { ...ports, base: Number(value) };
     expect(await findPortProblems(nodes, advised)).toEqual([]);

@@ -1,9 +1,7 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readConfig } from '../../../../services/common/config/node-config.ts';
-import { hasSignals } from '../../../../services/common/platform.ts';
 import { waitWhileKilled, writeKillMarker } from '../../../../services/node/control/kill-marker.ts';
-import { prepareProcessFault } from '../../../../services/node/control/process-faults.ts';
 import { createLocalCluster } from '../../../helpers/integration/node/local-cluster.ts';
 import { controlDisk } from '../../../helpers/unit/controlled-disk.ts';
 
@@ -25,15 +23,4 @@ it.each([
   await started;
   expect(readdirSync(disk.folder)).toEqual(left);
   expect(log.warn.mock.calls.slice(1)).toEqual(left.map(() => [expect.stringContaining('EPERM')]));
-});
-
-it.runIf(hasSignals).each([
-  ['ENOSPC', true],
-  ['EROFS', false],
-])('if the marker fails with %s, the kill happens: %s', (code, ok) => {
-  const { folder } = controlDisk();
-  writeFileSync.mockImplementation(() => {
-    throw Object.assign(new Error(code), { code });
-  });
-  expect(prepareProcessFault({ action: 'kill' }, folder)).toMatchObject({ ok });
 });

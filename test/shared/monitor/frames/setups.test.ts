@@ -33,3 +33,11 @@ it.each([
   for (let number = 0; number <= 200; number++) setups.add({ number }, number);
   expect(setups.all[0]).toEqual(timed(oldest, oldest));
 });
+
+it('knows when a part was last switched, up to any time', () => {
+  const setups = new Setups();
+  setups.add({ number: 0, clock: 'berkeley', election: 'bully' }, 10);
+  setups.add({ number: 1, clock: 'cristian', election: 'bully' }, 20);
+  setups.add({ number: 2, clock: 'cristian', election: 'ring' }, 30);
+  expect([15, 20, 40].map((atUs) => setups.lastUs('clock', atUs))).toEqual([Number.NEGATIVE_INFINITY, 20, 20]);
+});

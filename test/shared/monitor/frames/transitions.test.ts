@@ -17,3 +17,13 @@ it('reports no time without a leader if the old one follows a node that the cons
   const after = stateView({ leader: null, nodes: [nodeView('kmc', {}, { leader: 'mit' }), mit] });
   expect(transitionsBetween(before, after)).toEqual([]);
 });
+
+it.each([
+  ['running', 5],
+  ['starting', undefined],
+])('a node that was %s and is down gets the time %s', (earlier, atUs) => {
+  const [before, after] = [earlier, 'down'].map((state) =>
+    stateView({ nodes: [nodeView('kmc', {}, { state, stateSinceUs: 5 })] }),
+  );
+  expect(transitionsBetween(before, after)[0]).toEqual({ kind: 'node-state', name: 'kmc', state: 'down', atUs });
+});
