@@ -39,6 +39,20 @@ const trueOffsets = timeSeries({
   axis: aroundZero,
 });
 
+const presentOffsets = stat({
+  id: 41,
+  title: 'Offset from the leader now (positive: ahead of the leader)',
+  description:
+    "Each node's clock minus its leader's clock, as it really is. A node that is down, or has no leader, is left out.",
+  // The comparison drops NaN. Unlike a negation, the subtraction does not give the leader an offset of -0.
+  queries: [{ expr: `0 - 1000 * ${trueOffset} > -Inf`, legend: '{{node}}' }],
+  unit: 'ms',
+  decimals: 2,
+  shows: 'value_and_name',
+  hasNodeColours: true,
+  text: { titleSize: 14 },
+});
+
 const activeLinkFaults = `lockstep_console_faults_active{kind=~"${linkFaults.join('|')}"}`;
 
 const leadership = timeline({
@@ -202,18 +216,15 @@ export const clocks = dashboard({
     id: 35,
     title: 'Do the clocks agree?',
     tiles: [
-      { panel: errors, ...left, h: 7 },
+      { panel: presentOffsets, ...left, h: 3 },
+      { panel: errors, ...left, h: 6 },
       { panel: leadership, ...left, h: 6 },
-      {
-        panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble'),
-        ...left,
-        h: 2,
-      },
-      { panel: spread, ...right, h: 6 },
+      { panel: spread, ...right },
       { panel: lastEvent(38), ...right },
       { panel: leader(1), ...right, w: 4 },
       { panel: bugs, ...right, x: 21, w: 3 },
       { panel: down(39), ...right },
+      { panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble'), ...right },
     ],
   },
   details: [

@@ -126,6 +126,8 @@ interface StatSpec extends PanelSpec {
   /** The text for the value `absent`. */
   readonly whenAbsent?: string;
   readonly hasNodeColours?: boolean;
+  /** The sizes of name and value in pixels, if both are shown. Grafana fits a text without a size into its place. */
+  readonly text?: { readonly titleSize: number; readonly valueSize?: number };
 }
 
 /** A number or a name, in large type. Red is only for what needs attention now. */
@@ -135,6 +137,7 @@ export function stat({
   shows = 'value',
   whenAbsent,
   hasNodeColours = false,
+  text = { titleSize: 16, valueSize: 24 },
   ...spec
 }: StatSpec): Panel {
   const steps = [{ color: base, value: null }, ...higher.map(([value, color]) => ({ color, value }))];
@@ -157,7 +160,7 @@ export function stat({
       justifyMode: 'center',
       orientation: 'vertical',
       textMode: shows,
-      ...(shows === 'value_and_name' ? { text: { titleSize: 16, valueSize: 24 } } : {}),
+      ...(shows === 'value_and_name' ? { text } : {}),
       wideLayout: true,
       showPercentChange: false,
       percentChangeColorMode: 'standard',

@@ -82,7 +82,7 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
 });
 
 describe('the home dashboard', () => {
-  const [, offsets, roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
+  const [, numbers, offsets, roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
 
   test('calls clocks in sync within the same limit as the console', () =>
     expect(maxInSyncSeconds * 1e6).toBe(maxInSyncUs));
@@ -91,6 +91,14 @@ describe('the home dashboard', () => {
     const { custom } = offsets.fieldConfig.defaults;
     expect(custom).toMatchObject({ axisCenteredZero: true, axisSoftMin: -0.01, axisSoftMax: 0.01 });
     expect(custom.scaleDistribution).toBeUndefined();
+  });
+
+  test('begins with the present offset of each node as a number', () => {
+    expect(numbers).toMatchObject({
+      type: 'stat',
+      options: { textMode: 'value_and_name' },
+      targets: [{ instant: true, legendFormat: '{{node}}', expr: expect.stringContaining('true_offset') }],
+    });
   });
 
   test('has the roles under the offsets, on the same time axis', () => {

@@ -119,6 +119,10 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Offset from the leader (above zero: ahead of the leader)': clockFigure(({ clock }) =>
     scaled(clock.trueOffsetUs, -1e-6),
   ),
+  'Offset from the leader now (positive: ahead of the leader)': {
+    ...clockFigure(({ clock }) => scaled(clock.trueOffsetUs, -1e-3)),
+    tolerance: 1,
+  },
   'Offset as each node estimates it': clockFigure(({ clock }) => scaled(clock.offsetUs, -1e-6)),
   'Clock error (above zero: ahead of true time)': clockFigure(({ clock }) => scaled(clock.errorUs, 1e-6)),
   'Hardware clock drift': { ...clockFigure(({ clock }) => scaled(clock.driftPpm, 1)), tolerance: 1 },
