@@ -14,7 +14,7 @@ interface Sample {
 
 const retentionUs = 60_000_000;
 /**
- * The maximum number of points (three numbers each) to send. For a large cluster, only every second or third sample is
+ * The maximum number of points (four numbers each) to send. For a large cluster, only every second or third sample is
  * sent.
  */
 const maxPoints = 9_600;
@@ -44,6 +44,7 @@ export class RecentCurves {
         errorUs: column(i, 'errorUs'),
         deviationUs: column(i, 'deviationUs'),
         boundUs: column(i, 'boundUs'),
+        driftPpm: column(i, 'driftPpm'),
       })),
     };
   }

@@ -149,6 +149,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     // segment's status.
     why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,
     driftPpm: segment.driftPpm,
+    frequencyPpm: segment.frequencyPpm,
     slewing: segment.slewing,
     clockUs: later(at, reading.errorUs),
     ...(segment.slewing && { slew: slewAt(segment, at) }),

@@ -9,13 +9,20 @@ export interface CurvePoints {
   /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
   readonly deviationUs: number | null;
   readonly boundUs: number | null;
+  /** The drift of the raw clock, to one decimal. */
+  readonly driftPpm: number | null;
 }
 
-const noPoints: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null };
+const noPoints: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null, driftPpm: null };
 
 /** A node that is down has no values. A node without an estimate has no deviation. */
 export function pointsOf(node: NodeView | undefined): CurvePoints {
   if (node === undefined || !node.up) return noPoints;
-  const { errorUs, offsetUs, trueOffsetUs, boundUs } = node.clock;
-  return { errorUs, deviationUs: offsetUs === null || trueOffsetUs === null ? null : offsetUs - trueOffsetUs, boundUs };
+  const { errorUs, offsetUs, trueOffsetUs, boundUs, driftPpm } = node.clock;
+  return {
+    errorUs,
+    deviationUs: offsetUs === null || trueOffsetUs === null ? null : offsetUs - trueOffsetUs,
+    boundUs,
+    driftPpm: driftPpm && Math.round(10 * driftPpm) / 10,
+  };
 }

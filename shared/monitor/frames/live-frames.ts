@@ -50,6 +50,8 @@ export interface ClockView extends ClockRecord {
   readonly why: string | null;
   /** The true drift of the raw (uncorrected hardware) clock; positive: it runs fast. */
   readonly driftPpm: number | null;
+  /** The rate correction: how much faster than the raw clock this clock runs, without slews. Absent if not known. */
+  readonly frequencyPpm?: number;
   readonly slewing: boolean;
   /** Present while the clock slews. */
   readonly slew?: Slew | undefined;
@@ -323,7 +325,7 @@ export interface HelloFrame {
   readonly hasIdleClocks?: boolean;
 }
 
-/** The chart values of the last minute and the setups so far, sent after `hello`. All numbers are whole microseconds. */
+/** The chart values of the last minute and the setups so far, sent after `hello`. All times are whole microseconds. */
 export interface PastFrame {
   readonly v: 1;
   readonly seq: number;
@@ -341,15 +343,22 @@ export interface PastCurves {
   /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
   readonly deviationUs: readonly (number | null)[];
   readonly boundUs: readonly (number | null)[];
+  /** The console of an older release does not send it. */
+  readonly driftPpm?: readonly (number | null)[];
 }
 
 /** The past up to one event of the console's history. */
 export interface BacklogView {
   /** The number of that event. The next `events` frame continues after it. */
   readonly lastSeq: number;
-  /** The rare events of ten minutes, the others of one minute, and the evidence of the verdicts, in order of `seq`. */
+  /**
+   * The rare events of ten minutes, the others of one minute, the last large corrections and the evidence of the
+   * verdicts, in order of `seq`.
+   */
   readonly events: readonly ConsoleEvent[];
   readonly bars: SavedBars;
+  /** `bars` has every wait for the lock and every critical section that ended after this time. */
+  readonly lockSinceUs: number;
 }
 
 /**

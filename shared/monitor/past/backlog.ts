@@ -1,10 +1,11 @@
 /**
  * The past that a new or returning viewer gets before any newer event: the rare events, the other events of the last
- * minute, and the bars. The viewer continues those bars with the same code and the same events as the monitor, so all
- * viewers have the same bars.
+ * minute, the last large corrections, and the bars. The viewer continues those bars with the same code and the same
+ * events as the monitor, so all viewers have the same bars.
  */
 import type { Evidence } from '../../checkers/verdict.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import { LargeCorrections } from '../frames/large-corrections.ts';
 import type { BacklogView, ConsoleEvent } from '../frames/live-frames.ts';
 import { isIncident, isReaction } from '../frames/rare-events.ts';
 import type { NodeRecord } from '../node-record.ts';
@@ -16,6 +17,7 @@ import { frequentSpanUs, rareSpanUs } from './spans.ts';
 
 const maxIncidents = 1_500;
 const maxReactions = 100;
+const maxCorrectionEvents = 200;
 const maxFrequentEvents = 1_200;
 
 const keyOf = ({ node, kind, trueUs }: Evidence): string => `${node} ${kind} ${trueUs}`;
@@ -24,6 +26,7 @@ export class Backlog {
   readonly #incidents = new NewestEvents(rareSpanUs, maxIncidents);
   readonly #reactions = new NewestEvents(rareSpanUs, maxReactions);
   readonly #frequent = new NewestEvents(frequentSpanUs, maxFrequentEvents);
+  readonly #corrections = new LargeCorrections(maxCorrectionEvents);
   readonly #bars = new ObservedBars();
   /** The events that the verdicts cite as evidence; `undefined` for one that viewers do not get. */
   #cited = new Map<string, ConsoleEvent | undefined>();
@@ -59,6 +62,7 @@ export class Backlog {
     if (!isShown(entry)) return;
     const event = { ...forViewers(entry), seq };
     this.#bars.addEvent(event);
+    this.#corrections.add(event);
     if (isIncident(event)) this.#incidents.add(event);
     else if (isReaction(event)) this.#reactions.add(event);
     else this.#frequent.add(event);
@@ -80,8 +84,8 @@ export class Backlog {
     const cited = [...this.#cited.values()].filter((event) => event !== undefined);
     return {
       lastSeq: this.#lastSeq,
-      events: [...new Set([...kept, ...cited])].sort((a, b) => a.seq - b.seq),
-      bars: this.#bars.save(this.#nowUs),
+      events: [...new Set([...kept, ...this.#corrections.events, ...cited])].sort((a, b) => a.seq - b.seq),
+      ...this.#bars.save(this.#nowUs),
     };
   }
 

@@ -4,7 +4,8 @@
  */
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { ClockSegment } from '../../runtime/oracle.ts';
-import { type Bar, type BarKind, Bars, type SavedBars } from '../../simulation/diagram/bars.ts';
+import { type Bar, type BarKind, Bars } from '../../simulation/diagram/bars.ts';
+import type { BacklogView } from '../frames/live-frames.ts';
 import type { NodeRecord } from '../node-record.ts';
 import { frequentSpanUs, rareSpanUs } from './spans.ts';
 
@@ -49,14 +50,18 @@ export class ObservedBars extends Bars {
   }
 
   /** Returns each lane's last bar, and the bars that are retained at `nowUs`. */
-  save(nowUs: number): SavedBars {
-    const newest = (isFrequent: boolean, afterUs: number): readonly Bar[] =>
+  save(nowUs: number): Pick<BacklogView, 'bars' | 'lockSinceUs'> {
+    const endingAfter = (isFrequent: boolean, afterUs: number): readonly Bar[] =>
       this.lanes
         .flatMap((bars) => bars.filter(({ kind, toUs }) => frequentKinds.has(kind) === isFrequent && toUs > afterUs))
-        .sort((a, b) => a.fromUs - b.fromUs)
-        .slice(-maxSavedBars);
-    const kept = new Set([...newest(false, nowUs - rareSpanUs), ...newest(true, nowUs - frequentSpanUs)]);
-    return this.saveWhere((bar) => kept.has(bar));
+        .sort((a, b) => a.fromUs - b.fromUs);
+    const rare = endingAfter(false, nowUs - rareSpanUs);
+    const frequent = endingAfter(true, nowUs - frequentSpanUs);
+    const kept = new Set([...rare.slice(-maxSavedBars), ...frequent.slice(-maxSavedBars)]);
+    const lockSinceUs = frequent
+      .filter((bar) => !kept.has(bar) && Number.isFinite(bar.toUs))
+      .reduce((latestUs, { toUs }) => Math.max(latestUs, toUs), nowUs - frequentSpanUs);
+    return { bars: this.saveWhere((bar) => kept.has(bar)), lockSinceUs };
   }
 
   #takeLeaderFrom(node: number, { leader, term }: Pick<ClockSegment, 'leader' | 'term'>): void {

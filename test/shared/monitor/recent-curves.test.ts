@@ -42,7 +42,7 @@ describe('the recent curves of a monitor', () => {
       [0, 0],
       [-350_000, -350_000],
     ]);
-    expect(nodes[0]).toEqual({ errorUs: [700, 0], deviationUs: [0, 40], boundUs: [1_000, 900] });
+    expect(nodes[0]).toEqual({ errorUs: [700, 0], deviationUs: [0, 40], boundUs: [1_000, 900], driftPpm: [0, 0] });
   });
 
   it('have gaps where a node was down or had no error bound', () => {
@@ -53,8 +53,13 @@ describe('the recent curves of a monitor', () => {
     monitor.handleDisconnect(fakeNodes.kmc?.node ?? expect.fail());
     advance(monitor, fakeNodes, 200_000);
     const { nodes } = monitor.recentCurves.frame();
-    expect(nodes[0]).toEqual({ errorUs: [0, null], deviationUs: [0, null], boundUs: [1_000, null] });
-    expect(nodes[1]).toEqual({ errorUs: [0, 0], deviationUs: [null, null], boundUs: [null, null] });
+    expect(nodes[0]).toEqual({
+      errorUs: [0, null],
+      deviationUs: [0, null],
+      boundUs: [1_000, null],
+      driftPpm: [0, null],
+    });
+    expect(nodes[1]).toEqual({ errorUs: [0, 0], deviationUs: [null, null], boundUs: [null, null], driftPpm: [0, 0] });
   });
 
   it('have no instant twice, even if the snapshot does not advance', () => {
