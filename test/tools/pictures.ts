@@ -14,7 +14,7 @@ import { showView } from '../helpers/browser/navigation.ts';
 import { serveSite } from '../helpers/browser/site.ts';
 
 const [folder, only] = process.argv.slice(2);
-const inDocs = ['overview'];
+const inDocs = ['overview', 'clocks-at-rest'];
 const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 1920, height: 1080 }, laptop];
 const phones = [{ width: 390, height: 844 }];
@@ -92,6 +92,12 @@ async function overview(lab: Lab): Promise<void> {
   await button('Restart master').click();
   await heading('master is the leader');
   await show('Cluster');
+}
+
+async function clocksAtRest(): Promise<void> {
+  await show('Clocks');
+  await page.getByText('have learned their rates').waitFor({ timeout: 300_000 });
+  await screenshot('clocks-at-rest', [...phones, ...screens]);
 }
 
 async function firstButtons(lab: Lab): Promise<void> {
@@ -253,6 +259,7 @@ try {
   if (only === 'first-buttons') await inCluster(firstButtons);
   else {
     await inCluster(overview, ...(folder === undefined ? [] : [calm, cone, election, split]));
+    await inCluster(clocksAtRest);
     await inSite();
     Object.assign(process.env, crowded);
     if (folder !== undefined) await inCluster(crowd);

@@ -11,6 +11,7 @@ import { ProgramFailures } from '../components/panels/program-failures.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
 import { statusIcons } from '../components/widgets/icons.tsx';
 import { lazy } from '../components/widgets/lazy.tsx';
+import { isOpeningRecording } from '../data/playback/run-progress.ts';
 import { clocks, hidesCluster, isLecture, lessonName, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import { followOtherTabs } from '../data/storage/storage.ts';
@@ -84,6 +85,7 @@ export function App() {
   // Verdicts are about the present. They need the controls only to return to it.
   const hidesPlayback =
     view.value === 'verdicts' && store.playback.motion.value === 'live' && store.playback.speed.value === 1;
+  const hasRun = clocks.value.length > 0 && !isOpeningRecording.value;
   return (
     <div
       class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}
@@ -93,16 +95,14 @@ export function App() {
       <ProgramFailures />
       <Operate />
       <Caveats />
-      <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
+      <main>{hasRun ? <Content /> : <p class="waiting">{waitingText()}</p>}</main>
       {view.value !== 'home' && (
         <footer>
           <FooterNotices />
-          {!hidesPlayback && <PlaybackControls />}
+          {!hidesPlayback && !isOpeningRecording.value && <PlaybackControls />}
         </footer>
       )}
-      {(view.value === 'room' || (view.value === 'lab' && isSimulated)) && clocks.value.length > 0 && (
-        <SpaceTimeDiagram />
-      )}
+      {(view.value === 'room' || (view.value === 'lab' && isSimulated)) && hasRun && <SpaceTimeDiagram />}
       <Announcement />
       <Help dialog={help} />
       <LessonDialog />

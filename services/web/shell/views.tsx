@@ -1,6 +1,7 @@
 /** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
 import { lazy } from '../components/widgets/lazy.tsx';
+import { isOpeningRecording, recording } from '../data/playback/run-progress.ts';
 import { store } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
@@ -32,7 +33,9 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
   code: { title: 'Code', Content: lazy(async () => (await import('../views/editor/code-view.tsx')).CodeView) },
 };
 
-export const waitingText = (): string =>
-  store.connection.value.is === 'refused'
+export function waitingText(): string {
+  if (isOpeningRecording.value) return `Opening ${recording.value}…`;
+  return store.connection.value.is === 'refused'
     ? 'Access denied. Open the URL that Lockstep printed at start-up.'
     : 'Waiting for the cluster…';
+}

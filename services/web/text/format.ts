@@ -26,6 +26,8 @@ export const formatTrueOffset = (clock: { readonly trueOffsetUs: number | null }
   formatSigned(toOffset(clock?.trueOffsetUs));
 export const formatPpm = (rate: number | null | undefined): string =>
   rate === null || rate === undefined ? dash : `${rate < 0 ? '−' : '+'}${Math.abs(rate).toFixed(0)}${gap}ppm`;
+/** What a rate adds in one minute, without its sign: `4.8 ms` for 80 ppm. */
+export const formatPerMinute = (ppm: number): string => `${(Math.abs(ppm) * 0.06).toFixed(1)}${gap}ms`;
 /** `12,345`. Small numbers skip `toLocaleString`, whose first call takes about half an animation frame. */
 export const formatCount = (n: number): string => (n < 1_000 ? `${n}` : n.toLocaleString('en-US'));
 

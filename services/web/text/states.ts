@@ -26,5 +26,7 @@ export const clockStateOf = (
 ): NodeView['clock']['status'] | Exclude<NodeView['state'], 'running'> =>
   node.state === 'running' ? shownStatusOf(node, state) : node.state;
 
-/** Each view says this once, at an instant for which the page has no snapshot. */
+/** Cluster and Verdicts say this at an instant for which the page has no snapshot. */
 export const partlyKnownText = 'This page has no full record of this time. It shows only what is known.';
+export const unknownVerdictsText = 'The verdicts of this time are not known.';
+export const unknownHolderText = 'Who holds the lock at this time is not known';

@@ -74,6 +74,23 @@ it('opens the histories of every release, also in UTF-16', async () => {
   }
 });
 
+it('does not show the previous run while a history loads', async () => {
+  const page = await open(`${site.url}#view=lab`);
+  await page.locator('.diagram').waitFor();
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (message.is === 'recording') globalThis.load_ = () => postMessage.call(this, message);
+      else postMessage.call(this, message);
+    };
+  });
+  await page.locator('input[type="file"]').setInputFiles(released('6ff4177/history-saved-by-page.jsonl'));
+  await page.getByText('Opening history-saved-by-page.jsonl').waitFor();
+  expect(await page.locator('.node, .diagram').count()).toBe(0);
+  await page.evaluate('load_()');
+  await page.getByRole('heading', { name: 'history-saved-by-page.jsonl' }).waitFor();
+});
+
 it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   const page = await open(site.url + readFileSync(released('86be207/share-address.txt'), 'utf8').trim());
   const notice = page.locator('.share .soft', { hasText: 'recorded with 0.1.0, run with this version' });

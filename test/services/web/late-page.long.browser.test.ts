@@ -15,7 +15,7 @@ it('says what a switch changed, although the page was opened after it', async ()
   expect(await page.getByText(/\(change 1\)/).textContent()).toContain('switched to mutex=raymond (change 1)');
 });
 
-it('draws only what is known of a time before it was opened, and says so once in each view', async () => {
+it('draws only what is known of a time before it was opened, and names what is missing', async () => {
   const { lab, page, show, end } = await visitSimulated();
   onTestFinished(end);
   const errors = [];
@@ -40,9 +40,19 @@ it('draws only what is known of a time before it was opened, and says so once in
   expect(await Promise.all(['mobile', 'laptop', 'master'].map(textOf))).toEqual(
     [/down/, /running/, /leader/].map((word) => expect.stringMatching(word)),
   );
-  for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'Cluster']) {
+  const drawn = {
+    Overview: { '.curve[d*=L]': 7, '.member': 5, '.member.is-leader': 1, '.summary-lines :text("holds the lock")': 1 },
+    Clocks: { '.curve[d*=L]': 7, '.picture-round h2:has-text("Round")': 1 },
+    Elections: { '.ribbon': 1 },
+    Lock: { '.queue b': 5, '.queue :text("not known")': 0, '.picture-entry .step-diagram': 1 },
+    Verdicts: {},
+    Cluster: {},
+  };
+  for (const [view, counts] of Object.entries(drawn)) {
     await show(view);
-    await page.getByText('no full record').waitFor();
+    await page.getByText(/no full record|verdicts of this time are not known/).waitFor();
+    for (const [selector, count] of Object.entries(counts))
+      await expect.poll(() => page.locator(selector).count(), { message: `${view}: ${selector}` }).toBe(count);
     expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|runs no lock|in term/);
     expect(await page.locator('li.present').count(), view).toBe(0);
   }
@@ -55,4 +65,17 @@ it('draws only what is known of a time before it was opened, and says so once in
   await page.getByText('no full record').waitFor();
   await expect.poll(() => page.locator('.links .cut').count()).toBe(6);
   expect(errors).toEqual([]);
+});
+
+it('shows a node as down after a click on its crash, although the messages of that time are gone', async () => {
+  const { page, show, end } = await visitSimulated({ timeline: [{ at: 5e6, verb: 'kill', node: 'master' }] }, 90);
+  onTestFinished(end);
+  await show('History');
+  await page.getByRole('row', { name: 'master crashed' }).getByRole('button').click();
+  await show('Overview');
+  await page.getByRole('heading', { name: 'There is no leader' }).waitFor();
+  await page.locator('.member.is-down', { hasText: 'master' }).waitFor();
+  await show('Lock');
+  await page.locator('.queue .gone', { hasText: 'master' }).waitFor();
+  await page.locator('.queue .inside', { hasText: 'not known' }).waitFor();
 });

@@ -30,5 +30,6 @@ it('grows by less than 5 MB over 360,000 events, and still shows the state of ni
     .poll(async () => Math.abs((await ledgerValue()) - (state.ledger?.value ?? 0)), { timeout: 30_000 })
     .toBeLessThan(20);
   await show('History');
+  await page.getByLabel('Show', { exact: true }).selectOption('all events and messages');
   await page.locator('.rows td', { hasText: 'arrived after' }).first().waitFor();
 });

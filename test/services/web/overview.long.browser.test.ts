@@ -1,4 +1,4 @@
-/** The Overview of a cluster that has run for longer than the console retains its history. */
+/** The Overview of a cluster that has run for longer than the console retains its history, and its choice of a member. */
 import { expect, it } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { expectOneScreen, heading, press, visit } from '../../helpers/browser/overview.ts';
@@ -18,14 +18,21 @@ it('shows the start and the election to a viewer who comes eleven minutes late, 
   expect(
     (await page.locator('.picture-clocks .name').allTextContents()).map((text) => text.replace(/\s/g, ' ')),
   ).toEqual([
-    'kmc +480 ms',
-    'laptop +290 ms',
-    'tapmi +210 ms',
-    'master +30 ms',
-    'sols −240 ms',
-    'mobile −350 ms',
-    'mit −500 ms',
+    'kmc was +480 ms',
+    'laptop was +290 ms',
+    'tapmi was +210 ms',
+    'master was +30 ms',
+    'sols was −240 ms',
+    'mobile was −350 ms',
+    'mit was −500 ms',
   ]);
+  expect(
+    await page
+      .getByRole('table', { name: /Offsets now, from sols/ })
+      .getByRole('row', { name: 'kmc' })
+      .textContent(),
+  ).toMatch(/^kmc[+−]?0[.\d]*\sms$/);
+  expect(await page.locator('main').textContent()).not.toMatch(/npx|docker|click it/);
   await page.getByText(/The buttons are off, because this page has no token/).waitFor();
   expect(await page.locator('.command').evaluateAll((all) => all.map((one) => one.ariaDisabled))).toEqual([
     'true',
@@ -36,4 +43,18 @@ it('shows the start and the election to a viewer who comes eleven minutes late, 
   expect(lab.monitor.snapshot.state.faults).toEqual([]);
   await expectOneScreen(page);
   expect(await seriousViolationsOn(page)).toEqual([]);
+});
+
+it('kills and restarts any member with the one button, which then returns to the leader', async () => {
+  const { lab, page } = await visit({ timeline: ['kmc', 'tapmi'].map((node) => ({ at: 5e6, verb: 'kill', node })) });
+  const down = () => lab.monitor.snapshot.state.nodes.filter(({ up }) => !up).map(({ name }) => name);
+  await page.locator('.member', { hasText: 'mit' }).click();
+  await press(page, 'Kill mit');
+  await page.getByRole('button', { name: 'Kill the leader' }).waitFor();
+  expect(down()).toEqual(['kmc', 'mit', 'tapmi']);
+  await expectOneScreen(page);
+  await page.keyboard.press('3');
+  await press(page, 'Restart tapmi');
+  await page.getByRole('button', { name: 'Kill the leader' }).waitFor();
+  await expect.poll(down).toEqual(['kmc', 'mit']);
 });

@@ -106,7 +106,10 @@ describe('the web UI', () => {
     await page.getByRole('button', { name: 'Show Cristian' }).click();
     await page.getByRole('heading', { name: /(mobile|laptop) read the clock of master/ }).waitFor();
     await page.locator('.arithmetic', { hasText: 'RTT = T1 − T0' }).waitFor();
-    await page.locator('.bound .line[d*=L]').waitFor({ state: 'attached' });
+    await page
+      .locator('figure', { hasText: 'within its bound?' })
+      .locator('.line[d*=L]')
+      .waitFor({ state: 'attached' });
   });
 
   it('fits on a projector without scrolling', async () => {

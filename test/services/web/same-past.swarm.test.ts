@@ -308,3 +308,12 @@ it('a late page knows that a node was expected to start', () => {
   const late = openPage(cluster.run(6));
   expect([watcher, late].map((page) => viewsAt(page, 5e6).sampled['kmc is'])).toEqual(['starting', 'starting']);
 });
+
+it('a late page knows the clocks and the lock of the last minute, and does not guess those before it', () => {
+  const cluster = createCluster(1, 5);
+  const watcher = openPage(cluster.run(0.2));
+  const late = openPage(cluster.run(75));
+  cluster.run(1);
+  for (let atUs = 74e6; atUs > 1e6; atUs -= 250_000) compareViews(watcher, [late], atUs, '');
+  expect([5e6, 20e6].map((atUs) => viewsAt(late, atUs).exact.holders)).toEqual([undefined, expect.any(Array)]);
+});

@@ -11,11 +11,11 @@ import { SendButton } from '../widgets/send-button.tsx';
 const canResume = (): boolean => operatorCapabilities.peek()?.resume !== 'line';
 
 export const undoShownFaultsCommands = (): readonly OperatorCommand[] =>
-  undoAllCommands((store.shown.peek() ?? store.partial.peek())?.faults ?? [], canResume());
+  undoAllCommands(store.known.peek()?.faults ?? [], canResume());
 
 /** Shows the newest fault. The others are in a menu, so that the toolbar fits in one row. */
 export function ActiveFaultList() {
-  const faults = (store.shown.value ?? store.partial.value)?.faults ?? [];
+  const faults = store.known.value?.faults ?? [];
   const newest = faults.at(-1);
   return (
     <fieldset class="in-force" aria-label="Active faults">

@@ -84,7 +84,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
     return knownNode() === undefined ? 'not-known' : activityOf(store.lanes, id, atUs).is;
   }
   const activity = usePlayhead(activityAt, [id]);
-  const isLeader = usePlayhead(() => knownNode()?.leads ?? isLeading(shownNode()), [id]);
+  const isLeader = usePlayhead(() => isLeading(knownNode() ?? shownNode()), [id]);
   const isInside = usePlayhead((atUs) => store.lanes.at(id, 'held', sectionsAt(atUs)) !== undefined, [id]);
   const position = positions.get(id);
   if (position === undefined) return null;

@@ -41,9 +41,12 @@ export const holdersOf = ({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>):
     .filter((node) => (isSilent(node.state) ? mutex?.holders.includes(node.name) : node.mutex?.state === 'held'))
     .map(({ name }) => name);
 
+export const describeOverlap = (holders: readonly string[]): string =>
+  `${formatAll(holders)} hold the lock at the same time`;
+
 export function findOverlap(state: Pick<StateView, 'nodes' | 'mutex'>): string | undefined {
   const holders = holdersOf(state);
-  return holders.length > 1 ? `${formatAll(holders)} hold the lock at the same time` : undefined;
+  return holders.length > 1 ? describeOverlap(holders) : undefined;
 }
 
 /** Critical sections last a fraction of a second, so a wait this long is not a queue. */

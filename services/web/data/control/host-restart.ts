@@ -13,7 +13,7 @@ import { containerCommand } from '../../../../shared/monitor/frames/shell-comman
  * container must still run. That is so after a fault of Lockstep's own, and after the failure of a user's program.
  */
 export function findHostRestart(
-  { faults }: StateView,
+  { faults }: Pick<StateView, 'faults'>,
   { name, state, failure }: NodeView,
   hello: HelloFrame | undefined,
   executor: CommandExecutor | undefined,

@@ -6,7 +6,7 @@
 import { type CurvePoints, pointsOf } from '../../../../shared/monitor/frames/curves.ts';
 import type { PastFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import { retentionUs } from './series.ts';
-import type { SnapshotHistory } from './snapshots.ts';
+import { maxIntervalUs, type SnapshotHistory } from './snapshots.ts';
 
 export interface CurveSample {
   readonly atUs: number;
@@ -26,10 +26,11 @@ export class Curves {
   addBacklog({ atUs: times, nodes }: PastFrame): void {
     const added = times.map((atUs, i) => ({
       atUs,
-      points: nodes.map(({ errorUs, deviationUs, boundUs }) => ({
+      points: nodes.map(({ errorUs, deviationUs, boundUs, driftPpm }) => ({
         errorUs: errorUs[i] ?? null,
         deviationUs: deviationUs[i] ?? null,
         boundUs: boundUs[i] ?? null,
+        driftPpm: driftPpm?.[i] ?? null,
       })),
     }));
     const [firstUs = Number.POSITIVE_INFINITY] = times;
@@ -44,6 +45,11 @@ export class Curves {
 
   clearBacklog(): void {
     this.#backlog = [];
+  }
+
+  /** Returns the newest sample up to `atUs`, unless it is too old to stand for that instant. */
+  at(atUs: number): CurveSample | undefined {
+    return this.between(atUs - maxIntervalUs, atUs).at(-1);
   }
 
   /** Oldest first. Both limits are included. */

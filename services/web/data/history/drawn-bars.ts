@@ -11,7 +11,7 @@ export interface BarSource {
 }
 
 /** A node reports its events ten times per second. The events since its last report are lost if it is killed. */
-const unreportedUs = 200_000;
+export const unreportedUs = 200_000;
 
 /**
  * Returns a node's bars. A killed node's `up` and `leads` bars are extended past its last report, to the last message

@@ -11,7 +11,7 @@ import type {
 
 const maxRetained = 100;
 
-class Timeline<T extends { readonly fromUs: number }> {
+export class Timeline<T extends { readonly fromUs: number }> {
   #items: readonly T[] = [];
 
   /**

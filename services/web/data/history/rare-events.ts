@@ -1,5 +1,6 @@
-/** The rare events of the last ten minutes. Every page has the same ones, whenever it was opened. */
+/** The rare events. Every page has the same incidents of the last ten minutes, whenever it was opened. */
 import type { NumberedTransition } from '../../../../shared/monitor/frames/highlights.ts';
+import { LargeCorrections } from '../../../../shared/monitor/frames/large-corrections.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { isIncident, isReaction, retentionUs } from '../../../../shared/monitor/frames/rare-events.ts';
 import type { StoredEntry } from './log.ts';
@@ -7,14 +8,25 @@ import { Series } from './series.ts';
 
 const blockSize = 200;
 const maxItems = 5_000;
+const maxCorrectionEvents = 1_000;
+
+const electionKinds: ReadonlySet<ConsoleEvent['kind']> = new Set(['election.started', 'election.stepped-down']);
 
 export class RareEvents {
+  /** The faults, elections and large corrections, with which History opens. */
+  readonly main = new Series<ConsoleEvent>(({ trueUs }) => trueUs, blockSize);
+  readonly corrections = new LargeCorrections(maxCorrectionEvents);
   readonly #incidents = new Series<ConsoleEvent>(({ trueUs }) => trueUs, blockSize);
   readonly #transitions = new Series<NumberedTransition>(({ atUs }) => atUs, blockSize);
   readonly #notable = new Series<StoredEntry>(({ atUs }) => atUs, blockSize);
 
   /** `entry` is the event's line in the log. Every process has a start, so the line about its state is enough. */
   addEvent(event: ConsoleEvent, entry: StoredEntry | undefined): void {
+    const isLargeCorrection = this.corrections.add(event);
+    if (isLargeCorrection || isIncident(event) || electionKinds.has(event.kind)) {
+      this.main.insert(event);
+      this.main.prune(0, maxItems);
+    }
     if (isIncident(event)) {
       this.#incidents.insert(event);
       this.#incidents.prune(event.trueUs - retentionUs, maxItems);
@@ -47,6 +59,8 @@ export class RareEvents {
   }
 
   clear(): void {
+    this.main.clear();
+    this.corrections.clear();
     this.#incidents.clear();
     this.#transitions.clear();
     this.#notable.clear();

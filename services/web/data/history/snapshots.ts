@@ -16,7 +16,7 @@ const secondUs = 1_000_000;
 const firstSnapshotUs = 250_000;
 
 /** A connected page has a snapshot at least this often, even if it is hidden and a paused node holds the instant back. */
-const maxIntervalUs = 4_000_000;
+export const maxIntervalUs = 4_000_000;
 
 const timeOf = ({ atUs }: TimedState): number => atUs;
 

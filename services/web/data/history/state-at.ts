@@ -4,8 +4,8 @@
  *
  * Snapshots are a tenth of a second or more apart, and they show a crash late. The space-time diagram is drawn from
  * bars (the time spans of each node's activities), which are exact. So this file corrects the last snapshot: it takes
- * the running nodes, the leaders and the active faults from the bars at that instant. For a time without a snapshot,
- * nothing else is known.
+ * the running nodes, the leaders and the active faults from the bars at that instant. `partial-state.ts` covers the
+ * times without a snapshot.
  */
 
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
@@ -14,7 +14,6 @@ import { newestLeaderOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type {
   ConsoleEventOf,
   FaultView,
-  HelloFrame,
   NodeView,
   StateView,
   VerdictView,
@@ -23,38 +22,11 @@ import { unknownClock } from '../../../../shared/monitor/snapshot.ts';
 import { type BarSource, drawnBarAt, knowsBarsAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
 import type { RareEvents } from './rare-events.ts';
-import { retentionUs } from './series.ts';
 import type { TimedState } from './snapshots.ts';
 
 export interface StateSource extends BarSource {
   readonly events: Events;
   readonly rare: RareEvents;
-}
-
-/** What the bars say about a time without a snapshot. */
-export interface PartialState {
-  /** Only the nodes whose state is known. */
-  readonly nodes: readonly (Pick<NodeView, 'id' | 'name' | 'state'> & { readonly leads: boolean })[];
-  readonly faults: readonly FaultView[];
-}
-
-/** The bars are complete only for the last minutes before `nowUs`. */
-export function partialStateAt(
-  source: StateSource,
-  cluster: HelloFrame['cluster'],
-  atUs: number,
-  nowUs: number,
-): PartialState {
-  if (atUs < nowUs - retentionUs) return { nodes: [], faults: [] };
-  const nodes = cluster
-    .filter(({ id }) => knowsBarsAt(source, id, atUs))
-    .map(({ id, name }) => ({
-      id,
-      name,
-      state: drawnBarAt(source, id, 'up', atUs) === undefined ? stateAfterStop(source, { id, name }, atUs) : 'running',
-      leads: drawnBarAt(source, id, 'leads', atUs) !== undefined,
-    }));
-  return { nodes, faults: faultsAt(source, atUs) };
 }
 
 /** The snapshot must not be later than `atUs`. Returns its own state object if that needs no correction. */
@@ -117,14 +89,18 @@ function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
 
 const stateKinds: ReadonlySet<string> = new Set(['node.started', 'node.stopped', 'node.silent', 'node.heard']);
 
-function stateAfterStop({ rare }: StateSource, { id, name }: Pick<NodeView, 'id' | 'name'>, atUs: number): NodeState {
+export function stateAfterStop(
+  { rare }: StateSource,
+  { id, name }: Pick<NodeView, 'id' | 'name'>,
+  atUs: number,
+): NodeState {
   if (rare.isStarting(name, atUs)) return 'starting';
   const last = rare.incidentsAt(atUs).findLast(({ node, kind }) => node === id && stateKinds.has(kind));
   return (last?.kind === 'node.silent' && notedState(last)) || 'down';
 }
 
 /** Oldest first. A snapshot's own list arrives only once a second. */
-const faultsAt = ({ lanes }: BarSource, atUs: number): readonly FaultView[] =>
+export const faultsAt = ({ lanes }: BarSource, atUs: number): readonly FaultView[] =>
   [...lanes.faults.values()]
     .flatMap(({ fault, fromUs, toUs }) => (fromUs <= atUs && atUs < toUs ? [fault] : []))
     .sort((a, b) => a.id - b.id);

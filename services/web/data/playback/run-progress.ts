@@ -4,4 +4,6 @@ import type { RunProgress } from './playhead.ts';
 
 /** The file name, if a recorded history is shown. */
 export const recording = signal<string | undefined>(undefined);
+/** Whether the first frames of the recording are still to come. Until then, the store has the previous run. */
+export const isOpeningRecording = signal(false);
 export const runProgress: RunProgress = { uptoUs: 0, isOver: false, seenUs: 0 };

@@ -14,7 +14,7 @@ import { fileTooLarge, maxHistoryBytes } from '../../../../shared/simulation/for
 import { decodeText } from '../../../../shared/simulation/formats/text.ts';
 import { type CommandRequest, type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { dismissUndoNotices } from '../control/notices.ts';
-import { recording, runProgress } from '../playback/run-progress.ts';
+import { isOpeningRecording, recording, runProgress } from '../playback/run-progress.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { compareText, runText, store, utcOffsetMinutes } from '../state/model.ts';
 import { onNavigation } from '../state/navigation.ts';
@@ -92,6 +92,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       batch(() => {
         for (const frame of message.frames) store.apply(frame, nowMs);
         store.connection.value = { is: 'live' };
+        isOpeningRecording.value = false;
         if (drawnRun !== run) store.updateDisplay(nowMs);
       });
       runProgress.uptoUs = message.uptoUs;
@@ -111,6 +112,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       // Show the errors and return to the last run that worked. A run counts as working once its first frames arrive.
       // If that same run fails later, it is not repeated, because it would fail again and again.
       if (repeatLastGood === repeatRequested) repeatLastGood = undefined;
+      isOpeningRecording.value = false;
       repeatLastGood?.();
       labErrors.value = message.errors;
       break;
@@ -139,6 +141,7 @@ function startRun(repeat: () => void): void {
     runResult.value = undefined;
     labErrors.value = [];
     recording.value = undefined;
+    isOpeningRecording.value = false;
   });
 }
 
@@ -254,6 +257,7 @@ function playRecording(name: string, file: HistoryFile): void {
   leaveRun();
   startRun(() => playRecording(name, file));
   recording.value = name;
+  isOpeningRecording.value = true;
   isScenarioListOpen.value = false;
   sendToWorker({ is: 'recording', ...createRunRequest(), file });
 }

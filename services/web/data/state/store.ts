@@ -26,9 +26,10 @@ import { HighlightHistory } from '../history/highlights.ts';
 import { Lanes } from '../history/lanes.ts';
 import { type LogEntry, LogHistory, type StoredEntry } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
+import { type KnownState, type PartialState, partialStateAt } from '../history/partial-state.ts';
 import { RareEvents } from '../history/rare-events.ts';
 import { SnapshotHistory } from '../history/snapshots.ts';
-import { type PartialState, partialStateAt, stateAt } from '../history/state-at.ts';
+import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
@@ -54,6 +55,8 @@ export interface Store {
   readonly shown: ReadonlySignal<StateView | undefined>;
   /** Takes the place of `shown` at an instant for which the page has no snapshot. */
   readonly partial: ReadonlySignal<PartialState | undefined>;
+  /** `shown`, or else `partial`. */
+  readonly known: ReadonlySignal<KnownState | undefined>;
   /** The state for which commands and lessons are offered: the displayed one if it is known, or else the present. */
   readonly stateToActOn: () => StateView | undefined;
   /** The instant of the displayed numbers. */
@@ -197,6 +200,7 @@ export function createStore(playbackFactory: typeof createPlayback = createPlayb
   function addBacklog(backlog: BacklogView): void {
     for (const event of backlog.events) if (event.seq > lastSeq) recordEvent(event);
     lanes.restore(backlog.bars, snapshots.last?.atUs);
+    lanes.resumeLockAt(backlog.lockSinceUs);
     lastSeq = backlog.lastSeq;
   }
 
@@ -221,17 +225,18 @@ export function createStore(playbackFactory: typeof createPlayback = createPlayb
     if (snapshots.last === undefined) return;
     const snapshot = snapshots.at(atUs);
     const motion = playback.motion.peek();
-    const source = { lanes, messages, events, rare };
+    const source = { lanes, messages, events, rare, curves, setups };
     const state = snapshot && stateAt(source, snapshot, Math.max(atUs, snapshot.atUs));
-    const known = state ? undefined : partialStateAt(source, hello.peek()?.cluster ?? [], atUs, snapshots.last.atUs);
     const before = shown.peek();
     const stateChanges = before && state ? transitionsBetween(before, state) : [];
     const isRare =
       moved !== playback.moved.peek() ||
       stateChanges.length > 0 ||
       (before && outlineOf(before)) !== (state && outlineOf(state));
-    if (!isRare && nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0))
-      return;
+    // A partial state is a new object each time, and would draw a paused picture again with every frame.
+    const intervalMs = updateIntervalMs[partial.peek() !== undefined && motion === 'still' ? 'live' : motion];
+    if (!isRare && nowMs - updatedMs < Math.max(intervalMs, motion === 'live' ? minIntervalMs : 0)) return;
+    const known = state ? undefined : partialStateAt(source, hello.peek()?.cluster ?? [], atUs, snapshots.last.atUs);
     updatedMs = nowMs;
     moved = playback.moved.peek();
     shownUs = snapshot?.atUs ?? atUs;
@@ -248,6 +253,7 @@ export function createStore(playbackFactory: typeof createPlayback = createPlayb
     hello,
     shown,
     partial,
+    known: computed(() => shown.value ?? partial.value),
     stateToActOn: () => shown.value ?? (partial.value && latest),
     log,
     notable,

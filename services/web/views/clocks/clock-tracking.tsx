@@ -30,12 +30,30 @@ import { everyInterval } from '../../data/state/animation.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import * as format from '../../text/format.ts';
 import { stateWords } from '../../text/states.ts';
+import { type Axis, Figure, figureHeight, figureWidth } from './figure.tsx';
 
 const refreshMs = 2_000;
 const bins = 41;
 const minuteUs = 60e6;
-/** The size of each figure, in SVG units. */
-const [figureWidth, figureHeight] = [320, 150];
+
+const titles = {
+  bound: 'Is the estimate within its bound?',
+  fit: 'The exchanges around the fitted line',
+  rates: 'The estimated rate of the leader',
+  histogram: 'How wrong was the estimate?',
+  allan: 'How steady is the rate?',
+} as const;
+
+const timeAxis = (spanS: number): Axis => ({
+  title: 'seconds ago',
+  ticks: [spanS.toFixed(0), (spanS / 2).toFixed(0), '0'],
+});
+const axisAroundZero = (title: string, reachUs: number): Axis => ({
+  title,
+  ticks: [-reachUs, 0, reachUs].map(format.formatSigned),
+});
+const deviationTitle = 'true offset − estimated offset';
+const describeGain = (ppm: number): string => `${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm).toFixed(1)}\u00a0ppm`;
 
 type Sample = CurvePoints & { readonly agoUs: number };
 
@@ -158,7 +176,7 @@ function BoundFigure({ node, samples }: { readonly node: NodeView; readonly samp
   const bounds = samples.flatMap(({ boundUs }) => boundUs || []).toSorted((a, b) => a - b);
   // A scale for the widest bound would hide the usual ones.
   const halfRange = 2 * (bounds[Math.floor(bounds.length / 2)] ?? 0);
-  if (halfRange === 0) return <EmptyFigure caption={caption} />;
+  if (halfRange === 0) return <Figure title={titles.bound} caption={caption} />;
   const x = (i: number): string => (figureWidth * (1 - (samples[i]?.agoUs ?? 0) / minuteUs)).toFixed(1);
   const y = (us: number): string => ((figureHeight / 2) * (1 - Math.max(-1, Math.min(1, us / halfRange)))).toFixed(1);
   const edge = (sign: number): readonly string[] =>
@@ -167,18 +185,21 @@ function BoundFigure({ node, samples }: { readonly node: NodeView; readonly samp
     deviationUs === null ? '' : `${samples[i - 1]?.deviationUs == null ? 'M' : 'L'}${x(i)} ${y(deviationUs)}`,
   );
   return (
-    <figure class="bound">
-      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
-        <polygon class="free" points={[...edge(1), ...edge(-1).toReversed()].join(' ')} />
-        <path class="line" d={line.join('')} />
-      </svg>
-      <figcaption>{caption} The line is the true minus the estimated offset, and the band is the bound.</figcaption>
-    </figure>
+    <Figure
+      title={titles.bound}
+      caption={caption}
+      legend="The grey band is the bound."
+      axes={{ x: timeAxis(minuteUs / 1e6), y: axisAroundZero(deviationTitle, halfRange) }}
+    >
+      <polygon class="free" points={[...edge(1), ...edge(-1).toReversed()].join(' ')} />
+      <path class="line" d={line.join('')} />
+    </Figure>
   );
 }
 
 function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined }) {
-  if (residuals === undefined) return <EmptyFigure caption="This node has not fitted a line to the leader’s clock." />;
+  if (residuals === undefined)
+    return <Figure title={titles.fit} caption="This node has not fitted a line to the leader’s clock." />;
   const { above, below, marginUs, used, usedS, ratePpm } = residuals;
   const distances = [...above, ...below].map(([, us]) => Math.abs(us)).toSorted((a, b) => a - b);
   const halfRange = Math.max(20, 1.5 * marginUs, 1.1 * (distances[Math.floor(distances.length * 0.95)] ?? 0));
@@ -189,30 +210,32 @@ function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined
     dots.map(([agoS, us]) => `M${x(agoS).toFixed(1)} ${y(us).toFixed(1)}h0`).join('');
   // A page that has just opened can lack the first exchanges, and so does not know their span.
   const span = above.length < used ? '' : ` over ${usedS.toFixed(0)} s`;
-  const caption = `A line fitted to ${used} exchanges${span}, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator gains ${ratePpm.toFixed(1)} ppm.`;
+  const caption = `A line fitted to ${used} exchanges${span}, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator ${describeGain(ratePpm)} against this one.`;
   return (
-    <figure>
-      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
-        <rect
-          class="free"
-          x={x(usedS)}
-          width={figureWidth - x(usedS)}
-          y={y(marginUs)}
-          height={y(-marginUs) - y(marginUs)}
-        />
-        <path class="line" d={`M${x(usedS)} ${y(0)}H${figureWidth}`} />
-        <path class="request" d={marks(above)} />
-        <path class="reply" d={marks(below)} />
-      </svg>
-      <figcaption>{caption} Requests lie above the line by their delay, and replies below it.</figcaption>
-    </figure>
+    <Figure
+      title={titles.fit}
+      caption={caption}
+      legend="Requests lie above the line by their delay, and replies below it."
+      axes={{ x: timeAxis(longest), y: axisAroundZero('distance from the line', halfRange) }}
+    >
+      <rect
+        class="free"
+        x={x(usedS)}
+        width={figureWidth - x(usedS)}
+        y={y(marginUs)}
+        height={y(-marginUs) - y(marginUs)}
+      />
+      <path class="line" d={`M${x(usedS)} ${y(0)}H${figureWidth}`} />
+      <path class="request" d={marks(above)} />
+      <path class="reply" d={marks(below)} />
+    </Figure>
   );
 }
 
 function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
   const newest = rates?.estimated.at(-1);
   if (rates === undefined || newest === undefined)
-    return <EmptyFigure caption="This node has no estimate of the leader’s clock rate." />;
+    return <Figure title={titles.rates} caption="This node has no estimate of the leader’s clock rate." />;
   const all = [...rates.estimated, ...rates.true];
   const [min, max] = [Math.min(...all.map(([, ppm]) => ppm)), Math.max(...all.map(([, ppm]) => ppm))];
   const middle = (min + max) / 2;
@@ -227,18 +250,26 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
     rates.breakpointsS.length === 0
       ? ''
       : ` The fit detected a rate change ${rates.breakpointsS.length === 1 ? 'once' : `${rates.breakpointsS.length} times`}.`;
-  const caption = `The leader’s oscillator gains an estimated ${newest[1].toFixed(1)} ppm${truth === undefined ? '' : ` (true value: ${truth.toFixed(1)})`}.${rateChanges}`;
+  const caption = `By the estimate, the leader’s oscillator ${describeGain(newest[1])} against this one.${truth === undefined ? '' : ` It really ${describeGain(truth)}.`}${rateChanges}`;
   return (
-    <figure>
-      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
-        {rates.breakpointsS.map((agoS) => (
-          <path key={agoS} class="guide" d={`M${x(agoS)} 0V${figureHeight}`} />
-        ))}
-        <path class="true" d={path(rates.true)} />
-        <path class="line" d={path(rates.estimated)} />
-      </svg>
-      <figcaption>{caption} Dashed: the true rate.</figcaption>
-    </figure>
+    <Figure
+      title={titles.rates}
+      caption={caption}
+      legend="Dashed: the true rate."
+      axes={{
+        x: timeAxis(longest),
+        y: {
+          title: 'the leader’s drift − this node’s drift',
+          ticks: [middle - halfRange, middle, middle + halfRange].map(format.formatPpm),
+        },
+      }}
+    >
+      {rates.breakpointsS.map((agoS) => (
+        <path key={agoS} class="guide" d={`M${x(agoS)} 0V${figureHeight}`} />
+      ))}
+      <path class="true" d={path(rates.true)} />
+      <path class="line" d={path(rates.estimated)} />
+    </Figure>
   );
 }
 
@@ -250,7 +281,9 @@ function HistogramFigure({
   readonly boundUs: number | null;
 }) {
   if (histogram === undefined)
-    return <EmptyFigure caption="This node has no offset estimate to compare with the true offset." />;
+    return (
+      <Figure title={titles.histogram} caption="This node has no offset estimate to compare with the true offset." />
+    );
   const { shares, fromUs } = histogram;
   const max = Math.max(...shares);
   const boundText =
@@ -259,27 +292,31 @@ function HistogramFigure({
       : ` The error bound is ${format.formatErrorBound(boundUs)}, ${Math.max(1, Math.round(boundUs / -fromUs))} times as wide.`;
   const caption = `The offset estimate was off by up to ${format.formatTimeSpan(-fromUs)} in either direction.${boundText}`;
   return (
-    <figure>
-      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
-        {shares.map((share, i) => (
-          <rect
-            key={i}
-            class="share"
-            x={(i * figureWidth) / shares.length + 0.5}
-            width={figureWidth / shares.length - 1}
-            y={figureHeight * (1 - share / max)}
-            height={(figureHeight * share) / max}
-          />
-        ))}
-        <path class="line" d={`M${figureWidth / 2} 0V${figureHeight}`} />
-      </svg>
-      <figcaption>{caption}</figcaption>
-    </figure>
+    <Figure
+      title={titles.histogram}
+      caption={caption}
+      axes={{
+        x: axisAroundZero(deviationTitle, -fromUs),
+        y: { title: 'share of the samples', ticks: ['0 %', `${(100 * max).toFixed(0)} %`] },
+      }}
+    >
+      {shares.map((share, i) => (
+        <rect
+          key={i}
+          class="share"
+          x={(i * figureWidth) / shares.length + 0.5}
+          width={figureWidth / shares.length - 1}
+          y={figureHeight * (1 - share / max)}
+          height={(figureHeight * share) / max}
+        />
+      ))}
+      <path class="line" d={`M${figureWidth / 2} 0V${figureHeight}`} />
+    </Figure>
   );
 }
 
-/** The ranges of the logarithmic axes: 0.001 to 1000 ppm, and averaging times of 0.1 to 60 s. */
-const axes = { fromPpm: 1e-3, toPpm: 1e3, fromS: 0.1, toS: 60 };
+/** The ranges of the logarithmic axes: 0.001 to 1000 ppm, and averaging times of 0.1 to 100 s. */
+const axes = { fromPpm: 1e-3, toPpm: 1e3, fromS: 0.1, toS: 100 };
 /**
  * Reference lines: an oscillator whose rate changes randomly by 1 ppm in a second, and a clock with ±10 µs of noise in
  * each reading.
@@ -292,7 +329,7 @@ const referenceLines: readonly (readonly [name: string, ppmAt: (tauS: number) =>
 function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; readonly raw: readonly Deviation[] }) {
   const last = allan.at(-1);
   if (last === undefined)
-    return <EmptyFigure caption="There is not enough data yet to measure this clock’s stability." />;
+    return <Figure title={titles.allan} caption="There is not enough data yet to measure this clock’s stability." />;
   const logFraction = (value: number, from: number, to: number): number =>
     Math.max(0, Math.min(1, Math.log(value / from) / Math.log(to / from)));
   const x = (tauS: number): string => (figureWidth * logFraction(tauS, axes.fromS, axes.toS)).toFixed(1);
@@ -302,23 +339,20 @@ function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; rea
     all.map(({ tauS, ppm }, i) => `${i === 0 ? 'M' : 'L'}${x(tauS)} ${y(ppm)}`).join('');
   const caption = `Allan deviation: over ${last.tauS.toFixed(0)} s, the clock’s rate changes by ${last.ppm.toFixed(last.ppm < 1 ? 2 : 0)} ppm.`;
   return (
-    <figure>
-      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
-        {referenceLines.map(([name, ppmAt]) => (
-          <path key={name} class="guide" d={path([axes.fromS, axes.toS].map((tauS) => ({ tauS, ppm: ppmAt(tauS) })))} />
-        ))}
-        <path class="true" d={path(raw)} />
-        <path class="line" d={path(allan)} />
-      </svg>
-      <figcaption>
-        {caption} Dashed: the oscillator alone. For comparison, {referenceLines.map(([name]) => name).join(', and ')}.
-      </figcaption>
-    </figure>
+    <Figure
+      title={titles.allan}
+      caption={caption}
+      legend={`Dashed: the oscillator alone. For comparison, ${referenceLines.map(([name]) => name).join(', and ')}.`}
+      axes={{
+        x: { title: 'averaging time (logarithmic)', ticks: ['0.1 s', '1 s', '10 s', '100 s'] },
+        y: { title: 'change of the rate (logarithmic)', ticks: ['0.001 ppm', '1 ppm', '1000 ppm'] },
+      }}
+    >
+      {referenceLines.map(([name, ppmAt]) => (
+        <path key={name} class="guide" d={path([axes.fromS, axes.toS].map((tauS) => ({ tauS, ppm: ppmAt(tauS) })))} />
+      ))}
+      <path class="true" d={path(raw)} />
+      <path class="line" d={path(allan)} />
+    </Figure>
   );
 }
-
-const EmptyFigure = ({ caption }: { readonly caption: string }) => (
-  <figure>
-    <figcaption>{caption}</figcaption>
-  </figure>
-);

@@ -1,24 +1,24 @@
-/** The Clocks view: the clocks' errors over time, beside a round or an exchange with its arithmetic. */
+/** The Clocks view: the clocks over time, beside a correction with its arithmetic, or at rest beside their drift. */
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { judgeClocks, maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
+import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
-import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
-import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
-import { useSize } from '../../components/widgets/use-size.ts';
+import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
-import { Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { useCoarseInstant } from '../overview/picture.tsx';
+import { useRest } from '../overview/use-last-minute.ts';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
-import { useSteady } from '../part-view/use-steady.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
-import { type Correction, findCorrection, isLarge, lastApartUs, leaderErrorAt } from './corrections.ts';
-import { explainCorrection, explainOffsets } from './explain.ts';
+import { CorrectionPicture } from './correction-picture.tsx';
+import { findLargeCorrection, recentUs } from './corrections.ts';
+import { DriftPicture } from './drift-picture.tsx';
+import { correctionNameOf } from './drift-sentences.ts';
 import './clocks.css';
 
 function problemOf(state: StateView): string | undefined {
@@ -44,6 +44,7 @@ export function Clocks() {
     return () => removeEventListener('click', selectClickedClock);
   }, []);
   const state = store.shown.value;
+  const known = store.known.value;
   const details = state && (
     <>
       <ClockTable />
@@ -58,98 +59,90 @@ export function Clocks() {
       summary="each clock’s numbers and error bound, messages and events"
       details={details}
     >
-      {state && <ClockPicture hasStatusBar />}
-      {state && <LastCorrection state={state} />}
+      {known && <Pictures state={known} />}
     </PartView>
   );
 }
 
-/** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
-function describeContext(correction: Correction, state: StateView, apartUs: number): string {
-  if (correction.kind === 'refusal') return '';
-  if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
-  const then = store.snapshots.at(correction.event.trueUs - 1)?.state;
-  if (then === undefined) return '';
-  if (then.nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2))
-    return 'A clock was still slewing, and the adjustment counts that slew as done.';
-  if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
-  return 'The clocks are in sync, so there is almost nothing to correct.';
-}
-
-/** With more clocks the page scrolls, because their labels would cover each other. */
-const maxRowsOnScreen = 10;
-/** Several periods of every algorithm. */
-const recentUs = 15_000_000;
-
-function LastCorrection({ state }: { readonly state: StateView }) {
-  const atUs = useCoarseInstant();
-  const [box, { width }] = useSize<HTMLDivElement>();
+/** The algorithm whose corrections are shown at first, and the other one if members and devices differ. */
+function algorithmsOf(state: KnownState, atUs: number): readonly [first: string, other: string] {
   // Devices use Cristian's or Marzullo's algorithm, whichever the members run. Only their events say which.
   const usesMarzullo = store.events.between(atUs - recentUs, atUs).some(({ kind }) => kind === 'marzullo.sampled');
   const ofMembers = state.setup?.clock ?? '';
-  const ofDevices = usesMarzullo
-    ? 'marzullo'
-    : state.nodes.some(({ role }) => role === 'device')
-      ? 'cristian'
-      : ofMembers;
-  const wantsDevices = useSignal<boolean | undefined>(undefined);
-  const showsDevices =
-    wantsDevices.value ?? (usesMarzullo || state.nodes.filter(({ role }) => role === 'member').length < 2);
-  const [algorithm, other] = showsDevices ? [ofDevices, ofMembers] : [ofMembers, ofDevices];
-  const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
-  const apartUs = lastApartUs(store, atUs);
-  const { correction } = useSteady(
-    atUs,
-    (isLast) => ({
-      choice: `${algorithm} ${preferred} ${apartUs} ${state.leader}`,
-      correction: findCorrection(store, state, algorithm, atUs, { preferred, isLast }),
-    }),
-    (next, shown) =>
-      next.choice !== shown.choice ||
-      shown.correction === undefined ||
-      shown.correction.event.trueUs < apartUs ||
-      shown.correction.kind === 'refusal' ||
-      next.correction?.kind === 'refusal' ||
-      (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
+  if (usesMarzullo) return ['marzullo', ofMembers];
+  const ofDevices = clocks.value.some(({ role }) => role === 'device') ? 'cristian' : ofMembers;
+  return clocks.value.filter(({ role }) => role === 'member').length < 2
+    ? [ofDevices, ofMembers]
+    : [ofMembers, ofDevices];
+}
+
+/** What the second picture explains: the drift, the last correction, or the last large one. */
+type Subject = 'drift' | 'last' | 'large';
+
+function Pictures({ state }: { readonly state: KnownState }) {
+  const atUs = useCoarseInstant();
+  const rest = useRest(atUs);
+  // The user's choice lasts until the next fault.
+  const chosen = useSignal<Subject | undefined>(undefined);
+  useLayoutEffect(() => {
+    if (rest === undefined) chosen.value = undefined;
+  }, [rest === undefined, store.highlights.convergences.at(atUs)?.fromUs, state.faults.at(-1)?.id]);
+  // Slow motion is for following the single corrections.
+  const isSlow = store.playback.speed.value < 1;
+  const subject = chosen.value ?? (rest === undefined || isSlow ? 'last' : 'drift');
+
+  const [first, second] = algorithmsOf(state, atUs);
+  const chosenAlgorithm = useSignal<string | undefined>(undefined);
+  const [algorithm, other] =
+    subject !== 'drift' && chosenAlgorithm.value === second ? [second, first] : [first, second];
+  const largeEvents = store.rare.corrections.events;
+  const large = useMemo(
+    () => findLargeCorrection(store, algorithm, atUs),
+    [algorithm, largeEvents.findLast(({ trueUs }) => trueUs <= atUs)],
   );
-  const all = clocks.value.flatMap(({ id, hue }) =>
-    state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
+
+  const show = (next: Subject, ofAlgorithm: string): void => {
+    chosen.value = next;
+    chosenAlgorithm.value = ofAlgorithm;
+  };
+  const name = correctionNameOf(algorithm);
+  const link = (to: Subject, text: string) =>
+    to !== subject && (
+      <button type="button" onClick={() => show(to, algorithm)}>
+        {text}
+      </button>
+    );
+  const links = (
+    <p class="other-pictures">
+      {rest && link('drift', 'Show the drift')}
+      {link('last', `Show the last ${name}`)}
+      {large && link('large', `Show the last large ${algorithm === 'berkeley' ? name : 'adjustment'}`)}
+    </p>
   );
-  const isCurrentRound = correction?.kind === 'round' && correction.event.trueUs >= apartUs;
-  const leaderErrorUs = isCurrentRound ? leaderErrorAt(store, correction.event) : undefined;
-  const { subject, outcome, picture, working, key } =
-    (correction && explainCorrection(correction, all, leaderErrorUs)) ??
-    explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
-  const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
-  const hasScales = picture.kind === 'offsets' && picture.scales !== undefined;
-  const title = correction === undefined ? outcome : `${subject}: ${outcome}`;
   return (
-    <Picture
-      name="round"
-      title={title}
-      ageUs={correction && atUs - correction.event.trueUs}
-      sentence={correction && !hasScales && describeContext(correction, state, apartUs)}
-      button={
-        other !== algorithm && (
-          <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>
-            Show {titleOf(other)}
-          </button>
-        )
-      }
-    >
-      <div class={`drawing ${rows > maxRowsOnScreen ? 'is-tall' : ''}`} style={{ '--rows': rows }} ref={box}>
-        {picture.kind === 'diagram' ? (
-          <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} />
-        ) : (
-          <LessonPicture picture={picture} label={title} />
-        )}
-      </div>
-      <ul class={`arithmetic of-${picture.kind}`}>
-        {working.map((line) => (
-          <li key={line}>{line}</li>
-        ))}
-      </ul>
-      <p class="key">{key}</p>
-    </Picture>
+    <>
+      <ClockPicture rest={subject === 'large' ? undefined : rest} />
+      {rest && subject === 'drift' ? (
+        <DriftPicture state={state} rest={rest} algorithm={algorithm}>
+          {links}
+        </DriftPicture>
+      ) : (
+        <CorrectionPicture
+          state={state}
+          algorithm={algorithm}
+          large={large}
+          showsLarge={subject === 'large'}
+          links={links}
+          isAtRest={rest !== undefined}
+          button={
+            other !== algorithm && (
+              <button type="button" onClick={() => show('last', other)}>
+                Show {titleOf(other)}
+              </button>
+            )
+          }
+        />
+      )}
+    </>
   );
 }

@@ -109,6 +109,13 @@ export function lastApartUs({ events, highlights }: Pick<Store, 'events' | 'high
   );
 }
 
+/** The corrections that follow one fault come within a few periods. Returns the last that is among their largest. */
+function findMain(large: readonly Correction[]): Correction | undefined {
+  const latest = large.filter(({ event }) => event.trueUs > (large.at(-1)?.event.trueUs ?? 0) - 5_000_000);
+  const largestUs = Math.max(...latest.map(({ sizeUs }) => sizeUs));
+  return latest.findLast(({ sizeUs }) => sizeUs > largestUs / 2);
+}
+
 /**
  * Returns the last correction, unless a recent one was large. A node counts an adjustment that it has not finished as
  * done, so the corrections after a large one are tiny, and would not explain why the clocks still move. `isLast` asks
@@ -132,15 +139,40 @@ export function findCorrection(
   if (last === undefined || last.event.kind === 'berkeley.round-refused') return last;
   // A large correction from before the clocks last moved apart, or before a switch, does not explain the present.
   const large = isLast ? [] : all.filter((one) => isLarge(one) && one.event.trueUs >= fromUs);
-  // The corrections that follow one fault come within a few periods.
-  const latest = large.filter(({ event }) => event.trueUs > (large.at(-1)?.event.trueUs ?? 0) - 5_000_000);
-  const largestUs = Math.max(...latest.map(({ sizeUs }) => sizeUs));
   return (
-    latest.findLast(({ sizeUs }) => sizeUs > largestUs / 2) ??
+    findMain(large) ??
     all.findLast(({ event }) => event.node === preferred && event.trueUs > last.event.trueUs - 5_000_000) ??
     last
   );
 }
+
+/** Whether every adjustment of a round rounds to zero in its arithmetic. */
+export const isZeroRound = (correction: Correction | undefined): boolean =>
+  correction?.kind === 'round' && correction.sizeUs < 5;
+
+/** The last correction that moved a clock far, however old it is. */
+export function findLargeCorrection(
+  { rare }: Pick<Store, 'rare'>,
+  algorithm: string,
+  atUs: number,
+): Correction | undefined {
+  const events = rare.corrections.events.filter(({ trueUs }) => trueUs <= atUs);
+  return findMain(
+    correctionsIn(events, algorithm)
+      .filter(isLarge)
+      .sort((a, b) => a.event.trueUs - b.event.trueUs),
+  );
+}
+
+/** Several periods of every algorithm. */
+export const recentUs = 15_000_000;
+
+export const listRecentCorrections = (
+  { events }: Pick<Store, 'events'>,
+  algorithm: string,
+  atUs: number,
+): readonly Correction[] =>
+  correctionsIn(events.between(atUs - recentUs, atUs), algorithm).filter(({ kind }) => kind !== 'refusal');
 
 /** A leader can put off a fast slew until the next round. */
 const maxSlewDelayUs = 5_000_000;

@@ -1,17 +1,18 @@
 /** The History view: a table of the events up to the playhead, with filters and a menu to save them. */
 
-import { useSignal } from '@preact/signals';
+import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { selectMessage } from '../../components/input/message-selection.ts';
 import { explainWithCause } from '../../components/panels/recent-events.tsx';
 import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
 import { explainEvent } from '../../data/analysis/explanations.ts';
+import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { type Row, rowsOf } from '../../data/history/rows.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
-import { toLogSentence } from '../../text/event-sentences.ts';
+import { toLogSentence, toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
 import { SaveHistory } from './save-history.tsx';
 
@@ -25,9 +26,16 @@ const remarks: Readonly<Record<string, string>> = {
   'ledger.write': '. A WRITE either reads the value, or stores the next.',
 };
 
+const scopes = {
+  main: 'faults, elections, large corrections',
+  events: 'all events',
+  everything: 'all events and messages',
+} as const;
+type Scope = keyof typeof scopes;
+
 const formatters = {
   event: (event: ConsoleEvent): string =>
-    `${toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? ''}${remarks[event.kind] ?? ''}`,
+    `${(toLogSentence(event, nameOf) ?? toWebSentence(event, nameOf))?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? ''}${remarks[event.kind] ?? ''}`,
   message: ({ kind, to, delayUs, outcome }: Message): string =>
     `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome} (${kind})${remarks[kind] ?? ''}`,
 };
@@ -38,7 +46,7 @@ const keyOf = ({ event, message }: Row): string => (event ? `e${event.seq}` : `m
 export function History() {
   const text = useSignal('');
   const node = useSignal('');
-  const withMessages = useSignal(true);
+  const scope = useSignal<Scope>('main');
   const rows = useSignal<readonly Row[]>([]);
   const selectedRow = useSignal<Row | undefined>(undefined);
   const scrolled = useSignal({ top: 0, height: 600 });
@@ -49,17 +57,19 @@ export function History() {
     const matchesFilter = (row: Row): boolean =>
       (node.peek() === '' || `${row.node}` === node.peek()) &&
       (query === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(query));
-    const messages = withMessages.peek() ? store.messages.all : undefined;
+    const events = scope.peek() === 'main' ? store.rare.main : store.events.all;
+    const messages = scope.peek() === 'everything' ? store.messages.all : undefined;
     // In live mode, the time below the table advances only with the displayed state.
     const atUs = store.playback.motion.peek() === 'live' ? store.shownUs() : store.playback.at(performance.now());
-    rows.value = rowsOf(store.events.all, messages, atUs, formatters, matchesFilter);
+    rows.value = rowsOf(events, messages, atUs, formatters, matchesFilter);
   }
   useEffect(() => {
     store.wantsMessages.value = true;
     return everyInterval(refreshMs, () => store.playback.motion.peek() !== 'still' && refreshRows());
   }, []);
+  const hasState = useComputed(() => store.known.value !== undefined).value;
   // Update at once if the playhead or a filter changes.
-  useEffect(refreshRows, [text.value, node.value, withMessages.value, store.playback.moved.value]);
+  useEffect(refreshRows, [text.value, node.value, scope.value, store.playback.moved.value, hasState]);
 
   const wallUs = store.hello.value?.wallUs ?? 0;
   const { top, height } = scrolled.value;
@@ -70,7 +80,7 @@ export function History() {
   const selectRow = (row: Row): void => {
     selectedRow.value = row;
     store.chosen.value = nameOf(row.node);
-    store.playback.seek(row.atUs);
+    store.playback.seek(row.event ? effectInstantOf(store, [row.event]) : row.atUs);
     // Select the message too, so that the space-time diagram shows its causal past and future.
     void selectMessage(row.message);
   };
@@ -78,7 +88,7 @@ export function History() {
     <section class="panel history" aria-labelledby="history-title">
       <div class="panel-head">
         <h2 id="history-title">
-          History <span class="soft">up to the playhead, newest first, updated about once a second</span>
+          History <span class="soft">up to the playhead, newest first</span>
         </h2>
         <input
           type="search"
@@ -95,14 +105,13 @@ export function History() {
             </option>
           ))}
         </select>
-        <label>
-          <input
-            type="checkbox"
-            checked={withMessages.value}
-            onChange={(e) => (withMessages.value = e.currentTarget.checked)}
-          />{' '}
-          messages
-        </label>
+        <select aria-label="Show" value={scope.value} onChange={(e) => (scope.value = e.currentTarget.value as Scope)}>
+          {Object.entries(scopes).map(([value, label]) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
         <SaveHistory />
       </div>
       <section
@@ -143,7 +152,13 @@ export function History() {
             <tr class="spacer" style={{ height: `${(rows.value.length - last) * rowHeight}px` }} />
           </tbody>
         </table>
-        {rows.value.length === 0 && <p class="soft">No retained event matches.</p>}
+        {rows.value.length === 0 && (
+          <p class="soft">
+            {scope.value === 'main'
+              ? `No fault, election or large correction matches. Choose “${scopes.everything}” to see more.`
+              : 'No retained event matches.'}
+          </p>
+        )}
       </section>
       {selectedRow.value !== undefined && <Details row={selectedRow.value} />}
     </section>

@@ -16,7 +16,7 @@ import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { type Entry, hasEnded, hasEntered, knowsRequest, type Scene } from './scene.ts';
 
-type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'shown'>;
+type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'known'>;
 
 /** A node's step and the messages that it sends are recorded within this time. */
 const sameStepUs = 1_000;
@@ -163,7 +163,7 @@ export function entryDiagramOf(
   });
   const absences = lanes.flatMap(({ id }): readonly Bar[] => {
     if (source.lanes.at(id, 'up', toUs) !== undefined) return [];
-    const node = source.shown.peek()?.nodes.find((one) => one.id === id);
+    const node = source.known.peek()?.nodes.find((one) => one.id === id);
     const text = node === undefined ? '' : source.lanes.stateAt(node, toUs);
     const stoppedUs = source.lanes.bars(id, 'up').findLast((bar) => bar.toUs <= toUs)?.toUs ?? 0;
     return [{ node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text }];

@@ -6,6 +6,7 @@ import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { Explained, Term } from '../../components/widgets/term.tsx';
 import { enterCommand } from '../../data/control/commands.ts';
+import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
 import { describeRule } from '../../text/algorithms.ts';
@@ -29,7 +30,7 @@ import {
   recentScene,
   type Scene,
 } from './scene.ts';
-import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
+import { describeKnownHolders, describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
 import './lock.css';
 
 export function Lock() {
@@ -38,8 +39,11 @@ export function Lock() {
   }, []);
   const state = store.shown.value;
   const nowUs = useInstant();
-  if (state?.mutex === null) return <p class="waiting">This cluster runs no lock.</p>;
-  const entries = state ? entriesUpTo(store, state, nowUs) : [];
+  const partial = store.partial.value;
+  const known = state ?? partial;
+  const algorithm = state ? (state.mutex?.algorithm ?? null) : partial?.setup?.mutex;
+  if (algorithm === null) return <p class="waiting">This cluster runs no lock.</p>;
+  const entries = known ? entriesUpTo(store, known, nowUs) : [];
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -61,21 +65,35 @@ export function Lock() {
       summary="all entries to scale, the ledger, messages and events"
       details={details}
     >
-      {state && <LockPictures state={state} algorithm={state.mutex.algorithm} entries={entries} nowUs={nowUs} />}
+      {known && (
+        <LockPictures
+          state={known}
+          algorithm={algorithm}
+          isComplete={partial === undefined || partial.lockSinceUs !== undefined}
+          entries={entries}
+          nowUs={nowUs}
+        />
+      )}
     </PartView>
   );
 }
 
 interface LockProps {
-  readonly state: StateView;
-  readonly algorithm: string;
+  readonly state: KnownState;
+  readonly algorithm: string | undefined;
+  /** Whether `entries` has every node that waits or is inside. */
+  readonly isComplete: boolean;
   readonly entries: readonly Entry[];
   readonly nowUs: number;
 }
 
-function LockPictures({ state, algorithm, entries: allEntries, nowUs }: LockProps) {
+function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs }: LockProps) {
   // Only a lock that serves requests by their timestamps has this invariant.
-  const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
+  const checked = store.stateToActOn();
+  const isByTimestamp =
+    checked !== undefined &&
+    checked.mutex?.algorithm === algorithm &&
+    checked.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
   const switchUs = store.setups.lastUs('mutex', nowUs);
   const entries = allEntries.filter(({ endUs }) => endUs > switchUs);
   // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
@@ -102,7 +120,7 @@ function LockPictures({ state, algorithm, entries: allEntries, nowUs }: LockProp
   );
   const members = state.nodes.filter(({ role }) => role === 'member');
   const coordinators = members.map(({ id }) => id).filter((id) => isCoordinator(id, scene.atUs));
-  const title = describeScene(scene, nameOf);
+  const title = isComplete ? describeScene(scene, nameOf) : describeKnownHolders(scene, nameOf);
   return (
     <>
       <Picture
@@ -119,9 +137,19 @@ function LockPictures({ state, algorithm, entries: allEntries, nowUs }: LockProp
           </CommandButton>
         }
       >
-        <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
+        <Queue
+          scene={scene}
+          state={state}
+          isComplete={isComplete}
+          isByTimestamp={isByTimestamp}
+          coordinators={coordinators}
+        />
       </Picture>
-      {scene.subject === undefined || scene.subject.requestUs < switchUs ? (
+      {scene.subject === undefined && store.partial.value !== undefined ? (
+        <Picture name="entry" title="The last entry before this time is not known">
+          {null}
+        </Picture>
+      ) : scene.subject === undefined || scene.subject.requestUs < switchUs ? (
         <Picture
           name="entry"
           title={

@@ -1,7 +1,7 @@
 /** The picture of the members at the lock: inside, in the queue, or not asking. */
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Padlock } from '../../components/widgets/icons.tsx';
+import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import type { Entry, Scene } from './scene.ts';
 
@@ -17,7 +17,9 @@ const formatPlace = (place: number): string => `${place}${suffixes[ordinals.sele
 
 interface Props {
   readonly scene: Scene;
-  readonly state: StateView;
+  readonly state: KnownState;
+  /** Whether the scene has every node that waits or is inside. */
+  readonly isComplete: boolean;
   readonly isByTimestamp: boolean;
   readonly coordinators: readonly number[];
 }
@@ -25,6 +27,7 @@ interface Props {
 export function Queue({
   scene: { atUs, isPresent, inside, waiting, order, entries },
   state,
+  isComplete,
   isByTimestamp,
   coordinators,
 }: Props) {
@@ -33,7 +36,8 @@ export function Queue({
 
   function absence(id: number): string | false {
     const node = state.nodes.find((one) => one.id === id);
-    if (node === undefined || isUp(id)) return false;
+    if (isUp(id)) return false;
+    if (node === undefined) return 'not known';
     const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
     return last?.isCutShort && last.enterUs <= atUs ? 'went down while inside' : store.lanes.stateAt(node, atUs);
   }
@@ -59,6 +63,7 @@ export function Queue({
       isPresent && names.length > 0 && `waits for ${names.length > 4 ? `${names.length} nodes` : formatAll(names)}`
     );
   }
+  const emptyText = isComplete ? 'nobody' : 'not known';
   const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
   return (
     <div class={`drawing queue ${members.length > 7 ? 'many' : ''}`}>
@@ -68,7 +73,7 @@ export function Queue({
         </h3>
         <ul>
           {inside.map((entry) => member(entry.node, [timestampOf(entry)]))}
-          {inside.length === 0 && <li class="soft">nobody</li>}
+          {inside.length === 0 && <li class="soft">{emptyText}</li>}
         </ul>
       </div>
       <div class="in-line">
@@ -77,13 +82,16 @@ export function Queue({
           {waiting.length > 1 && <span class="soft">, {orders[order]}</span>}
         </h3>
         <ol>
-          {waiting.map((entry, i) => member(entry.node, [timestampOf(entry), needsOf(entry)], i + 1))}
-          {waiting.length === 0 && <li class="soft">nobody</li>}
+          {waiting.map((entry, i) =>
+            member(entry.node, [timestampOf(entry), needsOf(entry)], isComplete ? i + 1 : undefined),
+          )}
+          {waiting.length === 0 && <li class="soft">{emptyText}</li>}
+          {waiting.length > 0 && !isComplete && <li class="soft">perhaps more</li>}
         </ol>
       </div>
       {others.length > 0 && (
         <div class="others">
-          <h3>Others</h3>
+          <h3>{isComplete || others.length < members.length ? 'Others' : 'Members'}</h3>
           <ul>{others.map(({ id }) => member(id, []))}</ul>
         </div>
       )}

@@ -5,6 +5,7 @@ import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
+import { unknownHolderText } from '../../text/states.ts';
 import { type Entry, hasEnded, hasEntered, isStalled, presentScene, type Scene } from './scene.ts';
 
 type NameOf = (id: number) => string;
@@ -27,6 +28,12 @@ export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: Nam
   const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
   const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
   return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
+}
+
+/** The title for an instant of which the page may lack entries. */
+export function describeKnownHolders({ inside }: Scene, nameOf: NameOf): string {
+  if (inside.length === 0) return unknownHolderText;
+  return `${namesOf(inside, nameOf)} ${inside.length > 1 ? 'hold the lock at the same time' : 'holds the lock'}`;
 }
 
 /** What is wrong with the lock at `nowUs`, as a clause. */

@@ -6,6 +6,7 @@
 import type { ClockSample, ConvergenceView } from '../../../../shared/monitor/frames/highlights.ts';
 import { maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import type { CurveSample } from '../../data/history/curves.ts';
+import { maxIntervalUs } from '../../data/history/snapshots.ts';
 import type { Store } from '../../data/state/store.ts';
 
 const recentUs = 30_000_000;
@@ -37,7 +38,13 @@ export function recentSamples(store: Store, fromUs: number, toUs: number): reado
     .map(({ atUs, points }) => ({
       atUs,
       errorsUs: points.map(({ errorUs }, i) => (cluster[i]?.role === 'ledger' ? null : errorUs)),
-    }));
+    }))
+    .flatMap((sample, i, all) =>
+      // A sample without values ends the lines before a time that the page does not know.
+      sample.atUs - (all[i - 1]?.atUs ?? fromUs) > maxIntervalUs + sampleIntervalUs
+        ? [{ atUs: sample.atUs - 1, errorsUs: cluster.map(() => null) }, sample]
+        : [sample],
+    );
 }
 
 /** `now` is the displayed sample, and `samplesBetween` returns those of the last minute. */

@@ -9,6 +9,8 @@ const samples = {
   ),
   faint: <path d="M0 6H20V3l6 3-6 3V6" fill="currentColor" opacity={0.5} />,
   device: <path d="M0 6H26" stroke-width={1.5} stroke-dasharray="6 4" />,
+  thick: <path d="M0 6H26" stroke-width={3} />,
+  thin: <path d="M0 6H26" opacity={0.6} />,
   wait: <path d="M0 6H26" stroke-width={9} opacity={0.25} />,
   overlap: <path d="M0 6H26" stroke-width={9} stroke="var(--orange)" />,
 } as const;

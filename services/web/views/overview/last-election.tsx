@@ -20,7 +20,7 @@ import {
   winsOf,
 } from './election-diagram.ts';
 import { KeyItem } from './key.tsx';
-import { Picture, useCoarseInstant } from './picture.tsx';
+import { lastHighlightAt, Picture, useCoarseInstant } from './picture.tsx';
 
 /** Long enough to read the sentence of a step. */
 const stepMs = 2_200;
@@ -33,9 +33,13 @@ export function LastElection() {
   const atUs = useCoarseInstant();
   const showsStartUp = useSignal(false);
   const state = store.shown.value;
-  const { elections } = store.highlights;
-  const election = state ? elections.at(atUs) : elections.newestAt(atUs);
-  if (election === undefined && store.partial.value !== undefined) return null;
+  const election = lastHighlightAt(store.highlights.elections, atUs);
+  if (election === undefined && store.partial.value !== undefined)
+    return (
+      <Picture name="election" title="The steps of the last election before this time are not known">
+        {null}
+      </Picture>
+    );
   const isChecked = election !== undefined && election.fromUs !== state?.elections.last?.beganUs;
   if (state?.elections.next === 'unchecked' && !isChecked)
     return (

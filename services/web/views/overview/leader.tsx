@@ -1,17 +1,20 @@
 /** The Overview's picture of the members: who leads, who follows whom, and who is down. */
 
+import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
 import { isLeading, leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
-import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../../data/control/commands.ts';
 import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
+import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
+import { useChosenMember } from './chosen-member.ts';
 import { describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
-import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
+import { CommandButton, formatAge, lastHighlightAt, Picture, useCoarseInstant, useIsWatching } from './picture.tsx';
 import { timeLeft } from './timeouts.ts';
 
 /** If more members are down, they share one button. The names of many members leave space for only one. */
@@ -20,39 +23,84 @@ const maxRestartButtons = { few: 2, many: 1 };
 const revive = ({ name, state }: NodeView): OperatorCommand =>
   state === 'paused' ? resumeCommand(name) : restartCommand(name);
 
+/** The command that the user must type to bring a member back, if no button can. */
+const hostRestartOf = (state: KnownState, node: NodeView): string | undefined =>
+  store.partial.value
+    ? undefined
+    : findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart);
+
+function MemberButton({
+  state,
+  chosen,
+}: {
+  readonly state: KnownState | undefined;
+  readonly chosen: NodeView | undefined;
+}) {
+  if (state === undefined || chosen === undefined)
+    return (
+      <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
+        Kill the leader
+      </CommandButton>
+    );
+  if (chosen.state !== 'down' && chosen.state !== 'paused')
+    return <CommandButton commands={[killCommand(chosen.name)]}>{`Kill ${chosen.name}`}</CommandButton>;
+  const hostCommand = hostRestartOf(state, chosen);
+  return (
+    <CommandButton commands={hostCommand ? [] : [revive(chosen)]} whyOff={`Type ${hostCommand}`}>
+      {`${chosen.state === 'paused' ? 'Resume' : 'Restart'} ${chosen.name}`}
+    </CommandButton>
+  );
+}
+
 export function LeaderPicture() {
   const atUs = useCoarseInstant();
   const [box, { width, height }] = useSize<HTMLDivElement>();
-  const state = store.shown.value;
+  const state = store.known.value;
+  const canChoose = !useIsWatching() && store.partial.value === undefined;
+  const [member, choose] = useChosenMember();
+  const chosen = canChoose ? member : undefined;
   const leaders = leadersOf(state);
-  const change = store.highlights.changes.at(atUs);
+  const change = lastHighlightAt(store.highlights.changes, atUs);
+  const unknown = clocks.value
+    .filter(({ id, role }) => role === 'member' && state?.nodes.every((node) => node.id !== id))
+    .map(({ name }) => name);
   return (
     <Picture
       name="leader"
-      title={describeLeaders(leaders)}
-      sentence={change && `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.`}
-      button={
-        <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
-          Kill the leader
-        </CommandButton>
+      title={leaders.length === 0 && unknown.length > 0 ? 'The leader is not known' : describeLeaders(leaders)}
+      sentence={
+        unknown.length > 0
+          ? `The state of ${formatAll(unknown)} is not known.`
+          : change && `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.`
       }
+      button={<MemberButton state={state} chosen={chosen} />}
     >
       <div class="drawing" ref={box}>
-        {state !== undefined && width > 0 && <Members state={state} width={width} height={height} />}
+        {state !== undefined && width > 0 && (
+          <Members
+            state={state}
+            width={width}
+            height={height}
+            chosen={chosen}
+            choose={canChoose ? choose : undefined}
+          />
+        )}
       </div>
     </Picture>
   );
 }
 
-function Members({
-  state,
-  width,
-  height,
-}: {
-  readonly state: StateView;
+interface MembersProps {
+  readonly state: KnownState;
   readonly width: number;
   readonly height: number;
-}) {
+  readonly chosen: NodeView | undefined;
+  /** Absent if the user cannot send commands. */
+  readonly choose: ((id: number) => void) | undefined;
+}
+
+function Members({ state, width, height, chosen, choose }: MembersProps) {
+  const isPast = store.partial.value !== undefined;
   const sides = sidesOf(state);
   const { places, cuts, isOneRow } = layOutMembers(sides, width, height);
   const placeOf = (name: string | null): Place | undefined => places.find(({ node }) => node.name === name);
@@ -70,13 +118,11 @@ function Members({
   )
     .split(',')
     .map(Number);
-  const hostCommands = places.map(({ node }) =>
-    findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart),
-  );
+  const hostCommands = places.map(({ node }) => hostRestartOf(state, node));
   const hostIndex = hostCommands.findIndex((command) => command !== undefined);
   const hostPlace = places[hostIndex];
   const down = places
-    .filter(({ node }, i) => !node.up && node.state !== 'starting' && hostCommands[i] === undefined)
+    .filter(({ node }, i) => !isPast && !node.up && node.state !== 'starting' && hostCommands[i] === undefined)
     .map(({ node }) => node);
   const size = places.length > 7 ? 'many' : 'few';
   const hasOwnButtons = isOneRow && down.length <= maxRestartButtons[size];
@@ -97,7 +143,7 @@ function Members({
             );
           })}
       </svg>
-      <ul aria-label="Members" class={size}>
+      <ul aria-label="Members" class={`${size} ${choose ? 'can-choose' : ''}`}>
         {places.map(({ node, x, y, radius }, i) => {
           const left = timeouts[i] ?? -1;
           const role = !node.up ? node.state : isLeading(node) ? 'leader' : 'follower';
@@ -105,7 +151,8 @@ function Members({
           return (
             <li
               key={node.id}
-              class={`member is-${role} hue-${hue}`}
+              class={`member is-${role} hue-${hue} ${node.id === chosen?.id ? 'is-chosen' : ''}`}
+              onPointerUp={({ target }) => (target as Element).closest('button') ?? choose?.(node.id)}
               title={isOneRow ? undefined : node.name}
               style={{ translate: `${Math.round(x)}px ${Math.round(y)}px`, '--radius': `${Math.round(radius)}px` }}
             >
@@ -120,7 +167,7 @@ function Members({
                 {role === 'leader' && <Crown />}
                 <strong>{node.name}</strong>
                 <span class={role === 'follower' ? 'unseen' : 'role'}>
-                  {role === 'follower' ? `follows ${node.leader ?? 'nobody'}` : role}
+                  {role === 'follower' && !isPast ? `follows ${node.leader ?? 'nobody'}` : role}
                 </span>
                 {down.includes(node) && hasOwnButtons && (
                   <CommandButton
@@ -135,7 +182,13 @@ function Members({
           );
         })}
       </ul>
-      {timeouts.some((left) => left >= 0) && <p class="timeouts-note">No heartbeat: the time-outs run down.</p>}
+      {timeouts.some((left) => left >= 0) ? (
+        <p class="timeouts-note">No heartbeat: the time-outs run down.</p>
+      ) : (
+        choose &&
+        cuts.length === 0 &&
+        leadersOf(state).length < 2 && <p class="choice-note">To kill another member, click it first.</p>
+      )}
       {hostPlace !== undefined && (down.length === 0 || hasOwnButtons) && (
         <p
           class={isOneRow && down.length === 0 ? 'below-member' : 'restart-all'}

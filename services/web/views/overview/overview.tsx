@@ -8,23 +8,18 @@ import { operatorCapabilities } from '../../data/control/operator.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
-import { placeOf, shellCommandFor } from '../../text/commands.ts';
-import { partlyKnownText } from '../../text/states.ts';
+import { unknownVerdictsText } from '../../text/states.ts';
 import { ClockPicture } from './clocks.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
 import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
-import { lockLineOf, verdictLineOf } from './summary-lines.ts';
+import { earlierLockLineOf, lockLineOf, type SummaryLine, verdictLineOf } from './summary-lines.ts';
 
 export const Overview = () => (
   <div class="overview">
     <Note />
-    {store.partial.value === undefined && (
-      <>
-        <ClockPicture />
-        <LeaderPicture />
-      </>
-    )}
+    <ClockPicture isInOverview />
+    <LeaderPicture />
     <LastElection />
     <Summary />
   </div>
@@ -45,13 +40,11 @@ function Note() {
       )}
     </p>
   );
-  if (store.partial.value !== undefined)
-    return note(partlyKnownText, isSimulated ? undefined : ['Go live', resumePlayback]);
   if (store.connection.value.is === 'reconnecting')
     return note(
       <>
         Lockstep does not answer, so this is the last known state.
-        {hello?.orchestrator === undefined && (
+        {hello?.can != null && hello.orchestrator === undefined && (
           <>
             {' '}
             If it was stopped, type <code>{hello?.world === 'docker' ? 'docker compose up' : 'npm start'}</code> again,
@@ -82,27 +75,20 @@ function Note() {
       'This cluster is simulated in your browser. Its nodes synchronise their clocks, elect a leader and share a lock.',
     );
   if (operatorCapabilities.value !== null) return null;
-  const leader = store.shown.value?.leader;
-  const command = leader && shellCommandFor(hello, 'kill', leader);
   return note(
     <>
-      The buttons are off, because this page has no token. To use them, open the URL with <code>#token=</code> that the
-      terminal printed.
-      {command && (
-        <>
-          {' '}
-          Or type <code>{command}</code> {placeOf(command)}.
-        </>
-      )}
+      The buttons are off, because this page has no token. If the cluster is yours, open its URL with{' '}
+      <code>#token=</code>.
     </>,
   );
 }
 
 function Summary() {
   const state = store.shown.value;
-  if (state === undefined) return null;
-  const lock = lockLineOf(state);
-  const verdicts = verdictLineOf(state);
+  const partial = store.partial.value;
+  const lock = state ? lockLineOf(state) : partial && earlierLockLineOf(store, partial, store.shownUs());
+  if (lock === undefined) return null;
+  const verdicts: SummaryLine = state ? verdictLineOf(state) : { text: unknownVerdictsText, tone: 'plain' };
   const Icon = statusIcons[verdicts.tone];
   return (
     <div class="summary-lines">

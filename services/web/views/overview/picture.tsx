@@ -6,6 +6,7 @@ import { SendButton } from '../../components/widgets/send-button.tsx';
 import { simulatorApi } from '../../data/connection/api.ts';
 import type { OperatorCommand } from '../../data/control/commands.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
+import type { Timeline } from '../../data/history/highlights.ts';
 import { runProgress } from '../../data/playback/run-progress.ts';
 import { store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
@@ -48,6 +49,12 @@ export function useCoarseInstant(): number {
   return Math.max(store.playback.at(performance.now()), store.shownUs());
 }
 
+/** At a time without a snapshot, the page may have missed a highlight. */
+export const lastHighlightAt = <T extends { readonly fromUs: number }>(
+  timeline: Timeline<T>,
+  atUs: number,
+): T | undefined => (store.partial.value === undefined ? timeline.at(atUs) : timeline.newestAt(atUs));
+
 export const formatAge = (us: number): string => (us < 1e6 ? 'just now' : `${unbroken(describeAge(us))} ago`);
 
 const isAtEnd = (atUs: number): boolean => isSimulated && runProgress.isOver && atUs >= runProgress.uptoUs;
@@ -67,6 +74,10 @@ export function resumePlayback(): void {
 /** The element that says why the user cannot send commands. */
 export const watchingNoteId = 'watching-note';
 
+/** Whether the user cannot send commands. */
+export const useIsWatching = (): boolean =>
+  useRunState() === 'ended' || operatorCapabilities.value === null || store.connection.value.is === 'reconnecting';
+
 interface ButtonProps {
   /** Without a command, the button is off, and `whyOff` gives the reason. */
   readonly commands: readonly OperatorCommand[];
@@ -77,16 +88,17 @@ interface ButtonProps {
 
 /** A picture's button. The picture shows the result, so only an error gets a notice. */
 export function CommandButton({ commands, whyOff, label, children }: ButtonProps) {
-  const isWatching =
-    useRunState() === 'ended' || operatorCapabilities.value === null || store.connection.value.is === 'reconnecting';
+  const isWatching = useIsWatching();
+  const isPast = store.partial.value !== undefined;
+  const reason = isPast ? 'This is an earlier time. Go live first.' : commands.length === 0 ? whyOff : undefined;
   return (
     <SendButton
       class="command"
-      commands={isWatching ? [] : commands}
+      commands={isWatching || isPast ? [] : commands}
       reportsSuccess={false}
       aria-label={label}
       aria-describedby={isWatching ? watchingNoteId : undefined}
-      title={commands.length === 0 && !isWatching ? whyOff : undefined}
+      title={isWatching ? undefined : reason}
       onSent={() => isAtEnd(store.playback.at(performance.now())) || resumePlayback()}
     >
       {children}

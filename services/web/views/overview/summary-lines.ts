@@ -5,21 +5,45 @@ import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type ClusterClocks, judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { findOverlap, holdersOf } from '../../data/analysis/conditions.ts';
+import { describeOverlap, holdersOf } from '../../data/analysis/conditions.ts';
+import type { PartialState } from '../../data/history/partial-state.ts';
+import type { Store } from '../../data/state/store.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';
+import { unknownHolderText } from '../../text/states.ts';
 
 export interface SummaryLine {
   readonly text: string;
   readonly tone: Severity;
 }
 
+const noLock: SummaryLine = { text: 'This cluster runs no lock.', tone: 'plain' };
+
 export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>): SummaryLine {
-  if (mutex === null) return { text: 'This cluster runs no lock.', tone: 'plain' };
-  const holders = holdersOf({ nodes, mutex });
-  const waiting = nodes.filter((node) => node.mutex?.state === 'wanted').length;
+  if (mutex === null) return noLock;
+  return describeLock(
+    nodes,
+    holdersOf({ nodes, mutex }),
+    nodes.filter((node) => node.mutex?.state === 'wanted').length,
+  );
+}
+
+/** The same line for a time without a snapshot. */
+export function earlierLockLineOf(
+  { lanes }: Pick<Store, 'lanes'>,
+  { nodes, setup, lockSinceUs }: PartialState,
+  atUs: number,
+): SummaryLine {
+  if (setup?.mutex === null) return noLock;
+  const having = (kind: 'held' | 'wanted'): readonly string[] =>
+    nodes.filter(({ id }) => lanes.at(id, kind, atUs) !== undefined).map(({ name }) => name);
+  const holders = having('held');
+  if (lockSinceUs !== undefined) return describeLock(nodes, holders, having('wanted').length);
+  return holders.length > 0 ? describeLock(nodes, holders, 0) : { text: `${unknownHolderText}.`, tone: 'plain' };
+}
+
+function describeLock(nodes: StateView['nodes'], holders: readonly string[], waiting: number): SummaryLine {
   const queue = waiting === 0 ? '' : `, and ${waiting === 1 ? '1 node waits' : `${waiting} nodes wait`} for it`;
-  const overlap = findOverlap({ nodes, mutex });
-  if (overlap !== undefined) return { text: `${overlap}${queue}.`, tone: 'bad' };
+  if (holders.length > 1) return { text: `${describeOverlap(holders)}${queue}.`, tone: 'bad' };
   const state = nodes.find(({ name }) => name === holders[0])?.state;
   if (isSilent(state)) return { text: `${holders[0]} is ${state}, and still holds the lock${queue}.`, tone: 'warn' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };

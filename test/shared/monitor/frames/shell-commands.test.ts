@@ -1,26 +1,22 @@
 /** The commands that the console and the web UI suggest fit the runtime. */
 import { expect, it } from 'vitest';
-import { shellCommandFor } from '../../../../services/web/text/commands.ts';
 import { containerCommand, endPauseCommand } from '../../../../shared/monitor/frames/shell-commands.ts';
 
 const swarm = { name: 'swarm', stack: 'lab' } as const;
 const kubernetes = { name: 'kubernetes', namespace: 'lab', pods: { master: 'node-4' } } as const;
 
 it.each([
-  [{ world: 'processes' }, 'npx lockstep kill master', 'npx lockstep restart master'],
-  [{ world: 'docker' }, 'docker compose kill master', 'docker compose start master'],
+  [swarm, 'docker service scale lab_master=0', 'docker service update --force --replicas 1 lab_master'],
   [
-    { world: 'docker', orchestrator: swarm },
-    'docker service scale lab_master=0',
-    'docker service update --force --replicas 1 lab_master',
-  ],
-  [
-    { world: 'docker', orchestrator: kubernetes },
+    kubernetes,
     'kubectl -n lab exec node-4 -- /etc/lockstep/control.sh kill',
     'kubectl -n lab exec node-4 -- /etc/lockstep/control.sh restart',
   ],
-] as const)('the web UI of %j', (hello, ...expected) =>
-  expect([shellCommandFor(hello, 'kill', 'master'), shellCommandFor(hello, 'restart', 'master')]).toEqual(expected),
+] as const)('kills and restarts a node of %j', (orchestrator, ...expected) =>
+  expect([
+    containerCommand(orchestrator, 'kill', 'master'),
+    containerCommand(orchestrator, 'restart', 'master'),
+  ]).toEqual(expected),
 );
 
 it.each([swarm, kubernetes])('no command for $name is one of Compose', (orchestrator) => {

@@ -1,6 +1,8 @@
 /** What a page says about an instant that it has not watched. */
 import { beforeEach, expect, it } from 'vitest';
-import { partialStateAt, stateAt } from '../../../../../services/web/data/history/state-at.ts';
+import { effectInstantOf } from '../../../../../services/web/data/history/effect-instant.ts';
+import { partialStateAt } from '../../../../../services/web/data/history/partial-state.ts';
+import { stateAt } from '../../../../../services/web/data/history/state-at.ts';
 import { createStore } from '../../../../../services/web/data/state/store.ts';
 import { event, hello, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
@@ -16,7 +18,7 @@ function add(second, kind, fields) {
 }
 const nodesAt = (second, nowUs = 20e6) =>
   partialStateAt(store, hello.cluster, second * 1e6, nowUs)
-    .nodes.map(({ state, leads }) => (leads ? 'leads' : state))
+    .nodes.map(({ state, leader }) => (leader ? 'leads' : state))
     .join();
 const addMessages = (uptoUs, times, droppedUntilUs) =>
   store.messages.addFrame({
@@ -43,7 +45,7 @@ it('knows the state of a node from its first event, for ten minutes', () => {
   expect([0, 2, 4, 6, 8, 10].map((at) => nodesAt(at))).toEqual(['', 'running', 'leads', 'paused', 'down', 'starting']);
   expect([nodesAt(2, 602e6), partialStateAt(store, hello.cluster, 2e6, 603e6)]).toEqual([
     'running',
-    { nodes: [], faults: [] },
+    { nodes: [], faults: [], leader: null, setup: null },
   ]);
   expect(stateAt(store, tick(2e6), 6e6).nodes).toMatchObject([{ state: 'paused', up: false }, { up: true }]);
 });
@@ -96,4 +98,17 @@ it('knows of which times it lacks messages, also of those that were in transit',
   expect(lacking()).toEqual([1, 9, 20, 45]);
   store.messages.clear();
   expect(lacking()).toEqual([]);
+});
+
+it('puts the playhead for a crash where the node is known to be down', () => {
+  add(5, 'node.silent', { state: 'down' });
+  const crash = store.events.between(5e6, 5e6);
+  expect([nodesAt(5), nodesAt(effectInstantOf(store, crash) / 1e6)]).toEqual(['', 'down']);
+  addMessages(9e6, []);
+  expect(effectInstantOf(store, crash)).toBe(5e6);
+});
+
+it('knows the lock except between its last event and the bars of a backlog', () => {
+  store.lanes.resumeLockAt(10e6);
+  expect([0.5e6, 5e6, 11e6].map((atUs) => store.lanes.lockSinceUs(atUs))).toEqual([0, undefined, 10e6]);
 });

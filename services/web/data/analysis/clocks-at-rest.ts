@@ -1,0 +1,117 @@
+/**
+ * The clocks are at rest when they have agreed for a minute without a new fault. What there is to see then is their
+ * drift, and what cancels it. Times are in microseconds.
+ */
+
+import { notedState } from '../../../../shared/core/node-state.ts';
+import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import type { ConsoleEvent, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { judgeClocks, maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
+import type { KnownState } from '../history/partial-state.ts';
+import { maxIntervalUs } from '../history/snapshots.ts';
+import type { Store } from '../state/store.ts';
+
+export const minuteUs = 60_000_000;
+/** A busy computer can push a clock a little beyond the limit of agreement. That must not change the picture. */
+const maxRestSpreadUs = 5 * maxInSyncUs;
+const pointIntervalUs = 500_000;
+
+/** A busy computer makes nodes unreachable, and so causes elections and restarts of the lock. Those are no faults. */
+function isFault(event: ConsoleEvent): boolean {
+  if (event.kind === 'node.silent') return notedState(event) === 'down';
+  return event.kind !== 'node.heard' && event.kind !== 'election.elected' && event.kind !== 'node.switched';
+}
+
+/** Whether the clocks are close now, and the last minute had no fault, and no clocks that were coming together. */
+export function isUndisturbed(
+  { highlights, rare, lanes, setups }: Pick<Store, 'highlights' | 'rare' | 'lanes' | 'setups'>,
+  state: KnownState,
+  atUs: number,
+): boolean {
+  const sinceUs = atUs - minuteUs;
+  const togetherUs = highlights.convergences.at(atUs)?.togetherUs;
+  if (togetherUs == null || togetherUs > sinceUs || setups.lastUs('clock', atUs) > sinceUs) return false;
+  const isRecent = (us: number): boolean => us > sinceUs && us <= atUs;
+  if ([...lanes.faults.values()].some(({ fromUs }) => isRecent(fromUs))) return false;
+  if (rare.incidentsAt(atUs).some((event) => isRecent(event.trueUs) && isFault(event))) return false;
+  const { kind, spreadUs } = judgeClocks(state);
+  return kind !== 'stuck' && spreadUs <= maxRestSpreadUs;
+}
+
+export interface CurvePoint {
+  readonly atUs: number;
+  readonly errorUs: number;
+  /** What the clock's oscillator has gained on true time since the first point. */
+  readonly driftedUs: number;
+  /** Whether the clock is not known between the previous point and this one. */
+  readonly isAfterGap: boolean;
+}
+
+export interface LastMinute {
+  readonly toUs: number;
+  /** The clocks that have a point, by id. */
+  readonly curves: ReadonlyMap<number, readonly CurvePoint[]>;
+  /** Whether there are clocks to compare, and they were close all the time. */
+  readonly stayedClose: boolean;
+}
+
+export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello'>, toUs: number): LastMinute {
+  const intervalOf = (atUs = Number.NEGATIVE_INFINITY): number => Math.floor(atUs / pointIntervalUs);
+  const all = store.curves.between(toUs - minuteUs, toUs);
+  const drawn = all.filter(({ atUs }, i) => i === all.length - 1 || intervalOf(atUs) > intervalOf(all[i - 1]?.atUs));
+  const clocks = (store.hello.peek()?.cluster ?? []).flatMap(({ id, role }, column) =>
+    role === 'ledger' ? [] : { id, column },
+  );
+  const curves = new Map<number, readonly CurvePoint[]>();
+  for (const { id, column } of clocks) {
+    const curve: CurvePoint[] = [];
+    for (const [i, { atUs, points }] of drawn.entries()) {
+      const { errorUs = null, driftPpm = null } = points[column] ?? {};
+      if (errorUs === null || driftPpm === null) continue;
+      const last = curve.at(-1);
+      curve.push({
+        atUs,
+        errorUs,
+        driftedUs: last === undefined ? 0 : last.driftedUs + (driftPpm * (atUs - last.atUs)) / 1e6,
+        isAfterGap: last === undefined || last.atUs !== drawn[i - 1]?.atUs || atUs - last.atUs > maxIntervalUs,
+      });
+    }
+    if (curve.length > 0) curves.set(id, curve);
+  }
+  const stayedClose =
+    curves.size > 1 &&
+    all.every(({ points }) => spreadOf(clocks.map(({ column }) => points[column]?.errorUs ?? null)) <= maxRestSpreadUs);
+  return { toUs, curves, stayedClose };
+}
+
+export interface PresentOffsets {
+  /** The only leader. Without one, the offsets are from the mean of the running clocks. */
+  readonly leader: NodeView | undefined;
+  /** The true offset of each running clock, by id. A clock that is ahead has a positive one. */
+  readonly offsetsUs: ReadonlyMap<number, number>;
+}
+
+export function presentOffsetsOf(state: Pick<KnownState, 'nodes'>): PresentOffsets {
+  const leaders = leadersOf(state).filter(({ clock }) => clock.errorUs !== null);
+  const leader = leaders.length === 1 ? leaders[0] : undefined;
+  const running = state.nodes.flatMap(({ id, role, clock: { errorUs } }) =>
+    role === 'ledger' || errorUs === null ? [] : { id, errorUs },
+  );
+  const originUs = leader?.clock.errorUs ?? running.reduce((sum, { errorUs }) => sum + errorUs, 0) / running.length;
+  return { leader, offsetsUs: new Map(running.map(({ id, errorUs }) => [id, errorUs - originUs])) };
+}
+
+/**
+ * Whether the rate corrections remove most of the differences between the drifts; `undefined` if they are not known.
+ * The devices count only if no two members run, because they correct their rates whatever a student's program does.
+ */
+export function cancelsDrift({ nodes }: Pick<KnownState, 'nodes'>): boolean | undefined {
+  const known = nodes.flatMap(({ role, clock: { driftPpm, frequencyPpm } }) =>
+    role === 'ledger' || driftPpm === null || frequencyPpm === undefined ? [] : { role, driftPpm, frequencyPpm },
+  );
+  const members = known.filter(({ role }) => role === 'member');
+  const counted = members.length > 1 ? members : known;
+  if (counted.length < 2) return undefined;
+  const remainingPpm = spreadOf(counted.map(({ driftPpm, frequencyPpm }) => driftPpm + frequencyPpm));
+  return remainingPpm < spreadOf(counted.map(({ driftPpm }) => driftPpm)) / 2;
+}

@@ -1,0 +1,109 @@
+/** A round, an exchange or another correction, with its arithmetic. */
+import type { ComponentChildren } from 'preact';
+import { judgeClocks, maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
+import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
+import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
+import { useSize } from '../../components/widgets/use-size.ts';
+import { cancelsDrift } from '../../data/analysis/clocks-at-rest.ts';
+import type { KnownState } from '../../data/history/partial-state.ts';
+import { clocks, store } from '../../data/state/model.ts';
+import { titleOf } from '../../text/algorithms.ts';
+import { Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { useSteady } from '../part-view/use-steady.ts';
+import { type Correction, findCorrection, isLarge, isZeroRound, lastApartUs, leaderErrorAt } from './corrections.ts';
+import { explainCorrection, explainOffsets } from './explain.ts';
+
+/** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
+function describeContext(correction: Correction, state: KnownState, apartUs: number, isAtRest: boolean): string {
+  if (correction.kind === 'refusal') return '';
+  if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
+  const then = store.snapshots.at(correction.event.trueUs - 1)?.state ?? (isAtRest ? state : undefined);
+  if (then === undefined) return '';
+  if (then.nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2))
+    return 'A clock was still slewing, and the adjustment counts that slew as done.';
+  if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
+  return cancelsDrift(then)
+    ? 'Rate corrections cancel the drift, so there is almost nothing to adjust.'
+    : 'The clocks are in sync, so there is almost nothing to correct.';
+}
+
+/** With more clocks the page scrolls, because their labels would cover each other. */
+const maxRowsOnScreen = 10;
+
+interface Props {
+  readonly state: KnownState;
+  readonly algorithm: string;
+  /** The last large correction. It is also shown at a time for which the page has no later one. */
+  readonly large: Correction | undefined;
+  readonly showsLarge: boolean;
+  readonly button: ComponentChildren;
+  /** The links to the other pictures. A large correction that has just been made needs none. */
+  readonly links: ComponentChildren;
+  readonly isAtRest: boolean;
+}
+
+export function CorrectionPicture({ state, algorithm, large, showsLarge, button, links, isAtRest }: Props) {
+  const atUs = useCoarseInstant();
+  const [box, { width }] = useSize<HTMLDivElement>();
+  const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
+  const apartUs = lastApartUs(store, atUs);
+  const isPartial = store.partial.value !== undefined;
+  const last = useSteady(
+    atUs,
+    // Without a snapshot, nothing could say that a small correction counts an unfinished slew as done.
+    (isLast) => ({
+      choice: `${algorithm} ${preferred} ${apartUs} ${state.leader}`,
+      correction: findCorrection(store, state, algorithm, atUs, { preferred, isLast: isLast && !isPartial }),
+    }),
+    (next, shown) =>
+      next.choice !== shown.choice ||
+      shown.correction === undefined ||
+      shown.correction.event.trueUs < apartUs ||
+      shown.correction.kind === 'refusal' ||
+      next.correction?.kind === 'refusal' ||
+      (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
+  );
+  const correction =
+    (showsLarge || (isPartial && last.correction === undefined) ? large : undefined) ?? last.correction;
+  const all = clocks.value.flatMap(({ id, hue }) =>
+    state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
+  );
+  const isCurrentRound = correction?.kind === 'round' && correction.event.trueUs >= apartUs;
+  const leaderErrorUs = isCurrentRound ? leaderErrorAt(store, correction.event) : undefined;
+  const { subject, outcome, picture, working, key } =
+    (correction && explainCorrection(correction, all, leaderErrorUs)) ??
+    explainOffsets(
+      '',
+      isPartial
+        ? 'The corrections of this time are not known'
+        : `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`,
+      all,
+    );
+  const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
+  const hasScales = picture.kind === 'offsets' && picture.scales !== undefined;
+  const title = correction === undefined ? outcome : `${subject}: ${outcome}`;
+  return (
+    <Picture
+      name="round"
+      title={title}
+      ageUs={correction && atUs - correction.event.trueUs}
+      sentence={correction && !hasScales && describeContext(correction, state, apartUs, isAtRest)}
+      button={button}
+    >
+      <div class={`drawing ${rows > maxRowsOnScreen ? 'is-tall' : ''}`} style={{ '--rows': rows }} ref={box}>
+        {picture.kind === 'diagram' ? (
+          <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} />
+        ) : (
+          rows > 0 && <LessonPicture picture={picture} label={title} />
+        )}
+      </div>
+      <ul class={`arithmetic of-${picture.kind}`}>
+        {(isZeroRound(correction) ? ['Every offset and every adjustment rounds to 0 ms.'] : working).map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      <p class="key">{(picture.kind === 'diagram' || rows > 0) && key}</p>
+      {(isAtRest || showsLarge || !isLarge(correction)) && links}
+    </Picture>
+  );
+}

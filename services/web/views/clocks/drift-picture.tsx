@@ -1,0 +1,113 @@
+/** The numbers of clocks at rest: each one's present offset, its drift, and its rate correction. */
+
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { toOffset } from '../../../../shared/core/offset.ts';
+import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { Crown } from '../../components/widgets/icons.tsx';
+import { type LastMinute, type PresentOffsets, presentOffsetsOf } from '../../data/analysis/clocks-at-rest.ts';
+import type { KnownState } from '../../data/history/partial-state.ts';
+import { clocks, store } from '../../data/state/model.ts';
+import { formatPpm, formatSigned } from '../../text/format.ts';
+import { Picture } from '../overview/picture.tsx';
+import { listRecentCorrections } from './corrections.ts';
+import { describeDrift, describeFastestDrift, describeRateCorrection, explainRest } from './drift-sentences.ts';
+
+/** With more clocks, a row has only one line. With still more, the page scrolls. */
+const maxRows = { ofTwoLines: 7, onScreen: 12 };
+
+interface Props {
+  readonly state: KnownState;
+  readonly rest: LastMinute;
+  readonly algorithm: string;
+  /** The links to the other pictures. */
+  readonly children: ComponentChildren;
+}
+
+export function DriftPicture({ state, rest, algorithm, children }: Props) {
+  const recent = useMemo(() => listRecentCorrections(store, algorithm, rest.toUs), [algorithm, rest]);
+  const offsets = presentOffsetsOf(state);
+  const { length } = clocks.value;
+  return (
+    <Picture
+      name="drift"
+      title={describeFastestDrift(state)}
+      sentence="No clock drifts faster. A clock that is ahead has a positive offset."
+    >
+      <div class={`drawing ${length > maxRows.ofTwoLines ? 'many' : ''} ${length > maxRows.onScreen ? 'is-tall' : ''}`}>
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">clock</th>
+              <th scope="col">
+                true offset now <small>from {offsets.leader?.name ?? 'the mean of all'}</small>
+              </th>
+              <th scope="col">
+                drift <small>against true time</small>
+              </th>
+              <th scope="col">
+                rate correction <small>always added</small>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {clocks.value.map(({ id, name, hue }) => {
+              const node = state.nodes.find((one) => one.id === id);
+              return (
+                <tr key={id} class={`hue-${hue}`}>
+                  <th scope="row">
+                    <span data-node={name}>{name}</span> {isLeading(node) && <Crown />}
+                  </th>
+                  <Numbers node={node} offsets={offsets} />
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+      <div class="reason">
+        {explainRest(state, algorithm, recent).map((text, i) => (
+          <p key={i}>{text}</p>
+        ))}
+      </div>
+      {children}
+    </Picture>
+  );
+}
+
+/** The second line of a cell has the number as `lockstep status` or a metric gives it. */
+function Numbers({
+  node,
+  offsets: { leader, offsetsUs },
+}: {
+  readonly node: NodeView | undefined;
+  readonly offsets: PresentOffsets;
+}) {
+  if (node?.clock.driftPpm == null)
+    return (
+      <td class="soft" colSpan={3}>
+        {node === undefined || node.up ? 'not known' : node.state} <small />
+      </td>
+    );
+  const { offsetUs } = node.clock;
+  // Both lines of a cell must follow from the same rounded number.
+  const driftPpm = Math.round(node.clock.driftPpm);
+  const frequencyPpm = node.clock.frequencyPpm && Math.round(node.clock.frequencyPpm);
+  const estimate = node.leader === leader?.name && offsetUs !== null && `estimated ${formatSigned(toOffset(offsetUs))}`;
+  return (
+    <>
+      <td>
+        <strong>{formatSigned(offsetsUs.get(node.id))}</strong>{' '}
+        <small>{node === leader ? 'the leader' : estimate}</small>
+      </td>
+      <td>
+        {describeDrift(driftPpm)} <small>{driftPpm !== 0 && formatPpm(driftPpm)}</small>
+      </td>
+      <td>
+        {frequencyPpm === undefined ? 'not known' : describeRateCorrection(frequencyPpm)}{' '}
+        <small>{frequencyPpm ? formatPpm(frequencyPpm) : ''}</small>
+      </td>
+    </>
+  );
+}

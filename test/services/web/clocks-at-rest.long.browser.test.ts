@@ -1,0 +1,46 @@
+/** The Clocks view of a cluster in which nothing has happened for more than a minute. */
+import { expect, it } from 'vitest';
+import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
+import { heading, press, visit } from '../../helpers/browser/overview.ts';
+
+async function visitClocks(overrides) {
+  const { page } = await visit({ mutex: undefined, ...overrides }, 80);
+  await showView(page, 'Clocks');
+  await heading(page, /tapmi would gain 360.ms in an hour/);
+  return page;
+}
+
+it.each([
+  ['berkeley', 'round', /^Round 1: /],
+  ['cristian', 'adjustment', /estimated its own offset as [+−]\d{3}/],
+])('with %s, shows the drift, the last large %s after one click, and a fault at once', async (clock, name, title) => {
+  const page = await visitClocks({ clock });
+  expect(await page.getByRole('row', { name: 'sols' }).textContent()).toMatch(
+    /^sols [+−]?0[.\d]*\sms.*loses 5\.7\sms a\sminute −95\sppm\+[5-7]\.\d\sms/,
+  );
+  expect(await page.locator('.picture-clocks .name').allTextContents()).toEqual(
+    'tapmi kmc mobile master mit laptop sols'.split(' '),
+  );
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press(page, `Show the last large ${name}`);
+  await heading(page, title);
+  await page.getByText(/kmc was \+480.ms/).waitFor();
+  await press(page, 'Show the drift');
+
+  await page.locator('.shows-details').click();
+  await expect.poll(() => page.locator('.following figure:has(h3) .axis-title').count()).toBe(10);
+  await press(page, 'Scramble the clocks');
+  await heading(page, /^The clocks are .* apart$/);
+  expect(await page.locator('.picture-drift, .uncorrected').count()).toBe(0);
+});
+
+it('fits ten members on a laptop with the fault toolbar, and on a phone', async () => {
+  const page = await visitClocks({ members: 10 });
+  await page.getByRole('switch', { name: 'Operate' }).click();
+  const boxOf = (selector) => page.locator(selector).evaluate((one) => one.getBoundingClientRect().toJSON());
+  expect((await boxOf('.picture-drift table')).bottom).toBeLessThanOrEqual((await boxOf('.reason')).top);
+  expect((await boxOf('.picture-drift')).bottom).toBeLessThanOrEqual((await boxOf('footer')).top);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+});

@@ -1,0 +1,74 @@
+/** What the Clocks view says about clocks at rest, on a page that is opened late. */
+import { expect, it } from 'vitest';
+import {
+  cancelsDrift,
+  isUndisturbed,
+  lastMinuteOf,
+  presentOffsetsOf,
+} from '../../../../services/web/data/analysis/clocks-at-rest.ts';
+import { createStore } from '../../../../services/web/data/state/store.ts';
+import { findLargeCorrection, listRecentCorrections } from '../../../../services/web/views/clocks/corrections.ts';
+import { describeFastestDrift, explainRest } from '../../../../services/web/views/clocks/drift-sentences.ts';
+import { toOffset } from '../../../../shared/core/offset.ts';
+import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
+
+function openAfter(lab, seconds) {
+  lab.advance(seconds);
+  const { snapshot, recentCurves, backlog, highlights } = lab.monitor;
+  const { atUs, state } = snapshot;
+  const store = createStore();
+  const frames = {
+    hello: lab.hello,
+    past: recentCurves.frame(),
+    backlog: backlog.view(),
+    state: { atUs, state },
+    highlights,
+  };
+  for (const [type, frame] of Object.entries(frames)) store.apply({ type, ...frame }, 0);
+  const minute = lastMinuteOf(store, atUs);
+  const { clock } = state.setup;
+  const reason = explainRest(state, clock, listRecentCorrections(store, clock, atUs)).join(' ');
+  return { store, state, atUs, minute, reason, isAtRest: isUndisturbed(store, state, atUs) && minute.stayedClose };
+}
+
+it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last large correction of %s', (clock) => {
+  const lab = createSimulatedConsole({
+    clock,
+    mutex: undefined,
+    timeline: [{ at: 71e6, verb: 'kill', node: 'master' }],
+  });
+  expect(openAfter(lab, 55).isAtRest).toBe(false);
+  const { store, state, atUs, minute, reason, isAtRest } = openAfter(lab, 15);
+  expect(isAtRest).toBe(true);
+  expect(describeFastestDrift(state)).toMatch(/tapmi would gain 360\sms/);
+  expect(reason).toMatch(/more than 0\.\d+\sms.*learned their rates/);
+  for (const { id, clock } of state.nodes.filter(({ role }) => role !== 'ledger')) {
+    expect(presentOffsetsOf(state).offsetsUs.get(id)).toBe(toOffset(clock.trueOffsetUs));
+    expect(minute.curves.get(id).at(-1).driftedUs).toBeCloseTo(60 * clock.driftPpm);
+  }
+  expect(findLargeCorrection(store, clock, atUs).sizeUs).toBeGreaterThan(250_000);
+  expect(store.rare.main.between(5e6, atUs)).toEqual([]);
+
+  // These are the traces of a busy computer.
+  for (const note of [
+    { kind: 'node.silent', state: 'unreachable' },
+    { kind: 'election.elected', leader: 4 },
+    { kind: 'node.heard' },
+  ])
+    store.rare.addEvent({ ...note, node: 4, trueUs: atUs - 1 });
+  expect(isUndisturbed(store, state, atUs)).toBe(true);
+
+  const leaderless = openAfter(lab, 1.2);
+  const { leader, offsetsUs } = presentOffsetsOf(leaderless.state);
+  expect([leaderless.isAtRest, leader, offsetsUs.size]).toEqual([false, undefined, 6]);
+  expect([...offsetsUs.values()].reduce((sum, us) => sum + us)).toBeCloseTo(0);
+  expect(explainRest(leaderless.state, clock, []).join()).toMatch(/no leader.*last rate correction/);
+});
+
+it('does not credit rate corrections if only the devices make them, as beside a student’s program', () => {
+  const nodeOf = (role, driftPpm, frequencyPpm) => ({ name: role, role, clock: { driftPpm, frequencyPpm } });
+  const nodes = [nodeOf('member', 10, 0), nodeOf('member', -10, 0), nodeOf('device', -100, 110)];
+  expect([cancelsDrift({ nodes }), cancelsDrift({ nodes: nodes.toSpliced(1, 1) })]).toEqual([false, true]);
+  expect(explainRest({ nodes }, 'program', [{ sizeUs: 1_231 }]).join()).toMatch(/1\.24\sms.*different rates/);
+  expect(describeFastestDrift({ nodes })).toMatch(/device would lose 360\sms/);
+});
