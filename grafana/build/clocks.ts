@@ -203,8 +203,8 @@ const containment = timeSeries({
   limit: 1,
 });
 
-const left = { x: 0, w: 17 };
-const right = { x: 17, w: 7, h: 3 };
+const left = { x: 0, w: 16 };
+const right = { x: 16, w: 8, h: 3 };
 
 export const clocks = dashboard({
   uid: 'lockstep-clocks',
@@ -221,7 +221,7 @@ export const clocks = dashboard({
       { panel: leadership, ...left, h: 6 },
       { panel: spread, ...right },
       { panel: lastEvent(38), ...right },
-      { panel: leader(1), ...right, w: 4 },
+      { panel: leader(1), ...right, w: 5 },
       { panel: bugs, ...right, x: 21, w: 3 },
       { panel: down(39), ...right },
       { panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble'), ...right },
