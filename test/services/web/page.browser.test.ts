@@ -69,6 +69,10 @@ describe('the web UI', () => {
   let page: Page;
   beforeAll(async () => {
     page = await open();
+    // On a slow machine, the clocks come to rest during these tests.
+    await page.addLocatorHandler(page.locator('.picture-drift'), (picture) =>
+      picture.getByRole('button', { name: 'Show the last large round' }).click(),
+    );
   });
   afterAll(() => page.close());
 
@@ -87,7 +91,7 @@ describe('the web UI', () => {
     const at = async () => (await lab.state()).nodes[0]?.clock.clockUs ?? 0;
     const synchronized = await at();
     await expect.poll(async () => (await at()) - synchronized, longTimeout).toBeGreaterThan(5_000_000);
-    const late = await openForTest();
+    const late = await openForTest({}, undefined, 'home');
     const label = await late.getByRole('img', { name: /^Errors of the clocks at the/ }).getAttribute('aria-label');
     expect(label).toMatch(/−[345]\d\d\sms/);
     expect(label).toMatch(/\+[345]\d\d\sms/);
