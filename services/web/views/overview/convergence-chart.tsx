@@ -86,18 +86,16 @@ export function ConvergenceChart({
     togetherUs === undefined
       ? ''
       : `${isNarrow ? '' : `within ${formatTimeSpan(maxInSyncUs)} after `}${formatTimeSpan(Math.round((togetherUs - convergence.fromUs) / 1e5) * 1e5)}`;
+  const betweenEnds = (x: number, text: string): number =>
+    Math.max(
+      left + textWidth(origin, 12) + textWidth(text, 12) / 2 + 8,
+      Math.min(x, nowX - textWidth(`${text}now`, 12) / 2 - 8),
+    );
   // Of two labels that would touch, the earlier one in this list stays.
   const times = [
     { x: nowX, text: 'now' },
     { x: left + textWidth(origin, 12) / 2, text: origin },
-    ...(together === undefined
-      ? []
-      : [
-          {
-            x: Math.max(xOf(together), left + textWidth(origin, 12) + textWidth(togetherText, 12) / 2 + 12),
-            text: togetherText,
-          },
-        ]),
+    ...(together === undefined ? [] : [{ x: betweenEnds(xOf(together), togetherText), text: togetherText }]),
   ].filter(({ x, text }, i, all) =>
     all.slice(0, i).every((other) => Math.abs(other.x - x) > textWidth(text + other.text, 12) / 2 + 4),
   );
