@@ -34,7 +34,8 @@ import { type Axis, Figure, figureHeight, figureWidth } from './figure.tsx';
 
 const refreshMs = 2_000;
 const bins = 41;
-const minuteUs = 60e6;
+const minuteS = 60;
+const minuteUs = minuteS * 1e6;
 
 const titles = {
   bound: 'Is the estimate within its bound?',
@@ -189,7 +190,7 @@ function BoundFigure({ node, samples }: { readonly node: NodeView; readonly samp
       title={titles.bound}
       caption={caption}
       legend="The grey band is the bound."
-      axes={{ x: timeAxis(minuteUs / 1e6), y: axisAroundZero(deviationTitle, halfRange) }}
+      axes={{ x: timeAxis(minuteS), y: axisAroundZero(deviationTitle, halfRange) }}
     >
       <polygon class="free" points={[...edge(1), ...edge(-1).toReversed()].join(' ')} />
       <path class="line" d={line.join('')} />
@@ -203,7 +204,7 @@ function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined
   const { above, below, marginUs, used, usedS, ratePpm } = residuals;
   const distances = [...above, ...below].map(([, us]) => Math.abs(us)).toSorted((a, b) => a - b);
   const halfRange = Math.max(20, 1.5 * marginUs, 1.1 * (distances[Math.floor(distances.length * 0.95)] ?? 0));
-  const longest = Math.max(10, ...above.map(([agoS]) => agoS));
+  const longest = minuteS * Math.ceil(Math.max(1, ...above.map(([agoS]) => agoS)) / minuteS);
   const x = (agoS: number): number => figureWidth * (1 - agoS / longest);
   const y = (us: number): number => figureHeight * (0.5 - Math.max(-0.5, Math.min(0.5, us / (2 * halfRange))));
   const marks = (dots: readonly Dot[]): string =>
@@ -240,8 +241,7 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
   const [min, max] = [Math.min(...all.map(([, ppm]) => ppm)), Math.max(...all.map(([, ppm]) => ppm))];
   const middle = (min + max) / 2;
   const halfRange = Math.max(5, 0.6 * (max - min));
-  const longest = Math.max(10, ...all.map(([agoS]) => agoS));
-  const x = (agoS: number): string => (figureWidth * (1 - agoS / longest)).toFixed(1);
+  const x = (agoS: number): string => (figureWidth * Math.max(0, 1 - agoS / minuteS)).toFixed(1);
   const y = (ppm: number): string => (figureHeight * (0.5 - (ppm - middle) / (2 * halfRange))).toFixed(1);
   const path = (dots: readonly Dot[]): string =>
     dots.map(([agoS, ppm], i) => `${i === 0 ? 'M' : 'L'}${x(agoS)} ${y(ppm)}`).join('');
@@ -257,7 +257,7 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
       caption={caption}
       legend="Dashed: the true rate."
       axes={{
-        x: timeAxis(longest),
+        x: timeAxis(minuteS),
         y: {
           title: 'the leader’s drift − this node’s drift',
           ticks: [middle - halfRange, middle, middle + halfRange].map(format.formatPpm),
@@ -285,7 +285,7 @@ function HistogramFigure({
       <Figure title={titles.histogram} caption="This node has no offset estimate to compare with the true offset." />
     );
   const { shares, fromUs } = histogram;
-  const max = Math.max(...shares);
+  const max = Math.ceil(10 * Math.max(...shares)) / 10;
   const boundText =
     boundUs === null
       ? ''
