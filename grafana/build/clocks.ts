@@ -41,16 +41,17 @@ const trueOffsets = timeSeries({
 
 const presentOffsets = stat({
   id: 41,
-  title: 'Offset from the leader now (positive: ahead of the leader)',
+  title: 'Offset from the leader now, in ms (positive: ahead of the leader)',
   description:
     "Each node's clock minus its leader's clock, as it really is. A node that is down, or has no leader, is left out.",
   // The comparison drops NaN. Unlike a negation, the subtraction does not give the leader an offset of -0.
   queries: [{ expr: `0 - 1000 * ${trueOffset} > -Inf`, legend: '{{node}}' }],
-  unit: 'ms',
+  // With a unit after each number, those of ten members would be too small to read.
+  unit: 'none',
   decimals: 2,
   shows: 'value_and_name',
   hasNodeColours: true,
-  text: { titleSize: 14 },
+  text: { titleSize: 13 },
 });
 
 const activeLinkFaults = `lockstep_console_faults_active{kind=~"${linkFaults.join('|')}"}`;

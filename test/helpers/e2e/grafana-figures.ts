@@ -119,7 +119,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Offset from the leader (above zero: ahead of the leader)': clockFigure(({ clock }) =>
     scaled(clock.trueOffsetUs, -1e-6),
   ),
-  'Offset from the leader now (positive: ahead of the leader)': {
+  'Offset from the leader now, in ms (positive: ahead of the leader)': {
     ...clockFigure(({ clock }) => scaled(clock.trueOffsetUs, -1e-3)),
     tolerance: 1,
   },
