@@ -21,13 +21,15 @@ export interface BrokenAssumption {
   /** `forever` while the assumption is still broken. */
   readonly until: TrueTime;
   readonly description: Text;
+  /** The description at a later time, if another fault can have taken over as the reason. */
+  readonly describeAt?: (at: TrueTime) => Text;
   readonly proof: readonly HistoryEvent[];
   /** The start of a real cluster, or its first election. It can explain a violation, but puts no invariant at risk. */
   readonly isClusterStart?: boolean;
   /** Set if this is a fault itself, and not an effect of one. All records of one fault have the same key. */
   readonly fault?: string | undefined;
-  /** For a wrong rate: by how much it exceeds what is assumed. */
-  readonly excessPpm?: number;
+  /** For a clock fault: by how much it shifts the time, or by how much its rate exceeds what is assumed. */
+  readonly size?: { readonly us: number } | { readonly ppm: number };
 }
 
 /** Describes which broken assumptions could explain a violation at time `at`. */
@@ -46,6 +48,8 @@ export interface Cause {
   readonly assumptions?: readonly Assumption[];
   /** Excludes the records that the violation cannot depend on, although they concern its nodes. */
   readonly canDependOn?: (broken: BrokenAssumption) => boolean;
+  /** How badly the `size` of a fault fits that of the violation, or `undefined` if it has none. */
+  readonly misfitOf?: (broken: BrokenAssumption) => number | undefined;
 }
 
 export const forever = Number.POSITIVE_INFINITY as TrueTime;
@@ -61,9 +65,11 @@ export const isInferredRestart = ({ assumption, from, until, proof }: BrokenAssu
     ({ seq, kind }) => seq === 0 && (kind === 'node.started' || (assumption === 'no-crash' && from === until)),
   );
 
+const sizeOf = ({ size = { us: 0 } }: BrokenAssumption): number => ('us' in size ? size.us : size.ppm);
+
 /** A new fault, or a rate that has grown much, must not hide behind the description of the record before it. */
-const isDescribedBy = ({ fault, excessPpm = 0 }: BrokenAssumption, last: BrokenAssumption): boolean =>
-  fault === last.fault && excessPpm <= 2 * (last.excessPpm ?? excessPpm);
+const isDescribedBy = (broken: BrokenAssumption, last: BrokenAssumption): boolean =>
+  broken.fault === last.fault && sizeOf(broken) <= 2 * sizeOf(last);
 
 export class BrokenAssumptions {
   /** How long after its end a broken assumption can still cause a violation. */
@@ -94,8 +100,11 @@ export class BrokenAssumptions {
     const isClose = last !== undefined && broken.from - last.until <= mergeGap && last.from - broken.until <= mergeGap;
     const isSame = isClose && isDescribedBy(broken, last);
     if (isClose && !isSame) earlier.splice(-1, 1, { ...last, until: Math.min(last.until, broken.from) as TrueTime });
-    // Prefer the record that has events as evidence. An inferred restart also replaces the crash inferred with it.
-    const isBetter = last?.proof.every(({ seq }) => seq === 0 && isInferredRestart(broken)) && broken.proof.length > 0;
+    // Prefer a record with events that the node has recorded itself, and anything to a restart that did not happen.
+    const isBetter =
+      last !== undefined &&
+      broken.proof.length > 0 &&
+      (isInferredRestart(last) || last.proof.every(({ seq }) => seq === 0 && isInferredRestart(broken)));
     const merged = isSame
       ? {
           ...(isBetter ? broken : last),
@@ -108,6 +117,14 @@ export class BrokenAssumptions {
     const place = earlier.findLastIndex(({ from }) => from <= broken.from) + 1;
     byNodes.set(key, isSame ? earlier.with(-1, merged) : earlier.toSpliced(place, 0, merged));
     for (const listener of this.#listeners) listener(broken);
+  }
+
+  /** Replaces each record about this node. */
+  revise(node: NodeId, change: (broken: BrokenAssumption) => BrokenAssumption): void {
+    for (const byNodes of this.#records.values()) {
+      const records = byNodes.get(`${node}`);
+      if (records !== undefined) byNodes.set(`${node}`, records.map(change));
+    }
   }
 
   /** Ends the open record of this assumption for these nodes, if there is one. */
@@ -123,6 +140,7 @@ export class BrokenAssumptions {
   /**
    * Finds a broken assumption that matches the cause. An assumption that is still broken at `at` is preferred.
    * Otherwise the order of `assumptions` decides. Within one assumption, the nodes in `involved` come first, in order.
+   * But a fault whose size fits the violation better replaces that choice.
    */
   findExplanation(
     assumptions: readonly Assumption[],
@@ -145,7 +163,15 @@ export class BrokenAssumptions {
     const real = found.filter((broken) => !isInferredRestart(broken));
     const isEffect = ({ assumption }: BrokenAssumption): boolean =>
       consequences.includes(assumption) && assumption !== real[0]?.assumption;
-    return real.find((broken) => broken.until >= cause.at && !isEffect(broken)) ?? real[0] ?? found[0];
+    const first = real.find((broken) => broken.until >= cause.at && !isEffect(broken)) ?? real[0] ?? found[0];
+    if (first === undefined || cause.misfitOf === undefined) return first;
+    // A large fault must not hide behind a small one that has followed it at once.
+    const withPredecessors = real.flatMap(({ assumption, of, from }) =>
+      (this.#records.get(assumption)?.get(of.join()) ?? []).filter(
+        (one) => from - one.until <= mergeGap && matches(one),
+      ),
+    );
+    return findBestFit(first, withPredecessors, cause.misfitOf);
   }
 
   /** Every broken assumption that matches the cause. */
@@ -167,6 +193,20 @@ export class BrokenAssumptions {
         (about === undefined || broken.of.some((id) => about.includes(id))));
     return concernsNodes && (canDependOn?.(broken) ?? true);
   }
+}
+
+/** Returns `first`, unless it has a size and that of another fault fits better, or as well and lasted longer. */
+export function findBestFit(
+  first: BrokenAssumption,
+  others: readonly BrokenAssumption[],
+  misfitOf: NonNullable<Cause['misfitOf']>,
+): BrokenAssumption {
+  function isBetter(other: BrokenAssumption, best: BrokenAssumption): boolean {
+    const gain = (misfitOf(best) ?? Number.NaN) - (misfitOf(other) ?? Number.NaN);
+    // A change of rate breaks two assumptions, which are one fault.
+    return other.proof[0] !== best.proof[0] && (gain > 0 || (gain === 0 && other.until > best.until));
+  }
+  return others.reduce((best, other) => (isBetter(other, best) ? other : best), first);
 }
 
 /** The two nodes in ascending order, for relations that are symmetric. */

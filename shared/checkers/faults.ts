@@ -34,6 +34,7 @@ import { type BrokenAssumption, forever, isInferredRestart } from './broken-assu
 import type { Cluster } from './cluster.ts';
 import type { EventHandlers } from './invariant-checker.ts';
 import { faultRetention, lateShare, toleratedShare, toleratedTimerDrift } from './limits.ts';
+import { describeInferredStart, PresumedCrashes } from './presumed-crashes.ts';
 import { type ClusterSettings, findSettingsConflicts, type SettingsConflict } from './settings.ts';
 
 /** An entry of a timeline. Those that are no faults are ignored. */
@@ -93,6 +94,7 @@ export class Faults {
    */
   readonly waits: { readonly atStart: Duration; readonly atReturn: Duration; readonly toConnect: Duration } | undefined;
   readonly isComplete: boolean;
+  readonly presumedCrashes = new PresumedCrashes();
   readonly #plan: FaultPlan;
   readonly #detector: DetectorConfig;
   readonly #cluster: Cluster;
@@ -162,6 +164,8 @@ export class Faults {
       // only inferred.
       if (event.seq !== 0) end(this.#recorded, `links of ${node}`, at);
       this.#starting.add(node);
+      this.presumedCrashes.noteStart(event);
+      this.#recorded = this.#recorded.map((one) => ('node' in one ? this.presumedCrashes.correct(one) : one));
       if (this.#cluster.newest[node] === undefined) return;
       // A restart has a new incarnation. The runs of an experiment that share a checker each start the same one.
       if (event.seq !== 0 && this.#cluster.up.get(node) === event.incarnation) return;
@@ -170,15 +174,14 @@ export class Faults {
       outage.until = at;
       const downtime = at > outage.from ? clause` after it was down for ${amount(at - outage.from, 's', 1)}` : '';
       const description =
-        event.seq === 0
-          ? clause`the console lost track of ${nodeName(event.name)} for a while`
-          : clause`${nodeName(event.name)} restarted${downtime}`;
+        event.seq === 0 ? describeInferredStart(event) : clause`${nodeName(event.name)} restarted${downtime}`;
       this.#recordOnNode(event, 'stable-membership', description, { outage });
     },
     'node.stopped': (event, node, at) => {
       end(this.#recorded, `timers of ${node}`, at);
       const outage = { from: at, until: forever };
       this.#outages.set(node, outage);
+      this.presumedCrashes.noteStop(event);
       this.#recordOnNode(event, 'stable-membership', clause`${this.#cluster.name(node)} ${event.how}`, { outage });
     },
     'node.switched': (event, node) =>
@@ -271,7 +274,7 @@ export class Faults {
     return this.#list(period, nodes, nodes, (one) => this.#disturbs(one, nodes, isNeeded));
   }
 
-  /** The faults of nodes and links that can have broken this assumption by `at`. */
+  /** The faults of nodes and links that can have broken this assumption by `at`, the most harmful first. */
   listBehind(broken: BrokenAssumption, at: TrueTime): readonly BrokenAssumption[] {
     const { assumption, of, from, until } = broken;
     const period = { since: (from - this.detectionTime) as TrueTime, at: Math.min(at, until) as TrueTime };
@@ -313,9 +316,12 @@ export class Faults {
     return fault && this.#describe(fault, [sender], [receiver]);
   }
 
-  /** The same, for the silence that made a node suspect its peer. */
-  findSuspicionCause({ node, peer, trueUs: at }: EventOf<'heartbeat.suspected'>): BrokenAssumption | undefined {
-    return this.findSilenceCause({ since: (at - this.detectionTime) as TrueTime, at }, peer, node);
+  /** The same, for the silence that made a node suspect its peer, and lasted until `at`. */
+  findSuspicionCause(
+    { node, peer, trueUs }: EventOf<'heartbeat.suspected'>,
+    at = trueUs,
+  ): BrokenAssumption | undefined {
+    return this.findSilenceCause({ since: (trueUs - this.detectionTime) as TrueTime, at }, peer, node);
   }
 
   /** A partition during the period between one of `some` and one of `others`. */
@@ -347,7 +353,7 @@ export class Faults {
           (one.node === sender || (one.node === receiver && one.assumption !== 'stable-membership'));
   }
 
-  /** The faults that match. The usual delay and loss of the links are no faults. */
+  /** The faults that match, the most harmful first. The usual delay and loss of the links are no faults. */
   #list(
     { since, at }: Period,
     senders: readonly NodeId[],
@@ -357,25 +363,31 @@ export class Faults {
     const badLinks = this.#configured.filter((one) => 'rule' in one && !isHarmless(one.rule, this.maxDelay));
     return [...this.#recorded, ...this.#planned, ...badLinks]
       .filter((one) => one.from <= at && one.until >= since && matches(one))
+      .sort((a, b) => this.#compareHarm(b, a, { since, at }))
       .map((one) => this.#describe(one, senders, receivers))
       .filter((one) => one.fault !== undefined && !isInferredRestart(one));
   }
 
   /** Of the faults that match, the one that did the most harm during the period, or else the one that began last. */
   #find(period: Period, matches: (fault: Fault) => boolean): Fault | undefined {
-    const isWorse = (a: Fault, b: Fault): boolean =>
-      (this.#harmOf(a, period) - this.#harmOf(b, period) || a.from - b.from) > 0;
     let found: Fault | undefined;
     for (const faults of [this.#recorded, this.#planned, this.#configured])
       for (const fault of faults)
         if (
           fault.from <= period.at &&
           fault.until >= period.since &&
-          (!found || isWorse(fault, found)) &&
+          (!found || this.#compareHarm(fault, found, period) > 0) &&
           matches(fault)
         )
           found = fault;
     return found;
+  }
+
+  #compareHarm(a: Fault, b: Fault, period: Period): number {
+    const isReal = ({ proof }: Fault): boolean => !proof.some((event) => this.presumedCrashes.isDisproved(event));
+    return (
+      Number(isReal(a)) - Number(isReal(b)) || this.#harmOf(a, period) - this.#harmOf(b, period) || a.from - b.from
+    );
   }
 
   /** For how long the fault blocked a node or a link during the period. Loss, delay and drift block only in part. */

@@ -16,11 +16,17 @@ import type { NodeId } from '../core/protocol.ts';
 import { clause, type Text } from '../core/text/clause.ts';
 import type { TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
-import { type BrokenAssumption, type BrokenAssumptions, type Cause, isInferredRestart } from './broken-assumptions.ts';
+import {
+  type BrokenAssumption,
+  type BrokenAssumptions,
+  type Cause,
+  findBestFit,
+  isInferredRestart,
+} from './broken-assumptions.ts';
 import type { Calm, CalmLevel } from './calm.ts';
 import type { Faults } from './faults.ts';
 import { maxRetainedViolations, recurrenceGap } from './limits.ts';
-import { listPossibleCauses } from './possible-causes.ts';
+import { listPossibleCauses, type PossibleCause } from './possible-causes.ts';
 import {
   dataOf,
   type Evidence,
@@ -40,6 +46,8 @@ export interface Violation extends Cause {
   readonly calm?: CalmLevel;
   /** A second possible cause, tried if the first explains nothing. */
   readonly or?: Cause | undefined;
+  /** Where else to look for possible causes. It has no effect on the verdict. */
+  readonly alsoPossible?: Cause & { readonly calm: CalmLevel };
   /** The cause, if the checker knows it, or the reason why the checker cannot decide whether this is a violation. */
   readonly unsure?: BrokenAssumption | undefined;
   /** When it became a violation, if that was before `at`. A later fault has only prolonged it. */
@@ -68,7 +76,7 @@ interface Finding {
   readonly verdict: VerdictKind;
   readonly violation: Violation | undefined;
   readonly cause: BrokenAssumption | undefined;
-  readonly possibleCauses?: readonly BrokenAssumption[];
+  readonly possibleCauses?: readonly PossibleCause[];
 }
 
 /** The assumptions of every invariant. */
@@ -206,22 +214,33 @@ export class Findings {
     return [this.#latest, ...this.#findings].find((one) => one?.violation === violation) ?? this.#judge(violation);
   }
 
-  #describe({ verdict, violation, cause, possibleCauses = [] }: Finding, summary: Text): Judgement {
+  #describe({ verdict, violation, cause: recorded, possibleCauses = [] }: Finding, summary: Text): Judgement {
+    const cause = recorded && this.#update(recorded, violation);
     const finding = violation?.description ?? summary;
     const conflict = cause && this.#findConflict(cause, violation);
     const named =
       cause && conflict ? { ...cause, description: clause`${cause.description}; ${conflict.description}` } : cause;
-    const listed = conflict ? [conflict, ...possibleCauses] : possibleCauses;
+    const listed: readonly PossibleCause[] = conflict ? [conflict, ...possibleCauses] : possibleCauses;
     return {
       verdict,
       finding: String(finding),
       ...dataOf(finding),
       ...(named && { cause: verdictCauseOf(named) }),
       ...(possibleCauses.length > 0 && {
-        possibleCauses: listed.map((one) => ({ ...verdictCauseOf(one), atUs: one.from })),
+        possibleCauses: listed.map((one) => ({
+          ...verdictCauseOf(one),
+          atUs: one.from,
+          ...(one.isProbable && { isProbable: true }),
+        })),
       }),
       ...(violation && { kind: violation.kind, atUs: violation.at }),
     };
+  }
+
+  /** Describes a cause with what has become known since it was recorded. */
+  #update(cause: BrokenAssumption, violation: Violation | undefined): BrokenAssumption {
+    const description = violation && cause.describeAt?.(Math.min(violation.at, cause.until) as TrueTime);
+    return description ? { ...cause, description } : this.#premises.faults.presumedCrashes.correct(cause);
   }
 
   /** The settings that make this cause likely, unless they are the cause. */
@@ -250,7 +269,7 @@ export class Findings {
   }
 
   /** When and where the cluster had to be calm. */
-  #scopeOf(violation: Violation): Cause {
+  #scopeOf(violation: Cause): Cause {
     return this.#premises.areFaultsLocal ? violation : { at: violation.at, since: violation.since };
   }
 
@@ -262,12 +281,16 @@ export class Findings {
     const listBroken = (scope: Cause): readonly BrokenAssumption[] =>
       brokenAssumptions.listExplanations(scope.assumptions ?? this.#assumptions, scope);
     const beginning = beginningOf(violation);
+    const disturbed = violation.alsoPossible ?? beginning;
     const others = [
       ...listBroken(beginning),
       ...(beginning.or ? listBroken(beginning.or) : []),
-      ...(beginning.calm ? calm.listDisturbances(beginning.calm, this.#scopeOf(beginning)) : []),
+      ...(disturbed.calm ? calm.listDisturbances(disturbed.calm, this.#scopeOf(disturbed)) : []),
     ];
-    return { ...finding, possibleCauses: listPossibleCauses(cause, others, beginning.at, this.#premises) };
+    const updated = this.#update(cause, violation);
+    const real = isInferredRestart(updated) ? others.find((other) => !isInferredRestart(other)) : undefined;
+    const possibleCauses = listPossibleCauses(real ?? updated, others, beginning.at, this.#premises);
+    return { ...finding, cause: real ?? cause, possibleCauses };
   }
 
   /**
@@ -281,21 +304,29 @@ export class Findings {
     const findBroken = (of?: readonly Assumption[]): BrokenAssumption | undefined => {
       const search = (cause: Cause): BrokenAssumption | undefined =>
         brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause, involved);
-      return search(violation) ?? (or && search(or));
+      const found = search(violation);
+      if (found === undefined || violation.misfitOf === undefined) return found ?? (or && search(or));
+      return findBestFit(found, [(or && search(or)) ?? found], violation.misfitOf);
     };
-    const { at, since } = violation;
+    const { at } = violation;
     const own = findBroken();
     const damage = findLastingDamage(at);
     const first =
       disturbance === undefined || (own !== undefined && own.until >= at) ? (own ?? damage) : (damage ?? disturbance);
     const real = first && isInferredRestart(first) && own !== undefined && !isInferredRestart(own) ? own : first;
-    const isSuspicion = real?.assumption === 'accurate-detector';
-    const isDecisive = ({ of }: BrokenAssumption): boolean => of.join() === violation.suspicion?.join();
-    const best =
-      (isSuspicion && brokenAssumptions.findExplanation([real.assumption], { at, since }, [], isDecisive)) || real;
+    const best = real && (this.#findDecisiveSuspicion(violation, real) ?? real);
     // No event records a setting or a planned fault, so its effect is the evidence.
     const shown = best?.proof.length === 0 ? { ...best, proof: own?.proof ?? [] } : best;
     return unsure ?? findBroken(orderingAssumptions) ?? shown ?? findBroken(observerAssumptions);
+  }
+
+  /** That suspicion is a better cause than any other one, and than a fault that began only while it lasted. */
+  #findDecisiveSuspicion({ at, since, suspicion }: Violation, found: BrokenAssumption): BrokenAssumption | undefined {
+    const isSuspicion = found.assumption === 'accurate-detector';
+    if (suspicion === undefined || observerAssumptions.includes(found.assumption)) return undefined;
+    const isDecisive = ({ of, from, until }: BrokenAssumption): boolean =>
+      of.join() === suspicion.join() && (isSuspicion || (from <= since && since < found.from && found.from <= until));
+    return this.#premises.brokenAssumptions.findExplanation(['accurate-detector'], { at, since }, [], isDecisive);
   }
 
   #findUnprovedPremise(violation: Violation): BrokenAssumption | undefined {
@@ -317,7 +348,7 @@ export class Findings {
     const reconsider = (finding: Finding): Finding => {
       const { violation } = finding;
       const cause = violation !== undefined && from <= violation.at ? this.#explain(violation) : undefined;
-      if (cause === undefined) return finding;
+      if (cause === undefined) return this.#namesDisprovedCrash(finding) ? this.#withPossibleCauses(finding) : finding;
       const explained = findingOf(violation, cause);
       const isBetter =
         moreSevere(explained, finding) === finding ||
@@ -326,6 +357,11 @@ export class Findings {
     };
     this.#findings = this.#findings.map(reconsider);
     this.#latest &&= reconsider(this.#latest);
+  }
+
+  #namesDisprovedCrash({ cause, possibleCauses = [] }: Finding): boolean {
+    const { presumedCrashes } = this.#premises.faults;
+    return [cause, ...possibleCauses].some((one) => one?.proof.some((event) => presumedCrashes.isDisproved(event)));
   }
 
   #judgeRisk(at: TrueTime, risk: BrokenAssumption | undefined): Finding {

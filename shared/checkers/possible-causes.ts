@@ -9,6 +9,11 @@ import { type BrokenAssumption, type BrokenAssumptions, isInferredRestart } from
 import type { Faults } from './faults.ts';
 import { clockAssumptions } from './invariant-assumptions.ts';
 import { maxCommandSpread } from './limits.ts';
+import { endsWithFault } from './verdict.ts';
+
+export interface PossibleCause extends BrokenAssumption {
+  readonly isProbable?: true;
+}
 
 interface Records {
   readonly brokenAssumptions: BrokenAssumptions;
@@ -17,21 +22,23 @@ interface Records {
 
 /**
  * The faults behind `cause` and the `others`, earliest first. The list is empty unless there are several. A `cause`
- * that leads to no known fault is listed too.
+ * that leads to no known fault is listed too. The probable one is the fault behind `cause`.
  */
 export function listPossibleCauses(
   cause: BrokenAssumption,
   others: readonly BrokenAssumption[],
   at: TrueTime,
   records: Records,
-): readonly BrokenAssumption[] {
+): readonly PossibleCause[] {
   if (isSetting(cause)) return [];
   const behindCause = traceBack(cause, at, records);
   const all = [...behindCause, ...others.flatMap((broken) => traceBack(broken, at, records))].sort(byStart);
   const spread = records.faults.isComplete ? 0 : maxCommandSpread;
   const distinct = all.filter((one, i) => all.findIndex((other) => isSameFault(one, other, spread)) === i);
   if (distinct.length < 2) return [];
-  return behindCause.length > 0 ? distinct : [cause, ...distinct].sort(byStart);
+  const probable = behindCause.find((fault) => endsWithFault(cause, fault)) ?? behindCause[0] ?? cause;
+  const rest = distinct.filter((one) => !isSameFault(probable, one, spread) && !isSameFault(one, probable, spread));
+  return rest.length === 0 ? [] : [{ ...probable, isProbable: true } as const, ...rest].sort(byStart);
 }
 
 /** Such as a safeguard that is turned off. It is the cause, whichever fault has shown it. */
@@ -45,7 +52,10 @@ function traceBack(broken: BrokenAssumption, at: TrueTime, records: Records): re
   if (broken.fault !== undefined) return [broken];
   if (broken.assumption !== 'agreeing-clocks') return records.faults.listBehind(broken, at);
   const period = { since: (broken.from - boundMemory) as TrueTime, at };
-  return records.brokenAssumptions.listExplanations(clockAssumptions.bound, period).filter(({ fault }) => fault);
+  return records.brokenAssumptions
+    .listExplanations(clockAssumptions.bound, period)
+    .filter(({ fault }) => fault)
+    .sort((a, b) => byStart(b, a));
 }
 
 /** One command can affect many links, and each node records its own part. A fault that is repeated counts once too. */

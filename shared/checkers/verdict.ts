@@ -54,9 +54,11 @@ export interface Judgement extends SentenceData {
   readonly cause?: VerdictCause | undefined;
   /**
    * Present if several faults can explain an expected violation: all of them, each with its start, earliest first.
-   * `cause` then describes one of them, or its effect.
+   * `cause` then describes the probable one, or its effect.
    */
-  readonly possibleCauses?: readonly (VerdictCause & { readonly atUs: number })[] | undefined;
+  readonly possibleCauses?:
+    | readonly (VerdictCause & { readonly atUs: number; readonly isProbable?: boolean })[]
+    | undefined;
   /** The true time at which the violation was found. */
   readonly atUs?: number | undefined;
 }
@@ -111,15 +113,23 @@ export const clauseOf = (text: string, parts: SentenceData['parts']): Clause => 
 export const describeFinding = ({ finding, parts }: Judgement): string => clauseOf(finding, parts).describe();
 export const describeCause = ({ description, parts }: VerdictCause): string => clauseOf(description, parts).describe();
 
-/** The sentence that names the cause of an expected violation, or its possible causes. */
-export function nameCauses(causes: readonly string[]): string {
-  if (causes.length === 1) return `Cause: ${causes.join()}`;
-  return `Possible causes: ${causes.join('; ')}`;
+/** Whether a cause is this fault, or names it as its reason: "kmc suspected mit, which was running: mit was paused". */
+export const endsWithFault = (cause: { readonly description: Text }, fault: { readonly description: Text }): boolean =>
+  `: ${cause.description}`.endsWith(`: ${fault.description}`);
+
+/** What a view shows as the causes: the probable one, and then the others, newest first. */
+export function causesOf({ cause, possibleCauses = [] }: Judgement): readonly VerdictCause[] {
+  if (cause === undefined) return [];
+  const probable = possibleCauses.find(({ isProbable }) => isProbable) ?? cause;
+  const first = endsWithFault(cause, probable) ? cause : probable;
+  return [first, ...possibleCauses.filter((one) => !endsWithFault(first, one)).reverse()];
 }
 
-/** What a view shows as the causes. */
-export const causesOf = ({ cause, possibleCauses }: Judgement): readonly VerdictCause[] =>
-  possibleCauses ?? (cause === undefined ? [] : [cause]);
+/** Names the causes of an expected violation, without the last full stop. `when` follows the word "cause". */
+export function nameCauses([first, ...others]: readonly string[], { when = '', namesOthers = true } = {}): string {
+  if (others.length === 0) return `Cause${when}: ${first}`;
+  return `Probable cause${when}: ${first}${namesOthers ? `. Also possible: ${others.join('; ')}` : ''}`;
+}
 
 export const verdictOf = (facts: VerdictFacts): Verdict => ({ ...facts, detail: writeDetail(facts, (text) => text) });
 

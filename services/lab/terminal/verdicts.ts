@@ -49,8 +49,8 @@ function listProblems(verdicts: readonly Verdict[], now: string, nowUs: number |
 }
 
 /**
- * The invariants that are violated or undecided. If the lines do not fit, the algorithm's assumptions are left out, then the
- * causes, and then the last invariants are only named. `now` is the word for the present, such as `at the end`.
+ * The invariants that are violated or undecided. If the lines do not fit, they get shorter as `listDepths` says.
+ * `now` is the word for the present, such as `at the end`.
  * With `nowUs`, an earlier violation has its age.
  */
 export function formatProblems(
@@ -60,38 +60,52 @@ export function formatProblems(
   nowUs?: number,
 ): readonly string[] {
   const problems = listProblems(verdicts, now, nowUs);
-  let lines = formatGroups(problems, problems.length, 'assumption', layout);
-  if (lines.length > layout.rows) lines = formatGroups(problems, problems.length, 'cause', layout);
-  for (let explained = problems.length; lines.length > layout.rows && explained >= 0; explained -= 1)
-    lines = formatGroups(problems, explained, 'finding', layout);
+  let lines: readonly string[] = [];
+  for (const depths of listDepths(problems.length)) {
+    lines = formatGroups(problems, depths, layout);
+    if (lines.length <= layout.rows) break;
+  }
   return lines;
 }
 
-/** The last part of a verdict that is shown. */
-type Depth = 'finding' | 'cause' | 'assumption';
+/** How much of a verdict is shown. */
+type Depth = 'everything' | 'all-causes' | 'first-cause' | 'no-finding';
 
-function describeProblem(problem: ListedProblem, depth: Depth): string {
+/**
+ * The depth of each problem, from the longest text to the shortest. A problem without a depth is only named, so no
+ * violation is described without its first cause.
+ */
+function* listDepths(count: number): Generator<readonly Depth[]> {
+  const repeat = (depth: Depth, length: number): readonly Depth[] => Array.from({ length }, () => depth);
+  yield repeat('everything', count);
+  yield repeat('all-causes', count);
+  for (let explained = count; explained > 0; explained -= 1) yield repeat('first-cause', explained);
+  yield ['no-finding'];
+  yield [];
+}
+
+function describeProblem(problem: ListedProblem, depth: Depth | undefined): string {
+  if (depth === 'everything') return describeVerdict(problem);
   const { verdict, cause, when } = problem;
   const finding = describeFinding(problem);
-  if (when === 'undecided' && depth !== 'assumption') return cause ? describeCause(cause) : finding;
-  if (depth === 'finding') return finding;
-  if (depth === 'cause' && verdict === 'expected-violation' && cause !== undefined)
-    return `${finding}. ${nameCauses(causesOf(problem).map(describeCause))}.`;
-  return describeVerdict(problem);
+  if (when === 'undecided') return cause ? describeCause(cause) : finding;
+  const isWhole = depth === 'all-causes';
+  if (verdict !== 'expected-violation' || cause === undefined) return isWhole ? describeVerdict(problem) : finding;
+  const causes = nameCauses(causesOf(problem).map(describeCause), { namesOthers: isWhole });
+  return depth === 'no-finding' ? `${causes}.` : `${finding}. ${causes}.`;
 }
 
 function formatGroups(
   problems: readonly ListedProblem[],
-  explained: number,
-  depth: Depth,
+  depths: readonly Depth[],
   { columns, paint }: Layout,
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
   const explain = (problem: ListedProblem): readonly string[] =>
-    wrap(`  ${problem.rule}${problem.age}: ${describeProblem(problem, depth)}`);
+    wrap(`  ${problem.rule}${problem.age}: ${describeProblem(problem, depths[problems.indexOf(problem)])}`);
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
     const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);
-    const shown = group.filter((problem) => problems.indexOf(problem) < explained);
+    const shown = group.filter((problem) => problems.indexOf(problem) < depths.length);
     const names = group.slice(shown.length).map(({ rule }) => rule);
     if (shown.length === 0) return wrap(`${heading} ${names.join(', ')}`).map(highlight);
     return [

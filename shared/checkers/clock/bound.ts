@@ -22,6 +22,7 @@ import type { EventHandlers, Handler } from '../invariant-checker.ts';
 import { promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
+import { compareSizes } from './fault-sizes.ts';
 import { summariseBound, type Tally } from './tally.ts';
 
 export type SegmentEvent = EventOf<'clock.line'>;
@@ -155,7 +156,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
         const basis = bases.get(node);
         const canDependOn = ({ proof: [event] }: BrokenAssumption): boolean =>
           event?.kind !== 'node.lies' || isHeard(event, segment, basis);
-        const cause = { at, since, of, canDependOn };
+        const misfitOf = compareSizes(Math.abs(offsetUs - trueOffsetUs), at, basis?.at(-1)?.at);
+        const cause = { at, since, of, canDependOn, misfitOf };
         report(boundKind, {
           kind: 'wrong-value',
           ...cause,

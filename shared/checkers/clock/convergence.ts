@@ -30,6 +30,7 @@ import type { Observer } from '../observer.ts';
 import { dataOf, type Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';
+import { compareSizes } from './fault-sizes.ts';
 import { checkReturningServers } from './returning-server.ts';
 
 interface Position {
@@ -131,11 +132,19 @@ export function convergenceCheckers(
     if (!waits.isObserved(all, since, at)) return undefined;
     // A frozen clock cannot catch up, whatever else has failed.
     const isFrozen = now.segment.driftPpm === frozenPpm;
+    const misfitOf = compareSizes(now.distance, at);
     return {
       ...waits.premisesOf(node, since, at),
+      misfitOf,
       assumptions: isFrozen ? ['bounded-drift', ...clockAssumptions.convergence] : clockAssumptions.convergence,
       // Any member's clock can move the group's time. The time limit already leaves room for the repair.
-      or: { since: later(since, observer.limits.aftermath), at, of: all, assumptions: clockAssumptions.bound },
+      or: {
+        since: later(since, observer.limits.aftermath),
+        at,
+        of: all,
+        assumptions: clockAssumptions.bound,
+        misfitOf,
+      },
       description: clause`${describe(now, at)}, and did not catch up`,
       proof: [now.segment],
     };

@@ -6,12 +6,16 @@
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { errorAt } from '../../runtime/oracle.ts';
+import type { BrokenAssumption } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { roundingUs, steppedCorrections } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { type Correction, onCorrection, type SegmentsByNode } from './bound.ts';
 import { summariseMonotonic, type Tally } from './tally.ts';
+
+const isJumpForwards = ({ proof: [event] }: BrokenAssumption): boolean =>
+  event?.kind === 'clock.fault' && event.fault === 'step' && event.by > 0;
 
 export function monotonicChecker(
   segments: SegmentsByNode,
@@ -46,6 +50,7 @@ export function monotonicChecker(
             of: [node],
             after: before,
             since: segment.trueUs,
+            canDependOn: (broken) => !isJumpForwards(broken),
           });
         segmentCount += 1;
         if (segment.ratePpm < -1_000_000) reportViolation('runs backwards');

@@ -107,9 +107,10 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
     const description = clause`${cluster.name(node)} waited ${amount(at - request.trueUs)} for the critical section, longer than the limit of ${amount(limit)}`;
     const wait = { kind: 'late' as const, at, description, proof: [request], grows: true };
     const down = neededBy(node).filter((id) => !cluster.up.has(id));
+    const period = { at, since: (at - limit) as TrueTime, calm: run.calmLevel };
     return down.length > 0
-      ? [{ ...wait, since: at, about: down, assumptions: ['no-crash'] }]
-      : [{ ...wait, since: (at - limit) as TrueTime, calm: run.calmLevel }];
+      ? [{ ...wait, since: at, about: down, assumptions: ['no-crash'], alsoPossible: period }]
+      : [{ ...wait, ...period }];
   }
   function checkWait(request: Requested, at: TrueTime): void {
     if (reported.has(request)) return;

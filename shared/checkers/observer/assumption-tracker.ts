@@ -109,7 +109,7 @@ export class AssumptionTracker {
     assumption: Assumption,
     of: readonly NodeId[],
     description: Text,
-    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'fault' | 'excessPpm'>> = {},
+    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'fault' | 'size' | 'describeAt'>> = {},
   ): void {
     const { trueUs: at } = event;
     this.calm.noteChange(at);
@@ -128,7 +128,7 @@ export class AssumptionTracker {
     of: readonly NodeId[],
     isBroken: boolean,
     description: Text,
-    more: Pick<BrokenAssumption, 'fault' | 'excessPpm'> = {},
+    more: Pick<BrokenAssumption, 'fault' | 'size'> = {},
   ): void {
     if (isBroken) this.recordBroken(event, assumption, of, description, { until: forever, ...more });
     else this.brokenAssumptions.end(assumption, of, event.trueUs);

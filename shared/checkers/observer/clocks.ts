@@ -66,7 +66,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         rate === frozenPpm
           ? clause`${clock} froze`
           : clause`${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
-        { fault, excessPpm: Math.abs(rate) - rho },
+        { fault, size: { ppm: Math.abs(rate) - rho } },
       );
       // Other nodes keep using their earlier measurements of this clock for `steadyWindow`.
       const until = later(at, steadyWindow);
@@ -77,7 +77,8 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       tracker.recordBroken(segment, 'steady-rates', [node], rate === frozenPpm ? clause`${clock} froze` : change, {
         until,
         fault,
-        excessPpm: wasFrozen ? 0 : Math.abs(by),
+        // A clock that runs normally again gains nothing more.
+        size: { ppm: wasFrozen ? 0 : Math.abs(by) },
       });
     },
     'clock.fault': (event) => {
@@ -93,6 +94,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       tracker.recordBroken(event, 'continuous-clocks', [node], description, {
         until: event.fault === 'strobe' ? forever : at,
         fault: keyOf(event),
+        size: { us: Math.abs(by) },
       });
     },
     // Injected faults end when the node restarts.
@@ -108,7 +110,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
         [node],
         by !== 0,
         clause`${cluster.name(node)} reports a time that is wrong by ${amount(by)}`,
-        { fault: keyOf(event) },
+        { fault: keyOf(event), size: { us: Math.abs(by) } },
       );
     },
   };

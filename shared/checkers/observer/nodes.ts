@@ -4,8 +4,9 @@ import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, nodeName, type Text } from '../../core/text/clause.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { sortedPair } from '../broken-assumptions.ts';
+import { type BrokenAssumption, forever, sortedPair } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { describeInferredStart } from '../presumed-crashes.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
 
 export function observeNodes(tracker: AssumptionTracker): EventHandlers {
@@ -27,10 +28,7 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
   function handleRestart(event: EventOf<'node.started'>): void {
     const { node } = event;
     // A start with `seq` 0 is only inferred.
-    const description =
-      event.seq === 0
-        ? clause`the console lost track of ${nodeName(event.name)} for a while`
-        : clause`${nodeName(event.name)} restarted`;
+    const description = event.seq === 0 ? describeInferredStart(event) : clause`${nodeName(event.name)} restarted`;
     tracker.recordBroken(event, 'no-restart', [node], description);
     const suspecting =
       limits.countsRestartSuspicion === true
@@ -41,7 +39,7 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
         event,
         'accurate-detector',
         [peer, node],
-        clause`${name(peer)} suspected ${nodeName(event.name)}, which has restarted`,
+        clause`${name(peer)} suspected ${nodeName(event.name)}, which ${faults.presumedCrashes.isDisproved(event) ? 'was running' : 'has restarted'}`,
       );
   }
 
@@ -53,8 +51,18 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     const { node, peer } = event;
     const cause = faults.findSuspicionCause(event);
     if (cause === undefined && faults.isComplete) return;
-    const description = clause`${name(node)} suspected ${name(peer)}, which was running${cause === undefined ? '' : clause`: ${cause.description}`}`;
-    tracker.beginBroken(event, 'accurate-detector', [node, peer], description);
+    const describe = (fault: BrokenAssumption | undefined): Text =>
+      clause`${name(node)} suspected ${name(peer)}, which was running${fault === undefined ? '' : clause`: ${fault.description}`}`;
+    tracker.recordBroken(event, 'accurate-detector', [node, peer], describe(cause), {
+      until: forever,
+      // A short pause can begin a suspicion that only a partition keeps up.
+      describeAt: (at) => describe(faults.findSuspicionCause(event, at) ?? cause),
+    });
+  }
+
+  function describeChoice(node: NodeId, leader: NodeId | undefined): Text {
+    if (leader === undefined) return 'stepped down';
+    return leader === node ? 'became the leader' : clause`accepted ${name(leader)} as leader`;
   }
 
   function handleLeaderChange(
@@ -67,7 +75,7 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
       event,
       'stable-leader',
       [node],
-      clause`${name(node)} ${leader === undefined ? 'stepped down' : clause`accepted ${name(leader)} as leader`}${cutNote}`,
+      clause`${name(node)} ${describeChoice(node, leader)}${cutNote}`,
       markStart(leader !== undefined && cluster.ledTerms.size === (leader === node ? 0 : 1)),
     );
     for (const other of cluster.leaders) {
@@ -81,6 +89,7 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     'node.started': (event) => {
       const { node } = event;
       endIncarnation(event);
+      brokenAssumptions.revise(node, (broken) => faults.presumedCrashes.correct(broken));
       if (event.role !== 'member' || faults.isBeginning(event)) return;
       tracker.recordBroken(
         event,

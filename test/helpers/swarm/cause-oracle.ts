@@ -148,8 +148,8 @@ function listStatements(scenario, history, atUs) {
     ['two leaders', /(\S+) and (\S+) were both leader/, (a, b) => wonBeside(a, b) || wonBeside(b, a)],
     [
       'new leader',
-      /(\S+) accepted (\S+) as leader/,
-      (name, leader) => eventsOf(name, 'election.elected').some((e) => e.leader === idOf(leader)),
+      /(\S+) (?:accepted (\S+) as|became the) leader/,
+      (name, leader = name) => eventsOf(name, 'election.elected').some((e) => e.leader === idOf(leader)),
     ],
   ];
 }

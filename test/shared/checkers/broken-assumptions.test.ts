@@ -20,12 +20,12 @@ const drift = {
   until: forever,
   proof: [],
   fault: 'drift',
-  excessPpm: 100,
+  size: { ppm: 100 },
 };
 
 it.each([
-  [{ excessPpm: 200 }, ['first']],
-  [{ excessPpm: 201 }, ['second']],
+  [{ size: { ppm: 200 } }, ['first']],
+  [{ size: { ppm: 201 } }, ['second']],
   [{ fault: 'freeze' }, ['second']],
   [{ of: [2] }, ['first', 'second']],
 ])('after a second fault with %j, names %j', (change, descriptions) => {

@@ -1,6 +1,6 @@
-/** A verdict names the fault that led to the violation. If several can have done so, it names them all. */
+/** A verdict names the fault that led to the violation. If several can have done so, the probable one comes first. */
 import { expect, it } from 'vitest';
-import { describeVerdict } from '../../../shared/checkers/verdict.ts';
+import { causesOf, describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
 import { checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
 import { measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
@@ -226,6 +226,32 @@ it.each([
   const { possibleCauses, detail } = verdictOn(rule, { ...cluster, clock: 'cristian', timeline });
   expect(possibleCauses.map(({ description }) => description)).toEqual(causes.map((one) => expect.stringMatching(one)));
   for (const cause of causes) expect(detail).toMatch(cause);
+});
+
+it.each([
+  ['clock.bound', two, ['3s lie master 2ms', '3100ms step master 500ms'], /master jumped/],
+  ['clock.bound', two, ['6s lie master 2ms', '9s step sols 1s'], /sols jumped/],
+  ['clock.bound', two, ['5s lie master 1s', '8s lie master 2ms --for 2s'], /wrong by 1.0 s/],
+  ['election.agreement', elected, ['8s pause master 3s', '10s partition master/mit,sols'], /was cut/],
+  ['election.one-leader', elected, ['6s partition master/mit,sols --for 6s', '8s pause sols 4s'], /was cut/],
+  ['election.one-leader', elected, ['2s delay sols constant:20ms', '8s partition master/mit,sols --for 6s'], /was cut/],
+])('names the harmful fault first for %s: %#', (rule, cluster, timeline, harmful) => {
+  const verdict = verdictOn(rule, { ...cluster, clock: 'cristian', timeline });
+  for (const { description } of [verdict.cause, causesOf(verdict)[0]]) expect(description).toMatch(harmful);
+});
+
+it('does not name a jump forwards for a clock that went back', () => {
+  const timeline = ['6s step sols 500ms', '8s step sols -500ms'];
+  const verdict = verdictOn('clock.monotonic', { ...two, clock: 'berkeley', timeline });
+  expect(causesOf(verdict).map(({ amountsUs }) => amountsUs)).toEqual([[-500_000]]);
+});
+
+it('names a partition too, if a lock waits for a node that is down', () => {
+  const mutex = { algorithm: 'ricart-agrawala', 'on-crash': 'block' };
+  const timeline = ['3s partition sols/mit,master', '5s kill mit'];
+  expect(verdictOn('mutex.progress', { ...elected, mutex, timeline }).detail).toMatch(
+    /mit (?:crashed|is down).*was cut/,
+  );
 });
 
 it('does not name a lie that was told to another node', () => {

@@ -3,6 +3,7 @@ import { BrokenAssumptions } from '../../../shared/checkers/broken-assumptions.t
 import { Findings } from '../../../shared/checkers/findings.ts';
 import { clockAssumptions } from '../../../shared/checkers/invariant-assumptions.ts';
 import { listPossibleCauses } from '../../../shared/checkers/possible-causes.ts';
+import { PresumedCrashes } from '../../../shared/checkers/presumed-crashes.ts';
 
 const broken = (description, second, fields = {}) => ({
   assumption: 'no-loss',
@@ -22,7 +23,10 @@ const namesOf = (causes = []) => causes.map(({ description }) => description).jo
 function recordsOf(all, isComplete = true) {
   const brokenAssumptions = new BrokenAssumptions(0);
   for (const one of all) brokenAssumptions.add(one);
-  return { brokenAssumptions, faults: { isComplete, listBehind: ({ behind = [] }) => behind } };
+  return {
+    brokenAssumptions,
+    faults: { isComplete, presumedCrashes: new PresumedCrashes(), listBehind: ({ behind = [] }) => behind },
+  };
 }
 
 it.each([
@@ -83,5 +87,5 @@ it('adds a fault that is reported late, after the setting that made the violatio
   records.brokenAssumptions.add(b);
   const { possibleCauses, detail } = findings.verdict(60e6, '');
   expect(possibleCauses.map(({ atUs }) => atUs)).toEqual([0, 1e6, 5e6]);
-  expect(detail).toContain('causes: setting; a; b.');
+  expect(detail).toContain('Probable cause: b. Also possible: a; setting.');
 });

@@ -304,3 +304,39 @@ describe('a node that starts while its peers are silent', () => {
     expect(startAlone().agreementAt(20_000_000)).toBe('bug');
   });
 });
+
+describe('a crash that the console has only inferred', () => {
+  const claimsOf = (monitor: Monitor): readonly string[] =>
+    JSON.stringify(monitor.snapshot.state.verdicts).match(/master (?:crashed|is down|(?:re)?started)/g) ?? [];
+
+  it('is no cause of a later violation, once the same process has answered', () => {
+    const monitor = createMonitor();
+    const { kmc, mit, master } = startMembers(monitor);
+    monitor.handleDisconnect(master.node);
+    mit.event('election.elected', { trueUs: 4_300_000, leader: 2, term: termOf(2, 2) });
+    advance(monitor, [kmc, mit], 5_000_000);
+    master.node.connected = true;
+    advance(monitor, [kmc, mit, master], 5_100_000);
+    mit.event('link.shaped', { trueUs: 5_200_000, verb: 'partition', to: [5], how: '', lasts: null });
+    for (let at = 6_000_000; at <= 20_000_000; at += 1_000_000) {
+      advance(monitor, [kmc, mit, master], at);
+      expect(claimsOf(monitor)).toEqual([]);
+    }
+    expect(verdictOf(monitor, 'election.one-leader')?.cause?.description).toContain('was cut');
+  });
+
+  it('is no longer the cause of an earlier violation', () => {
+    const monitor = createMonitor();
+    const { kmc, mit, master } = startMembers(monitor);
+    monitor.handleDisconnect(master.node);
+    for (const node of [kmc, mit])
+      node.event('election.elected', { trueUs: 4_300_000, leader: node.node.id, term: termOf(node.node.id, 2) });
+    advance(monitor, [kmc, mit], 5_000_000);
+    kmc.event('election.elected', { trueUs: 12_000_000, leader: 2, term: termOf(2, 2) });
+    advance(monitor, [kmc, mit], 13_000_000);
+    expect(claimsOf(monitor)).not.toEqual([]);
+    master.node.connected = true;
+    advance(monitor, [kmc, mit, master], 13_100_000);
+    expect(claimsOf(monitor)).toEqual([]);
+  });
+});

@@ -1,7 +1,13 @@
 /** One invariant in the Verdicts view. Its statement, its assumption and its evidence open on a click. */
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../shared/checkers/standing.ts';
-import { causesOf, type Evidence, type Judgement, type Verdict } from '../../../../shared/checkers/verdict.ts';
+import {
+  causesOf,
+  type Evidence,
+  type Judgement,
+  nameCauses,
+  type Verdict,
+} from '../../../../shared/checkers/verdict.ts';
 import { type Assumption, assumptions } from '../../../../shared/core/assumptions.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
@@ -89,23 +95,17 @@ export function Invariant({ verdict }: { readonly verdict: Verdict }) {
 
 const statementOf = (rule: string): string => invariantDescriptions[rule]?.statement ?? '';
 
-export function Cause({ verdict, cause, possibleCauses, isPast }: Judgement & { readonly isPast?: boolean }) {
+export function Cause({ isPast, ...judgement }: Judgement & { readonly isPast?: boolean }) {
+  const { verdict, cause } = judgement;
   if (cause === undefined)
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
-  if (possibleCauses !== undefined)
+  if (verdict !== 'inconclusive' && verdict !== 'at-risk')
     return (
       <span class="soft">
-        Possible causes{isPast && ' at that time'}: {possibleCauses.map(rewordFinding).join('; ')}.
+        {nameCauses(causesOf(judgement).map(rewordFinding), { when: isPast ? ' at that time' : '' })}.
       </span>
     );
-  const label =
-    verdict === 'inconclusive'
-      ? 'It is not known whether there is a bug, because'
-      : verdict === 'at-risk'
-        ? 'But'
-        : isPast
-          ? 'Cause at that time:'
-          : 'Cause:';
+  const label = verdict === 'inconclusive' ? 'It is not known whether there is a bug, because' : 'But';
   return (
     <span class="soft">
       {label} {toSentence(cause)}

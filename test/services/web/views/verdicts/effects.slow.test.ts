@@ -29,8 +29,10 @@ it.each([
   ]);
 });
 
-it('does not list a violation under one of its possible causes', () => {
-  const groups = listGroupsAfter(['8s partition kmc,mit,tapmi,sols/master 8s', '10s pause sols 4s']);
-  const group = groups.find(({ problems }) => problems.some(({ of }) => of.rule === 'election.one-leader'));
-  expect(group.cause).toBe('Several faults');
+it.each([
+  ['election.one-leader', ['8s partition kmc,mit,tapmi,sols/master 8s', '10s pause sols 4s'], /partitioned/],
+  ['clock.bound', ['3s step kmc 100ms', '3s step master -80ms', '20s step master 500ms'], /master.*500/],
+])('lists a violation of %s under its probable cause', (rule, edits, cause) => {
+  const isOfRule = ({ of, possibleCauses }) => of.rule === rule && possibleCauses !== undefined;
+  expect(listGroupsAfter(edits).find(({ problems }) => problems.some(isOfRule)).cause).toMatch(cause);
 });
