@@ -1,6 +1,7 @@
 /**
  * Checks each statement of a hint about clocks, elections or locks against the steps of its run. It reads only the
  * hint's text and the recorded run, and uses no code of the checks. A sentence that it does not know counts as false.
+ * Only what the failure lists as its `advice` is not checked.
  */
 import { hintRules } from './hint-rules.ts';
 
@@ -287,10 +288,10 @@ const onClocks = [
     (run) => run.within('15 s').some((step) => run.nodes.includes(step.node) && adjusts(step)),
   ],
   [
-    'The difference is about the delay of a message',
-    (run) => {
+    'A message took LENGTH on average',
+    (run, length) => {
       const delays = run.steps.filter(isArrival).map((step) => step.at - run.senderStepOf(step).at);
-      return run.gap() >= Math.min(...delays) / 3 && run.gap() <= 3 * Math.max(...delays);
+      return isAbout(delays.reduce((a, b) => a + b) / delays.length, length);
     },
   ],
   [
@@ -347,7 +348,43 @@ const waitingOf = (run) =>
     return request[0].input.type === 'want' && !request.some(enters);
   });
 
+/** For each node that was asked at `want`: the type of the question, and of its messages since it last restarted. */
+function questionsOf(run, name) {
+  const request = requestOf(run, name);
+  const sends = actionsOf(request[0], 'send').filter(({ to }) => to !== idOf(name));
+  return sends.map(({ to, message: { type } }) => {
+    let heard = [];
+    for (const { input } of request.filter((step) => step.input.peer === to)) {
+      if (input.type === 'reset') heard = [];
+      if (input.type === 'message') heard.push(input.message.type);
+    }
+    return { to, type, heard, isAnswered: heard.some((other) => other !== type) };
+  });
+}
+
 const onLocks = [
+  [
+    'NODE has asked (n\\d+(?:(?:,| and) n\\d+)*), and has got no answer(?:, only TYPE)?',
+    (run, node, peers, type) => {
+      const open = questionsOf(run, node).filter(({ isAnswered }) => !isAnswered);
+      return (
+        isSameSet(
+          idsIn(peers),
+          open.map(({ to }) => to),
+        ) &&
+        isSameSet(
+          type && [type],
+          open.flatMap(({ heard }) => heard),
+        ) &&
+        run.cited.every((step) => step.node === idsIn(peers)[0] && isFrom(step, node, open[0].type))
+      );
+    },
+  ],
+  [
+    'NODE has an answer from every node that it asked',
+    (run, node) =>
+      questionsOf(run, node).every(({ isAnswered }) => isAnswered) && run.cited[0] === run.of(node).findLast(isArrival),
+  ],
   ['No node has called enter', ({ steps }) => !steps.some(enters)],
   ['No node has sent a message', ({ steps }) => steps.every((step) => actionsOf(step, 'send').length === 0)],
   ['([n\\d, ]+ and n\\d+) (?:both|all) wait', (run, nodes) => isSameSet(idsIn(nodes), waitingOf(run))],
@@ -475,7 +512,9 @@ export function findFalseStatements(failure): string[] {
     failure.invariant.startsWith(start) ? texts : [],
   );
   const statements = [...facts, ...rules.map((text) => toStatement([text, () => true]))];
-  const sentences = splitSentences(failure.hint ?? '');
+  const { hint = '', advice = [] } = failure;
+  const ending = advice.map(({ label, text }) => `${label}: ${text}`).join(' ');
+  const sentences = splitSentences(hint.endsWith(ending) ? hint.slice(0, hint.length - ending.length) : hint);
   const wrong = [];
   while (sentences.length > 0) {
     const rest = sentences.join(' ').replaceAll(markPattern, '');

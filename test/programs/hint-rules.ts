@@ -8,9 +8,7 @@ export const hintRules: Readonly<Record<string, readonly string[]>> = {
   'clock.': [
     'It must move to the average too',
     'A node must stop its rounds when another node leads',
-    'Any time in a message is that old when it arrives',
-    'A positive amount moves a clock forwards',
-    'The amount of an adjustment must be the target time minus the node’s own clock',
+    'A clock reading is about half a round trip old when it arrives',
     'The average includes the leader’s clock. Each clock, also the leader’s, must move to that average',
     'In Cristian’s algorithm the leader sends the value of its clock, and never adjusts that clock',
     'A clock that is far from most others is faulty. It must be corrected, but must not count for the average',
@@ -20,9 +18,7 @@ export const hintRules: Readonly<Record<string, readonly string[]>> = {
     'The leader read its clock at some moment of the round trip',
     'So the reading plus half of the round trip is wrong by at most that half',
   ],
-  'clock.causality': [
-    'A message in one direction does not show its delay. Only the time from a request to its reply does',
-  ],
+  'clock.causality': ['A message in one direction does not show its delay'],
   'election.': ['The running node with the (?:highest|lowest) id must win(?:, also if it has just restarted)?'],
   'election.highest': ['A node may win only when it knows that no higher node is running'],
   'election.lowest': ['A node may win only when it knows that no lower node is running'],

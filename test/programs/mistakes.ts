@@ -49,7 +49,7 @@ export const mistakes: readonly Mistake[] = [
       'subtracts half the round trip',
       [['time + oneWay - this.clock, oneWay + margin', 'time - oneWay - this.clock']],
       'slow-links',
-      /about the delay of a message/,
+      /A message took 2\d.* ms.*left out, subtracted, or added twice/,
     ],
     ['never starts its timer', [['this.onTimer();', '']], 'all', /no node has sent a message/],
   ]),

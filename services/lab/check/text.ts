@@ -6,6 +6,7 @@ import { formatTable } from '../../../shared/core/text/table.ts';
 import { formatPassed } from '../../../shared/teaching/assignments/result-lines.ts';
 import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
 import type { Assignment, Failure } from '../../../shared/teaching/assignments/types.ts';
+import { findUsualMistakes } from '../../../shared/teaching/assignments/usual-mistakes.ts';
 import { countPassed, type StageResult, scoreOf } from './stages.ts';
 
 const indent = (lines: readonly string[]): readonly string[] =>
@@ -36,6 +37,14 @@ export function formatDetails({ scenario, original, trace, output }: Failure): r
     ...(trace.length === 0 ? [] : ['', heading, ...indent(trace)]),
     ...(output === '' ? [] : ['', 'The last output of the program:', ...indent([output])]),
   ];
+}
+
+/** A crash has its own explanation, which the list must not push off the screen. */
+export function formatUsualMistakes({ task }: Assignment, { output }: Failure): readonly string[] {
+  const mistakes = findUsualMistakes(task);
+  if (mistakes === undefined) return [];
+  if (output !== '') return ['See also "Usual mistakes" in TASK.md.', ''];
+  return ['Usual mistakes in this assignment:', ...indent([mistakes.replaceAll('`', '')]), ''];
 }
 
 export const formatStep = (purpose: string, command: string): readonly string[] => [`${purpose}:`, `  ${command}`];

@@ -9,12 +9,12 @@ import { causalStepsOf } from './checks/causality.ts';
 import type { Violation } from './checks/check.ts';
 import { checkExclusion } from './checks/mutex.ts';
 import { enters } from './checks/mutex-hints.ts';
-import { joinHints } from './checks/step-wording.ts';
 import { markEvidence } from './evidence.ts';
+import { adviceOf, appendAdvice, joinHints } from './hint.ts';
 import { checksOf } from './stages/checks.ts';
 import { nameOf } from './text.ts';
 import { isWarning, shorten, warningPrefix } from './trace.ts';
-import { selectSteps } from './trace-steps.ts';
+import { findStartOfFaults, selectSteps } from './trace-steps.ts';
 import { formatTrace, isTraced, tabulateTrace } from './trace-table.ts';
 import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
 
@@ -69,16 +69,20 @@ function findShown({
   unanswered,
   at,
   nodes,
-}: Pick<Failure, 'steps' | 'unanswered' | 'at' | 'nodes'>): readonly number[] {
+  run,
+}: Pick<Failure, 'run' | 'steps' | 'unanswered' | 'at' | 'nodes'>): readonly number[] {
   const all = causalStepsOf({ steps: unanswered === undefined ? steps : [...steps, unanswered] });
   const traced = all.filter((step) => isTraced(step, at));
   const marked = traced.filter(({ role, index }) => role !== undefined || index === steps.length);
-  return [...selectSteps(traced, marked, nodes)].map(({ index }) => index).filter((index) => index < steps.length);
+  return [...selectSteps(traced, marked, nodes, findStartOfFaults(run.scenario, at))]
+    .map(({ index }) => index)
+    .filter((index) => index < steps.length);
 }
 
 export function createFailure(trial: Trial, played: ProgramRun, violation: Violation): Failure {
   const { run, error, endedAt, losses } = played;
-  const { steps, hint, secretHint } = markEvidence(played.steps, violation);
+  const { steps, facts, secretFacts } = markEvidence(played.steps, violation);
+  const advice = adviceOf(violation.hint);
   const { scenario } = run;
   const { invariant, message, at, nodes } = violation;
   const position = invariant === 'program.protocol' ? error?.position : undefined;
@@ -97,8 +101,9 @@ export function createFailure(trial: Trial, played: ProgramRun, violation: Viola
     ...traced,
     trial,
     message: withQuotes(message),
-    hint: addWarnings(actionsOf(true), hint, actionsOf(false)),
-    secret: { message: withoutQuotes(message), hint: secretHint },
+    hint: appendAdvice(addWarnings(actionsOf(true), facts || undefined, actionsOf(false)), advice),
+    advice,
+    secret: { message: withoutQuotes(message), hint: appendAdvice(secretFacts, advice), advice },
     output: invariant === 'program.protocol' ? (error?.output ?? '') : '',
     scenario,
     original: { nodes: scenario.nodes.length, timeline: scenario.timeline.length },
@@ -113,7 +118,7 @@ const maxWarningLength = 200;
 
 /**
  * Every node gives the same warnings, and the trace may leave out their steps. So they move from the trace to the hint.
- * Those of later steps are less often the cause, and come last.
+ * Those of later steps are less often the cause, and follow the facts.
  */
 export function addWarnings(
   initActions: readonly ProgramAction[],

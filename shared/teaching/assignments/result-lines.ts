@@ -1,6 +1,7 @@
 /** The lines of a check's result that the terminal and the Code view's report have in common. */
 import { pluralise } from '../../core/text/plural.ts';
 import { printable } from '../../core/text/printable.ts';
+import { factsOf, formatAdvice } from './hint.ts';
 import type { Explanation, Failure, Stage } from './types.ts';
 
 interface StageOutcome {
@@ -16,12 +17,10 @@ export function formatStageLine({ stage, seeds, failure }: StageOutcome, all: re
     : `FAIL  ${name}  seed ${failure.trial.seed}`;
 }
 
-export const formatFinding = ({
-  invariant,
-  message,
-  hint,
-}: Explanation & Pick<Failure, 'invariant'>): readonly string[] =>
-  [`${invariant}: ${message}`, ...(hint === undefined ? [] : [hint])].map(printable);
+export function formatFinding(finding: Explanation & Pick<Failure, 'invariant'>): readonly string[] {
+  const { invariant, message, advice = [] } = finding;
+  return [`${invariant}: ${message}`, factsOf(finding), ...advice.map(formatAdvice)].filter(Boolean).map(printable);
+}
 
 export const formatStage = (result: StageOutcome, all: readonly StageOutcome[]): readonly string[] => [
   formatStageLine(result, all),
@@ -34,5 +33,6 @@ export const formatPassed = (assignment: string, passed: number, stages: number)
 export const formatWarning = (furtherRun: string): string =>
   `Warning: the program fails the further run ${furtherRun}. This run does not count for your mark.`;
 
-export const furtherRunsPassed = 'The further runs found no mistake.';
+export const furtherRunsPassed =
+  'The further runs passed. They try only a few cases, so the program may still have a mistake.';
 export const furtherRunsStopped = 'The further runs were stopped before their end.';

@@ -1,7 +1,9 @@
 /** Chooses the steps that the trace of a failure shows. The rule is the same for all assignments. */
 
 import { seconds } from '../../core/time.ts';
+import { isClusterRequest, type Scenario } from '../../simulation/scenario/scenario.ts';
 import { type CausalStep, senderOf } from './checks/causality.ts';
+import { endOf } from './checks/periods.ts';
 
 /** Each step and each gap is one row. */
 const maxRows = 25;
@@ -66,15 +68,31 @@ function sinceLongPause(steps: Steps): Steps {
   return steps.slice(Math.max(0, resumed));
 }
 
+/**
+ * When the last series of faults before `until` began, or zero if there is no fault. A long pause ends a series. A
+ * request shortly before a fault belongs to it.
+ */
+export function findStartOfFaults({ timeline }: Pick<Scenario, 'timeline'>, until: number): number {
+  const entries = timeline.filter(({ at }) => at <= until).toSorted((a, b) => b.at - a.at);
+  let start: number = entries.find((entry) => !isClusterRequest(entry))?.at ?? 0;
+  for (const entry of entries) if (start - endOf(entry) < longPause) start = Math.min(start, entry.at);
+  return start;
+}
+
 const countRows = (steps: Steps, shown: ReadonlySet<CausalStep | undefined>): number =>
   steps.filter((step, i) => i === 0 || shown.has(step) || shown.has(steps[i - 1])).length;
 
 /**
  * Never cuts the marked steps, the last messages between two rivals, or the steps that directly caused either. The
- * nearest other steps fill the remaining rows. `nodes` are those that the violation is about.
+ * nearest other steps from the time `since` fill the remaining rows. `nodes` are those that the violation is about.
  */
-export function selectSteps(steps: Steps, marked: Steps, nodes: readonly number[]): ReadonlySet<CausalStep> {
-  const recent = sinceLongPause(steps);
+export function selectSteps(
+  steps: Steps,
+  marked: Steps,
+  nodes: readonly number[],
+  since: number,
+): ReadonlySet<CausalStep> {
+  const recent = sinceLongPause(steps).filter(({ at }) => at >= since);
   const markedNodes = [...new Set(marked.map(({ node }) => node))];
   const rivals = [nodes, markedNodes].find(({ length }) => length === 2) ?? [];
   const deciding = [...marked, ...findLastMessages(recent, rivals)];

@@ -65,7 +65,7 @@ export const isTraced = ({ at, input, actions, role }: TimedExchange, until: num
 const formatTime = (us: number): string => (us / 1e6).toFixed(6);
 
 function chooseColumns({ run: { scenario }, steps }: Traced): readonly TraceColumn[] {
-  const mark: TraceColumn = { key: 'mark', title: scenario.isLogical ? 'event' : 'mark' };
+  const mark: TraceColumn = { key: 'mark', title: scenario.isLogical ? 'event' : 'letter' };
   const clock: TraceColumn = { key: 'clock', title: 'its clock' };
   return [
     { key: 'time', title: 'time (s)' },

@@ -132,11 +132,20 @@ export interface TimedExchange extends Exchange {
 /** A letter for a step that proves a violation, or `A to B` for the receipt that leads from one event to another. */
 export type StepRole = string;
 
+/** What often helps after such a failure. Unlike the rest of a hint, it may not apply to this program. */
+export interface Advice {
+  readonly label: 'Usual causes' | 'Advice';
+  /** It has nothing that the program chose, so a report with secret seeds may show it. */
+  readonly text: string;
+}
+
 export interface Explanation {
   /** What went wrong, in one sentence. */
   readonly message: string;
-  /** What the task expects, and what the marked steps show. */
+  /** What the task expects, what the marked steps show, and then the advice. */
   readonly hint: string | undefined;
+  /** The advice with which `hint` ends. */
+  readonly advice?: readonly Advice[];
 }
 
 export interface Failure extends Explanation {

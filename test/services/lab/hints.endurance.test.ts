@@ -73,7 +73,7 @@ test.runIf(hasPython).each([
     'message["vector"]',
   ],
   [/entry of node \d fell.*of each entry/, list, /\[max.*/g, 'max(self.vector, message["vector"])'],
-  [/go on from the timestamp of the receipt/, lamport, 'self.time = result', 'result'],
+  [/Keep the timestamp of a receipt/, lamport, 'self.time = result', 'result'],
   [/Lockstep\. Choose another name.*self\.time\.$/, lamport, 'self.time', 'self.clock'],
   [/self\.send\(peer, "event", time=4\)/, lamport, '"event", time=self.time', '{"time": self.time}'],
   [/Object\.fromEntries/, map, 'Object.fromEntries', ''],
@@ -141,7 +141,7 @@ test.each([
   [
     'never replies',
     ["if (this.phase === 'idle' ||", 'if (false &&'],
-    /has received (?:no message|"request" from [^"]*$)/,
+    /has received (?:no message|"request" from [^"]*)\. n\d has asked .* no answer/,
   ],
   ['never enters', ['this.enter();', ''], /No node has called enter.*received "reply"/],
   ['never asks', ["this.broadcast('request', { time: this.stamp });", ''], /No node has sent a message/],

@@ -44,9 +44,9 @@ it.each([
   expect(actions.y > input.y).toBe(isStacked);
   expect(actions.x + actions.width).toBeLessThan(width);
   expect(await seriousViolationsOn(page)).toEqual([]);
-  const marks = await page.locator('.trace-marked td.trace-mark').allTextContents();
-  expect(marks.join('')).toBe('ABCDEF'.slice(0, Math.max(2, marks.length)));
   const trace = page.getByRole('table', { name: 'Trace' });
+  const marks = await trace.locator('.trace-marked td.trace-mark').allTextContents();
+  expect(marks.join('')).toBe('ABCDEF'.slice(0, Math.max(2, marks.length)));
   expect(await trace.textContent()).toMatch(/^time.*node.*input.*crashes.*to n\d.*is violated$/s);
   expect(await code.result.textContent()).toMatch(/received .*\([A-F]\)/);
   const gap = page.locator('.trace-gap button').first();
@@ -54,6 +54,21 @@ it.each([
   await gap.click();
   await expect.poll(() => inputs.count()).toBe(expected);
   expect(await trace.evaluate((table) => table === document.activeElement)).toBe(true);
+});
+
+it('shows the steps of the hint on the first screen, and leads to their rows and to the usual mistakes', async () => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await code.check();
+  const steps = await page.getByRole('table', { name: 'Steps with a letter' }).boundingBox();
+  const pane = await code.result.boundingBox();
+  expect(steps.y).toBeGreaterThan(pane.y);
+  expect(steps.y + steps.height).toBeLessThan(pane.y + pane.height);
+  await code.result.getByText('Usual mistakes').click();
+  expect(await code.result.getByText('A timer still runs').isVisible()).toBe(true);
+  await page.getByRole('button', { name: '(B)' }).click();
+  const letter = page.locator('tr:focus .trace-mark');
+  expect(await letter.textContent()).toBe('B');
+  expect((await letter.boundingBox()).y).toBeLessThan(pane.y + pane.height);
 });
 
 describe('with Python', () => {
@@ -73,10 +88,20 @@ describe('with Python', () => {
         'run(A)',
       ];
       await code.write(lines.join('\n'));
-      for (const result of [await code.check(), await code.check()])
-        expect(result.match(/logged by \d/g).toSorted()).toEqual(['logged by 1', 'logged by 2']);
+      for (let checks = 0; checks < 2; checks += 1) {
+        await code.check();
+        const trace = await page.getByRole('table', { name: 'Trace' }).textContent();
+        expect(trace.match(/logged by \d/g).toSorted()).toEqual(['logged by 1', 'logged by 2']);
+      }
     },
   );
+
+  it('lets a program set the encoding of its output', async () => {
+    await code.write(
+      'import sys\nsys.stdout.reconfigure(encoding="utf-8")\nfrom lockstep import Node, run\nclass A(Node): pass\nrun(A)',
+    );
+    expect(await code.check()).toContain('election.agreement');
+  });
 
   it.each([
     ['from zoneinfo import ZoneInfo\nZoneInfo("Asia/Kolkata")', /^(?!.*Traceback).*Go to line 2.*no named time zones/s],

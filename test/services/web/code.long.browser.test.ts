@@ -48,7 +48,9 @@ async function expectSameFailure(interpreter: string, extension: string): Promis
   const { seed, message, trace } = stages.find(({ failure }) => failure !== undefined).failure;
   expect(trace.join('\n')).toMatch(/print: 1 \d+/);
   const inTerminal = trace.join('').replaceAll(/\.\.\. (\d+ steps?) not shown/g, 'Show $1');
-  expect((await page.locator('.trace').textContent()).replaceAll(' ', '')).toBe(inTerminal.replaceAll(' ', ''));
+  expect((await page.getByRole('table', { name: 'Trace' }).textContent()).replaceAll(' ', '')).toBe(
+    inTerminal.replaceAll(' ', ''),
+  );
   expect(result).toContain(message);
   expect(result).toContain(`seed ${seed} failed`);
 }
@@ -90,7 +92,9 @@ describe('with JavaScript', () => {
     await code.write(
       readFileSync('test/programs/should-warn/bully-follows-lower.mjs', 'utf8').replace(/'\.\..*\//, "'./"),
     );
-    expect(await code.check()).toMatch(/Your program passed.*Warning.*leader-returns.*election\.highest.*restarts/s);
+    expect(await code.check()).toMatch(
+      /Your program passed.*Warning.*leader-returns.*election\.highest.*restarts.*Usual mistakes.*Watch a run.*Output/s,
+    );
   });
 
   it('fails as `lockstep check` does, with a global variable and random numbers', async () => {
@@ -117,7 +121,7 @@ describe('with JavaScript', () => {
     await button('Open this run in the Cluster view').click();
     await page.getByRole('region', { name: 'Space-time diagram', exact: true }).getByText('n1').waitFor();
     await button('Code').click();
-    await page.locator('.trace').waitFor();
+    await page.getByRole('table', { name: 'Trace' }).waitFor();
   });
 
   it('marks the line of a syntax error', async () => {

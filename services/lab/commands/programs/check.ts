@@ -36,7 +36,14 @@ import { locateReportFile, locateReportFolder, writeReportFile } from '../../che
 import { formatGradescope, formatJunit, formatOutput } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult, scoreOf } from '../../check/stages.ts';
-import { formatAssignments, formatDetails, formatStages, formatStep, formatSummary } from '../../check/text.ts';
+import {
+  formatAssignments,
+  formatDetails,
+  formatStages,
+  formatStep,
+  formatSummary,
+  formatUsualMistakes,
+} from '../../check/text.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { findInvocation } from '../../invocation.ts';
@@ -213,6 +220,8 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   let build: BuildResult | undefined;
   const furtherResults: StageResult[] = [];
   const hasPassed = (): boolean => countPassed(results) === results.length;
+  // The replay of a further run has no stage that a program could fail if it does not even start.
+  const cannotStart = ({ startOutput }: StageResult): boolean => stages.length === 0 && startOutput !== undefined;
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
     // The command has no path, because the student has installed Lockstep in a different place than the grader.
@@ -234,6 +243,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     const files = filesByStage.get(stage);
     return [
       ...[stage.description, '', ...formatFinding(failure), ...formatDetails(failure), ''],
+      ...formatUsualMistakes(assignment, failure),
       ...formatStep('Replay it', formatReplayCommand(lockstep, failure, program, path)),
       ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files, path)),
       '',
@@ -273,7 +283,8 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     if (failure === undefined) return;
     showProgress('');
     filesByStage.set(stage, writeFiles(failure));
-    if (!json) console.log(['', formatWarning(stage.name), ...formatFailure(failure, result)].join('\n'));
+    const heading = cannotStart(result) ? [formatStageLine(result, [result])] : ['', formatWarning(stage.name)];
+    if (!json) console.log([...heading, ...formatFailure(failure, result)].join('\n'));
   }
 
   function replayToJson({ stage, failure }: StageResult): object | undefined {
@@ -304,7 +315,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   // A program may have changed a report since the last stage. Now all programs have ended.
   writeReports(stopReason);
   // The replay of a further run has no stage that a failed build could fail.
-  const ok = hasPassed() && stopReason === undefined;
+  const ok = hasPassed() && stopReason === undefined && !furtherResults.some(cannotStart);
   const warnings = furtherResults.flatMap((result) =>
     result.failure === undefined
       ? []
@@ -329,5 +340,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     else if (warnings.length === 0 && furtherResults.length < furtherRuns.length) console.log(furtherRunsStopped);
     else if (warnings.length === 0 && stages.length === 0) console.log(furtherRunsPassed);
   }
-  process.exitCode = interrupted.aborted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
+  // Ctrl-C during the further runs does not take back a pass.
+  const isInterrupted = interrupted.aborted && !(ok && stages.length > 0);
+  process.exitCode = isInterrupted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
 }

@@ -102,7 +102,8 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const { assignment } = opened;
   const key = `${opened.key}.${language}`;
   const starter = useMemo(() => starterProgram(assignment, language), []);
-  const task = useMemo(() => <Markdown text={starterTask(assignment, language)} />, []);
+  const taskText = useMemo(() => starterTask(assignment, language), []);
+  const task = useMemo(() => <Markdown text={taskText} />, []);
   const { main, library } = starter;
   const stored = drafts.read(key);
   /** The stored text that the editor shows. */
@@ -274,6 +275,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           <Result
             assignment={assignment}
             argument={argumentOf(opened)}
+            task={taskText}
             check={check}
             goToLine={(line) => editor.current?.goToLine(line)}
           />

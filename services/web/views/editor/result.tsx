@@ -7,12 +7,13 @@ import {
   furtherRunsPassed,
   furtherRunsStopped,
 } from '../../../../shared/teaching/assignments/result-lines.ts';
-import type { Assignment, Failure } from '../../../../shared/teaching/assignments/types.ts';
+import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { pythonCommand } from '../../text/platform.ts';
 import { errorLineOf } from './error-line.ts';
+import { Finding } from './finding.tsx';
 import { FailureDetails, PassedRuns } from './runs.tsx';
 import { type Check, isRunning } from './work/checker.ts';
 
@@ -20,16 +21,18 @@ interface Props {
   readonly assignment: Assignment;
   /** What `lockstep check` calls the assignment in the folder of the download. */
   readonly argument: string;
+  /** The task as Markdown, with the names of the program's language. */
+  readonly task: string;
   readonly check: Check | undefined;
   readonly goToLine: (line: number) => void;
 }
 
-export function Result({ assignment, argument, check, goToLine }: Props) {
+export function Result({ assignment, argument, task, check, goToLine }: Props) {
   const status = check?.status;
   const latest = check?.further?.status ?? status;
   const failure = latest?.is === 'failed' ? latest.failure : undefined;
   const line = check && failure && errorLineOf(failure.output, check.request.program.main.name);
-  const [tone, sentence] = summarise(assignment, argument, check);
+  const [tone, sentence] = summarise(assignment, argument, task, check);
   const lineButton = line !== undefined && (
     <button type="button" onClick={() => goToLine(line)}>
       Go to line {line}
@@ -42,23 +45,23 @@ export function Result({ assignment, argument, check, goToLine }: Props) {
         <div>{sentence}</div>
         {status?.is === 'failed' && lineButton}
       </div>
-      {check?.further !== undefined && <FurtherRuns further={check.further}>{lineButton}</FurtherRuns>}
+      {check?.further !== undefined && (
+        <FurtherRuns further={check.further} task={task}>
+          {lineButton}
+        </FurtherRuns>
+      )}
       {failure !== undefined && <FailureDetails failure={failure} />}
-      {status?.is === 'passed' && failure === undefined && <PassedRuns runs={check?.passedRuns ?? []} />}
+      {status?.is === 'passed' && <PassedRuns runs={check?.passedRuns ?? []} />}
     </>
   );
 }
 
-const Finding = ({ failure: { invariant, message, hint } }: { readonly failure: Failure }) => (
-  <>
-    <p>
-      <b>{message}</b> <code>{invariant}</code>
-    </p>
-    {hint !== undefined && <p>{hint}</p>}
-  </>
-);
+interface FurtherProps extends Pick<Props, 'task'> {
+  readonly further: Check;
+  readonly children: ComponentChildren;
+}
 
-function FurtherRuns({ further, children }: { readonly further: Check; readonly children: ComponentChildren }) {
+function FurtherRuns({ further, task, children }: FurtherProps) {
   const { status } = further;
   if (status.is !== 'failed') {
     const ending = status.is === 'passed' ? furtherRunsPassed : furtherRunsStopped;
@@ -71,8 +74,9 @@ function FurtherRuns({ further, children }: { readonly further: Check; readonly 
     <div class="error-box warn" role="alert">
       <div>
         <p>{formatWarning(`“${stage}”`)}</p>
-        <Finding failure={status.failure} />
-        <p class="soft">{description}</p>
+        <Finding failure={status.failure} task={task}>
+          {description}
+        </Finding>
       </div>
       {children}
     </div>
@@ -125,6 +129,7 @@ const describePosition = ({ node, step, input }: Position): string => `on n${nod
 function summarise(
   { stages }: Assignment,
   argument: string,
+  task: string,
   check: Check | undefined,
 ): readonly [tone: string, sentence: ComponentChildren] {
   if (check === undefined) return ['plain', 'Press Check to run your program in a simulated cluster.'];
@@ -185,12 +190,9 @@ function summarise(
     case 'failed':
       return [
         'bad',
-        <>
-          <Finding failure={status.failure} />
-          <p class="soft">
-            Stage “{stage?.name}”: {stage?.description}
-          </p>
-        </>,
+        <Finding key="finding" failure={status.failure} task={task}>
+          Stage “{stage?.name}”: {stage?.description}
+        </Finding>,
       ];
   }
 }

@@ -13,7 +13,7 @@ import { openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { FailureDiagram, PassedDiagram } from './diagram.tsx';
 import { formatPrinted } from './printed.ts';
-import { Trace } from './trace.tsx';
+import { LetteredSteps, Trace } from './trace.tsx';
 import type { PassedRun } from './worker/messages.ts';
 
 const Printed = ({ lines }: { readonly lines: readonly string[] }) => (
@@ -33,6 +33,7 @@ export function FailureDetails({ failure }: { readonly failure: Failure }) {
           {output}
         </pre>
       )}
+      <LetteredSteps failure={failure} />
       {steps.length > 0 && <FailureDiagram failure={failure} />}
       {trace.length > 0 && (
         <>

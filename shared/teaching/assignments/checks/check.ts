@@ -8,7 +8,7 @@
 import type { Quote, Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
-import type { StepRole, TimedExchange, Winner } from '../types.ts';
+import type { Advice, StepRole, TimedExchange, Winner } from '../types.ts';
 
 export interface Observed {
   readonly run: Run;
@@ -20,11 +20,11 @@ export interface Observed {
 /** Adds a step to the evidence, and returns its mark for the end of a phrase, such as ` (A)`. */
 export type Cite = (step: TimedExchange) => string;
 
-/**
- * Says what the task expects, and what the steps show. It never guesses what the program's text does, and prescribes no
- * change that the run does not prove. The usual mistakes of an algorithm belong in its task.
- */
-export type Hint = string | ((quote: Quote, cite: Cite) => string);
+/** Says what the task expects, or what the steps show. It never guesses what the program's text does. */
+export type Fact = string | ((quote: Quote, cite: Cite) => string);
+
+/** A report gives all facts first, and then the advice under its label. */
+export type Hint = Fact | Advice | { readonly parts: readonly (Hint | undefined)[] };
 
 /** Times are true time, in microseconds. */
 export interface Violation {

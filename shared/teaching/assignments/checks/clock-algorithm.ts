@@ -1,4 +1,6 @@
 /** Checks how a program reads other clocks. The checks run if the clocks agree. */
+
+import { advise, joinHints } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf } from './causality.ts';
 import type { Check, Violation } from './check.ts';
@@ -19,7 +21,10 @@ function copiesClock(step: CausalStep, by: number): boolean {
 const describe = (step: CausalStep, text: string): Violation => ({
   invariant: 'clock.causality',
   message: `${nameOf(step.node)} adjusted its clock without a round trip: ${text}.`,
-  hint: 'A message in one direction does not show its delay. Only the time from a request to its reply does.',
+  hint: joinHints(
+    'A message in one direction does not show its delay.',
+    advise('Send a request, and measure the time until the reply arrives.'),
+  ),
   at: step.at,
   evidence: [step],
   nodes: [step.node, senderOf(step) ?? step.node],

@@ -1,6 +1,7 @@
 /** Checks the error bounds that a program gives to `adjust`. */
 import { milliseconds, type TrueTime } from '../../../core/time.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
+import { advise, joinHints } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf } from './causality.ts';
 import type { Check, Observed } from './check.ts';
@@ -79,7 +80,10 @@ export const checkBound: Check = (observed) => {
       invariant: 'clock.bound',
       message: (quote) =>
         `${nameOf(node)} claims that its clock is within ${quote(formatLength(bound), 'a bound')} of the leader’s clock, but it is ${quote(formatLength(distanceTo(source)), 'further')} away.`,
-      hint: 'The leader read its clock at some moment of the round trip. So the reading plus half of the round trip is wrong by at most that half.',
+      hint: joinHints(
+        'The leader read its clock at some moment of the round trip. So the reading plus half of the round trip is wrong by at most that half.',
+        advise('Add that half to the reading, and give it as the bound.'),
+      ),
       at,
       evidence: [correction.step],
       nodes: [node, source],

@@ -1,10 +1,11 @@
-/** Says what the steps show about two clocks that differ. */
-import { milliseconds } from '../../../core/time.ts';
+/** Says what the steps show about two clocks that differ, and what usually causes it. */
+import { milliseconds, seconds } from '../../../core/time.ts';
+import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
-import { type Hint, type Observed, sendsOf } from './check.ts';
+import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
-import { describeLastArrival, joinHints, quoteType } from './step-wording.ts';
+import { describeLastArrival, quoteType } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 
 interface Gap {
@@ -50,8 +51,16 @@ export function explainGap(observed: Observed, gap: Gap): Hint {
     explainUnmovedClock(situation) ??
     explainSmallAdjustments(situation) ??
     explainOldReading(situation) ??
+    explainDelay(situation) ??
+    explainWrongDirection(situation) ??
     explainAmounts(situation)
   );
+}
+
+/** A message that was sent long ago and has not arrived was lost, or its receiver was down. */
+function hasLostMessage({ steps, at }: Situation): boolean {
+  const arrived = new Set(steps.flatMap(({ input, received }) => (input.type === 'message' ? [received] : [])));
+  return steps.some((step) => step.at < at - seconds(1) && step.sent?.some((id) => !arrived.has(id)));
 }
 
 /** The first message after which its receiver has sent nothing to its sender. */
@@ -63,23 +72,33 @@ function findUnanswered(steps: readonly CausalStep[], sender?: number): CausalSt
   });
 }
 
-const describeUnanswered =
-  (step: CausalStep): Hint =>
-  (quote, cite) =>
-    `${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}${cite(step)}, and has sent it nothing since.`;
+const describeUnanswered = (step: CausalStep): Hint =>
+  joinHints(
+    (quote, cite) =>
+      `${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}${cite(step)}, and has sent it nothing since.`,
+    advise('If that message needs an answer, check its handler.'),
+  );
+
+const describeSendToCrashed =
+  ({ from, to, step }: Send): Hint =>
+  (_, cite) =>
+    `${nameOf(from)} sent to ${nameOf(to)}${cite(step)}, which is down.`;
 
 function explainNoAdjustment(situation: Situation): Hint {
   const { observed, steps, from, at, period } = situation;
+  const timer = explainRunningTimer(observed, { at, since: period.from, nodes: [...period.running.keys()] });
   return joinHints(
     steps.some(adjusts)
       ? `Neither node has adjusted its clock in the last ${formatLength(at - from)}.`
       : 'No node has called adjust.',
-    describeMessages(situation),
-    explainRunningTimer(observed, { at, since: period.from, nodes: [...period.running.keys()] }),
+    timer && advise('If the next synchronisation waits for this timer, choose a shorter time.'),
+    explainMessages(situation) ?? explainSilence(situation, timer !== undefined),
+    timer,
   );
 }
 
-function describeMessages({ recent, from, at, period }: Situation): Hint | undefined {
+/** Undefined if no node has sent a message lately. */
+function explainMessages({ recent, period }: Situation): Hint | undefined {
   const sends = sendsOf(recent);
   const answer = recent.findLast(
     (step) => senderOf(step) !== undefined && step.trigger && senderOf(originOf(step.trigger)) === step.node,
@@ -90,18 +109,50 @@ function describeMessages({ recent, from, at, period }: Situation): Hint | undef
     toCrashed?.from === answer.node &&
     !recent.some((step) => senderOf(step) === toCrashed.to)
   )
-    return (_, cite) =>
-      `${nameOf(answer.node)} gets answers${cite(answer)}, but none from ${nameOf(toCrashed.to)}, which is down.`;
-  if (answer !== undefined) return joinHints(`${nameOf(answer.node)} gets answers.`, describeLastArrival(recent));
+    return joinHints(
+      (_, cite) =>
+        `${nameOf(answer.node)} gets answers${cite(answer)}, but none from ${nameOf(toCrashed.to)}, which is down.`,
+      advise('If a round waits for all nodes, it never ends. It must go on with the answers that have arrived.'),
+    );
+  if (answer !== undefined)
+    return joinHints(
+      `${nameOf(answer.node)} gets answers.`,
+      describeLastArrival(recent),
+      listUsualCauses(
+        'a node waits for more answers',
+        'it ignores a message',
+        'the call of adjust is missing or skipped',
+      ),
+    );
   if (toCrashed !== undefined && toCrashed === sends.at(-1))
-    return (_, cite) =>
-      `${nameOf(toCrashed.from)} sent to ${nameOf(toCrashed.to)}${cite(toCrashed.step)}, which is down.`;
+    return joinHints(
+      describeSendToCrashed(toCrashed),
+      listUsualCauses('it waits for that answer', 'it still uses the old leader'),
+    );
   const unanswered = findUnanswered(recent);
-  if (unanswered !== undefined) return describeUnanswered(unanswered);
-  if (sends.length > 0) return undefined;
+  if (unanswered !== undefined)
+    return joinHints(describeUnanswered(unanswered), advise('If it brings a time or a correction, call adjust.'));
+  return sends.length > 0 ? advise('Find the step in which a node should have called adjust.') : undefined;
+}
+
+function explainSilence(situation: Situation, isTimerRunning: boolean): Hint {
+  const { steps, recent, from, at } = situation;
+  const silence = `In the last ${formatLength(at - from)}, no node has sent a message to another`;
   const timer = recent.findLast(({ input }) => input.type === 'timer');
-  return (_, cite) =>
-    `In the last ${formatLength(at - from)}, no node has sent a message to another, ${timer === undefined ? 'and no timer has expired' : `although a timer expired${cite(timer)}`}.`;
+  if (timer !== undefined)
+    return joinHints(
+      (_, cite) => `${silence}, although a timer expired${cite(timer)}.`,
+      listUsualCauses(
+        hasLostMessage(situation) ? 'the node waits for a reply that was lost' : 'a condition skips the request',
+        'it does not know the leader',
+        'the timer is not set again',
+      ),
+    );
+  const advice =
+    sendsOf(steps).length === 0
+      ? 'Send a message to read another clock, and call adjust with the difference.'
+      : 'A timer must start the next synchronisation, also if a reply does not come or the leader changes.';
+  return joinHints(`${silence}, and no timer has expired.`, isTimerRunning ? undefined : advise(advice));
 }
 
 function explainOldLeader({ steps, recent, leader, isAveraged }: Situation): Hint | undefined {
@@ -132,10 +183,22 @@ function explainUnmovedClock(situation: Situation): Hint | undefined {
   const last = recent.findLast((step) => step.node === unmoved && senderOf(step) !== undefined);
   if (last === undefined) {
     const unanswered = findUnanswered(recent, unmoved);
-    return joinHints(fact, 'It has received no message in that time.', unanswered && describeUnanswered(unanswered));
+    const causes = listUsualCauses(
+      'it is left out of the synchronisation',
+      'it does not ask the leader',
+      ...(hasLostMessage(situation) ? ['it waits for a message that was lost'] : []),
+    );
+    return joinHints(
+      fact,
+      'It has received no message in that time.',
+      unanswered ? describeUnanswered(unanswered) : causes,
+    );
   }
-  return (quote, cite) =>
-    `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}${cite(last)}.`;
+  return joinHints(
+    (quote, cite) =>
+      `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}${cite(last)}.`,
+    listUsualCauses('it gets no time or correction', 'its call of adjust is missing or skipped'),
+  );
 }
 
 /** Fewer adjustments may fall short by chance. */
@@ -178,21 +241,72 @@ function explainOldReading({ steps, leader, ahead, behind, size }: Situation): H
   }
   const age = ageOf(ahead) - ageOf(behind);
   if (!(Math.abs(size - age) <= readingError)) return undefined;
-  return (quote) =>
-    `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${formatLength(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much.`;
+  return joinHints(
+    (quote) =>
+      `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${formatLength(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much.`,
+    advise(
+      'Times from different moments cannot be averaged. When an answer arrives, keep its offset from the leader’s clock.',
+    ),
+  );
 }
 
-function explainAmounts({ observed, steps, size }: Situation): Hint {
-  const { delay, nodes } = observed.run.scenario;
-  if (delay.distribution === 'uniform' && size >= delay.least / 2 && size <= 2 * delay.most)
-    return 'The difference is about the delay of a message. Any time in a message is that old when it arrives.';
+/** A mistake with the round trip leaves an error of about one or two delays. */
+function explainDelay({ observed, steps, size }: Situation): Hint | undefined {
+  const { delay } = observed.run.scenario;
+  if (delay.distribution !== 'uniform' || size < delay.least / 2 || size > 2 * delay.most) return undefined;
+  const delays = steps.flatMap((step) =>
+    senderOf(step) !== undefined && step.trigger ? step.at - step.trigger.at : [],
+  );
+  if (delays.length === 0) return undefined;
+  const mean = formatLength(Math.round(delays.reduce((a, b) => a + b) / delays.length));
+  return joinHints(
+    (quote) =>
+      `${quote(`A message took ${mean} on average. `, '')}A clock reading is about half a round trip old when it arrives.`,
+    listUsualCauses('this half is left out', 'subtracted', 'added twice'),
+  );
+}
+
+function explainWrongDirection({ observed, steps }: Situation): Hint | undefined {
+  const { nodes } = observed.run.scenario;
   for (const { id, offset } of nodes) {
     const first = steps.find((step) => step.node === id && adjusts(step));
     if (first === undefined) continue;
     const by = amountOf(first);
     if (Math.abs(by) > readingError && nodes.every((other) => other.id === id || (offset - other.offset) * by > 0))
-      return (_, cite) =>
-        `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment${cite(first)} moved it further away. A positive amount moves a clock forwards.`;
+      return joinHints(
+        (_, cite) =>
+          `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment${cite(first)} moved it further away.`,
+        listUsualCauses(
+          'the sign is wrong (a positive amount moves a clock forwards)',
+          'the amount is meant for another node',
+          'it is a time and not a difference',
+        ),
+      );
   }
-  return 'The clocks still differ after an adjustment. The amount of an adjustment must be the target time minus the node’s own clock.';
+  return undefined;
+}
+
+function explainAmounts({ steps, recent, period, isAveraged }: Situation): Hint {
+  const fact = 'The clocks still differ after an adjustment.';
+  const crashed = steps.findLast(({ node }) => !period.running.has(node))?.node;
+  if (!isAveraged || crashed === undefined)
+    return joinHints(
+      fact,
+      listUsualCauses(
+        'the amount is not the target time minus this node’s clock',
+        'it uses an old reading',
+        'it is applied twice',
+      ),
+    );
+  const corrections = recent.flatMap((step) => (adjusts(step) && senderOf(step) !== undefined && step.trigger) || []);
+  const toCrashed = sendsOf(corrections).findLast(({ to }) => to === crashed);
+  return joinHints(
+    fact,
+    toCrashed && describeSendToCrashed(toCrashed),
+    listUsualCauses(
+      `the average still uses an old reading of ${nameOf(crashed)}`,
+      'the sum is divided by the wrong number of clocks',
+      'a correction has the wrong amount',
+    ),
+  );
 }

@@ -5,9 +5,10 @@ import type { EventOf } from '../../../runtime/history.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
+import { advise, joinHints, listCitedSteps } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
-import type { Check, Observed, Violation } from './check.ts';
+import type { Check, Hint, Observed, Violation } from './check.ts';
 import { adjusts, explainGap } from './clock-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
 
@@ -68,25 +69,26 @@ export const checkPrecisionFor =
       if (behind === undefined || ahead === undefined || ahead.error - behind.error <= precision) continue;
       const gap = ahead.error - behind.error;
       const nodes = [ahead.node, behind.node];
+      const hint = explainGap(observed, {
+        ahead: ahead.node,
+        behind: behind.node,
+        size: gap,
+        from: sample.at - convergenceTime,
+        at: sample.at,
+        period: sample.period,
+        isAveraged: target === 'average' || target === 'mean',
+      });
+      const adjustments = nodes.flatMap((node) => adjustmentsOf(observed, node, sample.at).slice(-1));
+      const hasProof = adjustments.length > 0 || listCitedSteps(hint).length > 0;
+      const lastStepOf = (node: number) =>
+        observed.steps.findLast((step) => step.node === node && step.at <= sample.at);
       return {
         invariant: 'clock.precision',
         message: (quote) =>
           `${describeTime(sample.at, sample.period, convergenceTime, quote)}, the clock of ${nameOf(ahead.node)} is ${quote(formatLength(gap), 'too far')} ahead of the clock of ${nameOf(behind.node)}, but the limit is ${formatLength(precision)}.`,
-        hint: explainGap(observed, {
-          ahead: ahead.node,
-          behind: behind.node,
-          size: gap,
-          from: sample.at - convergenceTime,
-          at: sample.at,
-          period: sample.period,
-          isAveraged: target === 'average' || target === 'mean',
-        }),
+        hint,
         at: sample.at,
-        evidence: nodes.map(
-          (node) =>
-            adjustmentsOf(observed, node, sample.at).at(-1) ??
-            observed.steps.findLast((step) => step.node === node && step.at <= sample.at),
-        ),
+        evidence: hasProof ? adjustments : nodes.map(lastStepOf),
         nodes,
       };
     }
@@ -100,7 +102,7 @@ interface Target {
   readonly range: (raw: readonly number[]) => readonly [number, number];
   readonly tolerance: number;
   readonly text: string;
-  readonly hint: string;
+  readonly hint: Hint;
 }
 
 const meanOf = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0) / values.length;
@@ -115,7 +117,10 @@ const meanTarget = {
   range: (raw) => [meanOf(raw), meanOf(raw)],
   tolerance: milliseconds(30),
   text: 'the mean of the uncorrected clocks',
-  hint: 'The average includes the leader’s clock. Each clock, also the leader’s, must move to that average.',
+  hint: joinHints(
+    'The average includes the leader’s clock. Each clock, also the leader’s, must move to that average.',
+    advise('Average all clocks. Then move each clock by the average minus its reading.'),
+  ),
 } as const satisfies Target;
 
 /**
@@ -149,7 +154,10 @@ const targets = {
     range: (raw) => [Math.min(...raw), Math.max(...raw)],
     tolerance: seconds(1),
     text: 'every uncorrected clock',
-    hint: 'The common time must come from the nodes’ clocks.',
+    hint: joinHints(
+      'The common time must come from the nodes’ clocks.',
+      advise('Use clock, and not now, which only counts the time since a node started.'),
+    ),
   },
 } as const satisfies Readonly<Record<string, Target>>;
 

@@ -2,6 +2,7 @@
 import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
 import { evaluateFormula } from '../formula.ts';
+import { listUsualCauses } from '../hint.ts';
 import { formatLength } from '../text.ts';
 import type { MessageLimit } from '../types.ts';
 import { type Check, type Observed, type Send, sendsOf } from './check.ts';
@@ -55,6 +56,7 @@ export const checkMessageLimit =
         invariant: 'program.cost',
         message: (quote) =>
           `The nodes sent more than ${pluralise(Number(limit.toFixed(2)), 'message')}${scopes[rule.per]}${period}.${quote(count, '')}${formula}`,
+        hint: listUsualCauses('a message is sent twice', 'a message is sent that nobody needs', 'a timer is too short'),
         at: send.at,
         evidence: [sends[first]?.step, send.step],
         nodes: ids,

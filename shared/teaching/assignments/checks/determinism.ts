@@ -1,5 +1,6 @@
 /** Compares two runs of the same scenario. */
 import type { ProgramAction } from '../../../runtime/program/protocol.ts';
+import { joinHints, listUsualCauses } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import { describeAction, shorten } from '../trace.ts';
 import type { TimedExchange } from '../types.ts';
@@ -29,8 +30,11 @@ export function compareRuns(first: readonly TimedExchange[], second: readonly Ti
       invariant: 'program.determinism',
       message: (quote) =>
         `In two runs with the same input, ${nameOf(node)} did different things in ${quote(`its step ${input.step}`, 'one step')} (${input.type}).`,
-      hint: (quote) =>
-        `${quote(`First run: ${describe(before)}. Second run: ${describe(after)}. `, '')}The actions may depend only on the inputs, which include now, clock and the seed from init.`,
+      hint: joinHints(
+        (quote) =>
+          `${quote(`First run: ${describe(before)}. Second run: ${describe(after)}. `, '')}The actions may depend only on the inputs, which include now, clock and the seed from init.`,
+        listUsualCauses('the program reads the real time', 'it draws random numbers without that seed'),
+      ),
       at,
       evidence: [step],
       nodes: [node],

@@ -1,10 +1,11 @@
 /** Explains on what a node based its victory, although a stronger node was running. */
 import { milliseconds } from '../../../core/time.ts';
 import { maxDelayOf } from '../../../runtime/faults/delay.ts';
+import { advise, joinHints } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
-import { describeOccasion, joinHints, quoteType } from './step-wording.ts';
+import { describeOccasion, quoteType } from './step-wording.ts';
 import { rankWordsOf } from './winner.ts';
 
 interface EarlyVictory {
@@ -32,7 +33,12 @@ function explainDecidingMessage({ victory, rivals }: EarlyVictory): Hint {
   const rival = traceBack(victory, ({ node, input }) => 'message' in input && !rivals.includes(node));
   const way: Hint = (_, cite) =>
     `${nameOf(rival.node)} had sent or passed on a message${cite(rival)} that led to this step.`;
-  return joinHints(describeVictory(victory), rivals.includes(rival.node) ? way : undefined);
+  if (!rivals.includes(rival.node)) return describeVictory(victory);
+  return joinHints(
+    describeVictory(victory),
+    way,
+    advise(`Check what each node puts into the message, and how ${nameOf(victory.node)} chooses the winner.`),
+  );
 }
 
 /** A timer decided, so what counts is what happened while the node waited. */
@@ -43,10 +49,12 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
   // A timer that repeats from the node's start leads back over earlier elections.
   const recent = during.filter(({ at }) => at >= Math.min(since, victory.trigger?.at ?? since));
   const receipts = recent.filter((step) => step.node === victory.node && rivals.includes(senderOf(step) ?? 0));
-  const explainReceipt =
-    (receipt: CausalStep): Hint =>
-    (quote, cite) =>
-      `${name} had received ${quoteType(receipt, quote)} from ${nameOf(senderOf(receipt) ?? 0)}${cite(receipt)}, but it still won${cite(victory)} ${describeOccasion(victory, quote)}.`;
+  const explainReceipt = (receipt: CausalStep): Hint =>
+    joinHints(
+      (quote, cite) =>
+        `${name} had received ${quoteType(receipt, quote)} from ${nameOf(senderOf(receipt) ?? 0)}${cite(receipt)}, but it still won${cite(victory)} ${describeOccasion(victory, quote)}.`,
+      advise(`Check what ${name} does with that message, and what it does when the timer expires.`),
+    );
   const answer = receipts.find(({ trigger }) => trigger !== undefined && senderOf(originOf(trigger)) === victory.node);
   if (answer !== undefined) return explainReceipt(answer);
   const questionsIn = (steps: readonly CausalStep[]): readonly Send[] =>
@@ -76,8 +84,11 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
       !sends.some(({ from, to }) => from === step.node && to === victory.node),
   );
   if (unanswered === undefined) return occasion;
-  return (quote, cite) =>
-    `${nameOf(unanswered.node)} received ${quoteType(unanswered, quote)} from ${name}${cite(unanswered)}, but sent it nothing before ${name} won${cite(victory)}.`;
+  return joinHints(
+    (quote, cite) =>
+      `${nameOf(unanswered.node)} received ${quoteType(unanswered, quote)} from ${name}${cite(unanswered)}, but sent it nothing before ${name} won${cite(victory)}.`,
+    advise(`Check whether ${nameOf(unanswered.node)} answers that message, and to whom.`),
+  );
 }
 
 export function explainEarlyVictory(observed: Observed, early: EarlyVictory): Hint {

@@ -2,6 +2,8 @@
  * Checks that a leader comes from an election, and from the election that the assignment asks for. These checks read
  * only the causal order of the steps. They run if the nodes have agreed.
  */
+
+import { advise, joinHints } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, happenedBefore, senderOf, traceBack } from './causality.ts';
 import type { Check, Observed, Violation } from './check.ts';
@@ -79,7 +81,10 @@ function describeUninformed(decision: CausalStep, { winner, isSuccession }: Elec
   return {
     invariant: 'election.causality',
     message: `${nameOf(node)} followed ${nameOf(winner)}, but it had no message from ${nameOf(winner)}${isSuccession ? ' since the old leader crashed' : ''}, directly or through other nodes.`,
-    hint: 'The list of ids and the failure detector do not elect a leader. A message must bring the result.',
+    hint: joinHints(
+      'The list of ids and the failure detector do not elect a leader. A message must bring the result.',
+      advise('Call follow when that message arrives.'),
+    ),
     at,
     evidence: [decision],
     nodes: [node, winner],
@@ -121,7 +126,10 @@ export const checkDecisions = checkElections((election) => {
     early && {
       invariant: 'election.causality',
       message: `${nameOf(early.node)} followed ${nameOf(winner)} as soon as it noticed a crash, and did not wait for the result of an election.`,
-      hint: 'A crash only starts an election. A message must bring the result.',
+      hint: joinHints(
+        'A crash only starts an election. A message must bring the result.',
+        advise('Call follow when that message arrives.'),
+      ),
       at: early.at,
       evidence: [early],
       nodes: [early.node, winner],

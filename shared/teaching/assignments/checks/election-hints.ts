@@ -1,14 +1,15 @@
 /**
- * Explains why the nodes do not agree on a running leader. A hint says what the steps show. It cannot know what a
+ * Explains why the nodes do not agree on a running leader. A fact says what the steps show. It cannot know what a
  * message means, so it never calls a step wrong only because that step sends nothing.
  */
 import { formatAll } from '../../../core/text/plural.ts';
 import { withQuotes } from '../../../runtime/program/wording.ts';
+import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, senderOf } from './causality.ts';
 import { type Hint, type Observed, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
-import { describeLastArrival, describeOccasion, isIdle, joinHints, quoteType } from './step-wording.ts';
+import { describeLastArrival, describeOccasion, isIdle, quoteType } from './step-wording.ts';
 import { outranks, rankWordsOf, strongestOf } from './winner.ts';
 
 export interface Situation {
@@ -70,7 +71,10 @@ function explainSilence(situation: Situation, node: number): Hint | undefined {
   const own = stepsSinceStart(situation, node);
   const [start] = own;
   if (start === undefined || situation.period.running.get(node) === 0 || sendsOf(own).length > 0) return undefined;
-  return (_, cite) => `${nameOf(node)} has sent nothing since it started${cite(start)}.`;
+  return joinHints(
+    (_, cite) => `${nameOf(node)} has sent nothing since it started${cite(start)}.`,
+    advise('A node that starts must ask the others who leads, and a winner must tell them.'),
+  );
 }
 
 /** Only a choice of this period is part of the election. */
@@ -99,12 +103,44 @@ function describeResults(situation: Situation, node: number, winner: number): Hi
   };
 }
 
+/** On a ring, the result ends at a node that is down, unless its sender tries the next node. */
+function findDroppedMessage({ steps, period }: Situation): CausalStep | undefined {
+  const last = steps.findLast(({ at, input }) => at >= period.from && 'message' in input);
+  if (last?.input.type !== 'undelivered' || last.trigger === undefined) return undefined;
+  return isIdle(last) && sendsOf([last.trigger]).length === 1 ? last : undefined;
+}
+
+function adviseOnResult(situation: Situation, node: number, winner: number): Hint {
+  const name = nameOf(node);
+  const hasMessages = findResults(situation, node, winner).length > 0;
+  if (!hasMessages && describeChoice(situation, node) !== undefined)
+    return listUsualCauses(`that step of ${name} is wrong`, `the result is not sent to ${name} after it`);
+  const dropped = findDroppedMessage(situation);
+  if (dropped !== undefined)
+    return joinHints(
+      describeUndelivered(dropped),
+      listUsualCauses(
+        'the result stops at a node that is down',
+        `it is not sent to ${name}`,
+        `${name} does not accept it`,
+      ),
+    );
+  if (node === winner) return advise('The winner must learn the result, and call follow too.');
+  if (!hasMessages) return advise('The result of an election must reach every node.');
+  return listUsualCauses(
+    `no node sends the result to ${name}`,
+    `${name} receives the result but does not call follow with it`,
+  );
+}
+
 /** Some nodes follow `winner`, which is running, but `node` does not. */
 function explainMissedResult(situation: Situation, node: number, winner: number): Hint {
   const { observed, period, leaderOf } = situation;
   const follower = [winner, ...period.running.keys()].find((id) => leaderOf(id) === winner) ?? winner;
   // A node is right to refuse a weaker winner.
   const isStronger = observed.winner !== 'any' && outranks(observed, node, winner);
+  const silence = explainSilence(situation, node) ?? explainSilence(situation, winner);
+  const isExplained = isStronger || (silence !== undefined && findResults(situation, node, winner).length === 0);
   return joinHints(
     describeChoice(situation, follower) ??
       `${nameOf(follower)} follows ${follower === winner ? 'itself' : nameOf(winner)}.`,
@@ -112,7 +148,8 @@ function explainMissedResult(situation: Situation, node: number, winner: number)
     isStronger
       ? `The running node with the ${rankWordsOf(observed).strongest} id must win.`
       : describeResults(situation, node, winner),
-    explainSilence(situation, node) ?? explainSilence(situation, winner),
+    silence,
+    isExplained ? undefined : adviseOnResult(situation, node, winner),
   );
 }
 
@@ -125,7 +162,14 @@ function explainIgnoredInput({ steps, period }: Situation, leader: number | null
   if (cause === undefined || !recent.slice(recent.indexOf(cause)).every(isIdle)) return undefined;
   const event =
     cause.input.type === 'suspect' ? `began to suspect ${nameOf(cause.input.peer)}` : 'was asked to start an election';
-  return (_, cite) => `${nameOf(cause.node)} did nothing when it ${event}${cite(cause)}, and no node has acted since.`;
+  const handler = cause.input.type === 'suspect' ? 'on_suspect (onSuspect)' : 'on_elect (onElect)';
+  return joinHints(
+    (_, cite) => `${nameOf(cause.node)} did nothing when it ${event}${cite(cause)}, and no node has acted since.`,
+    listUsualCauses(
+      `the handler ${handler} is missing or empty`,
+      'a variable from the last election makes it return early',
+    ),
+  );
 }
 
 function explainWaitForCrashed(situation: Situation, node: number): Hint | undefined {
@@ -138,19 +182,30 @@ function explainWaitForCrashed(situation: Situation, node: number): Hint | undef
     ({ kind, node: id, trueUs }) => kind === 'node.stopped' && id === leaderOf(node) && trueUs <= period.from,
   );
   if (follows(last) || last.at < (crash?.trueUs ?? 0)) return undefined;
-  return (quote, cite) =>
-    `${nameOf(node)} has done nothing since it handled ${quoteType(last, quote)} from ${nameOf(sender)}${cite(last)}, which is now down.`;
+  return joinHints(
+    (quote, cite) =>
+      `${nameOf(node)} has done nothing since it handled ${quoteType(last, quote)} from ${nameOf(sender)}${cite(last)}, which is now down.`,
+    advise('If it waits for another message, it needs a time-out that starts the election again.'),
+  );
 }
 
-/** Says where the election has stopped, or that its messages go on. */
-function explainLastMessage({ steps, period }: Situation): Hint {
-  const recent = steps.filter(({ at }) => at >= period.from);
-  const last = recent.findLast(({ input }) => 'message' in input);
-  if (last?.input.type !== 'undelivered')
-    return describeLastArrival(recent) ?? `After ${period.cause}, no message has arrived.`;
-  const peer = nameOf(last.input.peer);
+function describeUndelivered(step: CausalStep): Hint | undefined {
+  if (step.input.type !== 'undelivered') return undefined;
+  const peer = nameOf(step.input.peer);
   return (quote, cite) =>
-    `The last message, ${quoteType(last, quote)} from ${nameOf(last.node)}, did not reach ${peer}${cite(last)}.`;
+    `The last message, ${quoteType(step, quote)} from ${nameOf(step.node)}, did not reach ${peer}${cite(step)}.`;
+}
+
+/** Says where the election has stopped, or that its messages go on. `advice` is for a last message that has arrived. */
+function explainLastMessage({ steps, period }: Situation, advice: Hint): Hint {
+  const last = steps.findLast(({ at, input }) => at >= period.from && 'message' in input);
+  if (last === undefined)
+    return joinHints(
+      `After ${period.cause}, no message has arrived.`,
+      advise('An election must start, and one node must win it.'),
+    );
+  if (last.input.type === 'message') return joinHints(describeLastArrival([last]), advice);
+  return joinHints(describeUndelivered(last), advise('An election must go on without a node that is down.'));
 }
 
 /** `node` follows no leader, or one that is down. */
@@ -159,7 +214,15 @@ export function explainNoRunningLeader(situation: Situation, node: number): Hint
   if (!steps.some(follows))
     return joinHints(
       'No node has called follow with an id.',
-      sendsOf(steps).length === 0 ? 'No node has sent a message to another.' : explainLastMessage(situation),
+      sendsOf(steps).length === 0
+        ? joinHints(
+            'No node has sent a message to another.',
+            advise('Start an election when a node starts, and call follow on every node with the id of the winner.'),
+          )
+        : explainLastMessage(
+            situation,
+            listUsualCauses('no node decides that it has won', 'the winner is only kept in a variable'),
+          ),
     );
   const winner = findWinner(situation);
   if (winner !== undefined) return explainMissedResult(situation, node, winner);
@@ -167,7 +230,8 @@ export function explainNoRunningLeader(situation: Situation, node: number): Hint
     explainIgnoredInput(situation, leaderOf(node)) ??
     explainCrashedChoice(situation, node) ??
     [node, ...period.running.keys()].map((id) => explainWaitForCrashed(situation, id)).find(Boolean);
-  return hint ?? joinHints('No node follows a running node.', explainLastMessage(situation));
+  const advice = advise('Follow the election in the trace, and find the step in which a node should have won.');
+  return hint ?? joinHints('No node follows a running node.', explainLastMessage(situation, advice));
 }
 
 /** An election has ended, but with a node that was already down. */
@@ -179,8 +243,11 @@ function explainCrashedChoice({ steps, period, leaderOf }: Situation, node: numb
   );
   // The result of an election that chose a running node may still be on its way when that node crashes.
   if (leader === null || choice === undefined || (choice.trigger?.at ?? choice.at) < period.from) return undefined;
-  return (quote, cite) =>
-    `${nameOf(choice.node)} called follow with ${nameOf(leader)}${cite(choice)}, which was already down, ${describeOccasion(choice, quote)}.`;
+  return joinHints(
+    (quote, cite) =>
+      `${nameOf(choice.node)} called follow with ${nameOf(leader)}${cite(choice)}, which was already down, ${describeOccasion(choice, quote)}.`,
+    advise('Find out where that id comes from.'),
+  );
 }
 
 /** Both nodes follow a running node. */

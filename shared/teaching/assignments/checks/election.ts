@@ -6,6 +6,7 @@
 import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import { advise, joinHints, listCitedSteps, listUsualCauses } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
@@ -14,7 +15,7 @@ import { explainEarlyVictory } from './early-winner-hints.ts';
 import { explainNoRunningLeader, explainTwoLeaders, type Situation } from './election-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
-import { describeOccasion, joinHints } from './step-wording.ts';
+import { describeOccasion, isIdle } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 import { outranks, rankWordsOf, strongestOf } from './winner.ts';
 
@@ -140,6 +141,19 @@ function findWrongWinner(
   };
 }
 
+/** A choice from before the period belongs to an earlier election, and proves nothing about this one. */
+function findEvidence(
+  steps: readonly CausalStep[],
+  { from }: QuietPeriod,
+  choices: readonly (Choice | undefined)[],
+  hint: Hint,
+): Violation['evidence'] {
+  const recent = steps.filter(({ at }) => at >= from);
+  const chosen = recent.filter(({ index }) => choices.some((choice) => choice?.index === index));
+  if (listCitedSteps(hint).length > 0) return chosen.filter(namesLeader);
+  return chosen.length > 0 ? chosen : [recent.findLast((step) => !isIdle(step)) ?? recent.at(-1)];
+}
+
 /** If any node may win, the algorithm may need votes. So only periods in which a majority is running are checked. */
 export const checkAgreement: Check = (observed) => {
   const { winner } = observed;
@@ -162,8 +176,9 @@ export const checkAgreement: Check = (observed) => {
       const { invariant, nodes, text, hint, choosers } = found;
       const message: Wording = (quote) => `${describeTime(at, period, electionTime, quote)}, ${text}.`;
       const timer = at === first ? explainRunningTimer(observed, { at, since: period.from, nodes }) : undefined;
-      const evidence = choosers.map(choiceOf).map((choice) => choice && steps[choice.index]);
-      return { invariant, message, hint: joinHints(hint, timer), at, nodes, evidence };
+      const timerAdvice = timer && advise('If the election waits for this timer, choose a shorter time.');
+      const evidence = findEvidence(steps, period, choosers.map(choiceOf), hint);
+      return { invariant, message, hint: joinHints(timerAdvice, hint, timer), at, nodes, evidence };
     }
   }
   return undefined;
@@ -238,10 +253,20 @@ function isPing(arrival: CausalStep): boolean {
 function explainSurplus({ step }: Message, since: number): Hint {
   const first = traceBack(step, (each) => each.at >= since && 'message' in each.input);
   const { at, node, input } = first;
-  if (first === step || at < since || input.type !== 'timer')
-    return (quote, cite) => `${nameOf(step.node)} sent the last message${cite(step)} ${describeOccasion(step, quote)}.`;
-  return (quote, cite) =>
-    `${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)}${cite(first)} led to the last message${cite(step)}.`;
+  const isTimer = at >= since && input.type === 'timer';
+  const causes = isTimer
+    ? listUsualCauses('that timer is too short', 'it stays set after the election')
+    : listUsualCauses('no node stops a message', 'a message starts the election again');
+  if (first === step || !isTimer)
+    return joinHints(
+      (quote, cite) => `${nameOf(step.node)} sent the last message${cite(step)} ${describeOccasion(step, quote)}.`,
+      causes,
+    );
+  return joinHints(
+    (quote, cite) =>
+      `${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)}${cite(first)} led to the last message${cite(step)}.`,
+    causes,
+  );
 }
 
 function findEndlessElection(observed: Observed, period: QuietPeriod): Violation | undefined {

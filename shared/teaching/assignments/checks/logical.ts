@@ -7,11 +7,12 @@
  */
 import type { Timestamp } from '../../../runtime/program/protocol.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
+import { advise, joinHints } from '../hint.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { formatTimestamp, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, happenedBefore } from './causality.ts';
-import type { Check, Observed, Violation } from './check.ts';
+import type { Check, Hint, Observed, Violation } from './check.ts';
 
 interface Event extends CausalStep {
   readonly timestamp: Timestamp;
@@ -91,7 +92,7 @@ function violationOf(
   invariant: AssignmentInvariant,
   [a, b]: readonly [Event, Event],
   describe: (a: string, b: string) => string,
-  advice: Wording,
+  rule: Hint,
 ): Violation {
   const isOrdered = happenedBefore(a, b);
   const isSameNode = a.node === b.node;
@@ -107,8 +108,7 @@ function violationOf(
     invariant,
     message: (quote) =>
       describe(quote(formatTimestamp(a.timestamp), '(not shown)'), quote(formatTimestamp(b.timestamp), '(not shown)')),
-    hint: (quote) =>
-      `A: ${describeStep(a)}. B: ${describeStep(b)}. ${reason}${typeof advice === 'string' ? advice : advice(quote)}`,
+    hint: joinHints(`A: ${describeStep(a)}. B: ${describeStep(b)}. ${reason}`.trimEnd(), rule),
     at: b.at,
     evidence: [a, b],
     nodes: [...new Set([b.node, a.node])],
@@ -124,7 +124,7 @@ interface ClockKind {
   /** What a node must do with the timestamp in a message. */
   readonly receiptRule: string;
   /** For a node whose clock goes back when a message arrives. */
-  readonly maximumRule: string;
+  readonly maximumAdvice: string;
   /** Whether the timestamps of concurrent events must be unordered. */
   readonly showsConcurrency: boolean;
 }
@@ -150,7 +150,7 @@ const lamport: ClockKind = {
   isLess: (a, b) => (differencesOf(a, b).find((difference) => difference !== 0) ?? 0) > 0,
   receiptRule:
     'A message must carry the timestamp of its send. The receiver takes the maximum of that and its own time.',
-  maximumRule: 'When a message arrives, a node takes the maximum of its timestamp and the node’s own time.',
+  maximumAdvice: 'When a message arrives, take the maximum, and do not just copy its timestamp.',
   showsConcurrency: false,
 };
 
@@ -161,24 +161,32 @@ const vector: ClockKind = {
   isLess: (a, b) => differencesOf(a, b).every((difference) => difference >= 0) && !isSame(a, b),
   receiptRule:
     'A message must carry the whole vector of its send. For every entry, the receiver takes the maximum of the two vectors.',
-  maximumRule: 'When a message arrives, a node takes the maximum of each entry, one by one.',
+  maximumAdvice:
+    'When a message arrives, take the maximum of each entry, one by one. Do not choose one of the two whole vectors.',
   showsConcurrency: true,
 };
 
-function explainOrder(kind: ClockKind, a: Event, b: Event): Wording {
+function explainOrder(kind: ClockKind, a: Event, b: Event): Hint {
   const { receiptRule } = kind;
   const isEqual = isSame(a.timestamp, b.timestamp);
   if (isEqual && b.input.type === 'message')
-    return `${receiptRule} After that, it ticks. If you want receipts without a tick, do not report them.`;
+    return joinHints(
+      receiptRule,
+      'After that, it ticks.',
+      advise('If you want receipts without a tick, do not report them.'),
+    );
   if (a.node !== b.node) return isEqual ? `Every event needs a tick. ${receiptRule}` : receiptRule;
-  const keep = a.input.type === 'message' ? ' The clock must go on from the timestamp of the receipt.' : '';
-  if (isEqual) return `Every event needs a tick of its own, also a send.${keep}`;
+  const keep =
+    a.input.type === 'message'
+      ? advise('Keep the timestamp of a receipt in your variable: report does not do that.')
+      : undefined;
+  if (isEqual) return joinHints('Every event needs a tick of its own, also a send.', keep);
   // In a program that reports its receipts, no message has arrived between a receipt and the next event.
-  const advice = keep !== '' && b.input.type !== 'message' ? keep : ` ${kind.maximumRule}${keep}`;
+  const maximum = keep !== undefined && b.input.type !== 'message' ? undefined : advise(kind.maximumAdvice);
   const later = entriesOf(b.timestamp);
   const [key] = [...entriesOf(a.timestamp)].find(([each, value]) => (later.get(each) ?? 0) < value) ?? [];
   const fall = kind === vector && key !== undefined ? `, but the entry of node ${key} fell` : '';
-  return (quote) => `A clock never goes back${quote(fall, '')}.${advice}`;
+  return joinHints((quote) => `A clock never goes back${quote(fall, '')}.`, maximum, keep);
 }
 
 const concurrencyRule =
@@ -237,7 +245,12 @@ const checkRecall: Check = (observed) => {
         [local, recall],
         (first, second) =>
           `The local event A had the timestamp ${first}. When Lockstep asks for it again (B), the node reports ${second}.`,
-        'The timestamp of an event must not change when the clock ticks later.',
+        joinHints(
+          'The timestamp of an event must not change when the clock ticks later.',
+          advise(
+            'Keep a copy of the timestamp, with vector.copy() in Python or structuredClone(vector) in JavaScript. If two variables name the same vector, each later tick changes both.',
+          ),
+        ),
       );
   }
   return undefined;

@@ -2,13 +2,14 @@
  * Checks why a node entered the critical section. These checks read only the causal order of the steps. They run if no
  * two nodes were inside.
  */
+
+import { joinHints } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, happenedBefore, originOf, senderOf, traceBack } from './causality.ts';
 import { type Check, type Observed, sendsOf } from './check.ts';
 import { explainEntry, stepsOfRequest } from './mutex-hints.ts';
 import { runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
-import { joinHints } from './step-wording.ts';
 
 /** One stay in the critical section. */
 interface Visit {

@@ -1,10 +1,11 @@
 /** Says what a node has sent and received since its request. These hints hold for every kind of lock. */
 import { formatAll } from '../../../core/text/plural.ts';
+import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, senderOf } from './causality.ts';
-import { type Hint, sendsOf } from './check.ts';
-import { describeLastArrival, describeOccasion, joinHints, quoteType } from './step-wording.ts';
+import { type Hint, type Send, sendsOf } from './check.ts';
+import { describeLastArrival, describeOccasion, quoteType } from './step-wording.ts';
 
 type Steps = readonly CausalStep[];
 
@@ -56,8 +57,11 @@ export function explainLostRequest(steps: Steps): Hint | undefined {
     const isAnswered = steps.some((step) => senderOf(step) === peer && typeOf(step) !== request.type);
     const isRepeated = sendsOf(steps.slice(i)).some(({ to, type }) => to === peer && type === request.type);
     if (isAnswered || isRepeated) continue;
-    return (quote, cite) =>
-      `${nameOf(reset.node)} sent ${quote(JSON.stringify(request.type), 'a message')} to ${nameOf(peer)}${cite(request.step)}, which has restarted. ${nameOf(reset.node)} got reset${cite(reset)}, but did not send that message again.`;
+    return joinHints(
+      (quote, cite) =>
+        `${nameOf(reset.node)} sent ${quote(JSON.stringify(request.type), 'a message')} to ${nameOf(peer)}${cite(request.step)}, which has restarted. ${nameOf(reset.node)} got reset${cite(reset)}, but did not send that message again.`,
+      advise('A node that restarts forgets what it has received. Repeat the request in on_reset (onReset).'),
+    );
   }
   return undefined;
 }
@@ -76,6 +80,47 @@ function describeReceipts([want, ...later]: Steps): Hint | undefined {
         : quote(lists.join(', and '), `messages from ${listNodes(sendersOf(receipts))}`);
     return `Since it wanted to enter${cite(want)}, ${nameOf(want.node)} has received ${received}.`;
   };
+}
+
+/** What a node has received from the receiver of its request, since that receiver last restarted. */
+function listReceiptsFrom(request: Steps, { to }: Send): Steps {
+  const reset = request.findLastIndex(({ input }) => input.type === 'reset' && input.peer === to);
+  return request.slice(reset + 1).filter((step) => senderOf(step) === to);
+}
+
+/** A node asks with the messages that it sends at `want`. A message of any other type counts as an answer. */
+function describeAnswers(steps: Steps, request: Steps): Hint | undefined {
+  const questions = sendsOf(request.slice(0, 1));
+  const open = questions.filter((send) => listReceiptsFrom(request, send).every((step) => typeOf(step) === send.type));
+  const [first] = open;
+  if (first === undefined)
+    return questions.length === 0 || steps.some(enters) ? undefined : explainUnusedAnswers(request);
+  const arrival = steps.findLast(
+    (step) =>
+      step.node === first.to && senderOf(step) === first.from && typeOf(step) === first.type && step.at >= first.at,
+  );
+  const hasHeard = open.some((send) => listReceiptsFrom(request, send).length > 0);
+  return (quote, cite) => {
+    const names = formatAll([
+      ...new Set(open.map(({ to }) => nameOf(to) + (to === arrival?.node ? cite(arrival) : ''))),
+    ]);
+    const rest = hasHeard ? `, only ${quote(JSON.stringify(first.type), 'the same type of message')}` : '';
+    return `${nameOf(first.from)} has asked ${names}, and has got no answer${rest}.`;
+  };
+}
+
+function explainUnusedAnswers(request: Steps): Hint | undefined {
+  const last = request.findLast((step) => senderOf(step) !== undefined);
+  if (last === undefined) return undefined;
+  const name = nameOf(last.node);
+  return joinHints(
+    (_, cite) => `${name} has an answer from every node that it asked${cite(last)}.`,
+    listUsualCauses(
+      'one answer is not a permission',
+      `${name} waits for one answer too many`,
+      'the call of enter is missing',
+    ),
+  );
 }
 
 /** The first exit of a node that has been asked and tells the waiting node nothing, or else the last exit. */
@@ -108,6 +153,7 @@ export function explainWait(steps: Steps, request: Steps, waiting: readonly numb
     noEntry,
     waiting.length > 1 ? `${listNodes(waiting)} ${waiting.length === 2 ? 'both' : 'all'} wait.` : undefined,
     describeReceipts(request),
+    describeAnswers(steps, request),
     describeExit(steps, request),
     request.some(({ input }) => input.type === 'message') ? undefined : describeLastArrival(steps),
   );

@@ -3,12 +3,12 @@ import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
+import { joinHints } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { causalStepsOf } from './causality.ts';
 import { type Check, sendsOf } from './check.ts';
 import { enters, explainEntry, explainLostRequest, explainWait, stepsOfRequest } from './mutex-hints.ts';
 import { endOf } from './periods.ts';
-import { joinHints } from './step-wording.ts';
 import { explainRunningTimer } from './timers.ts';
 
 /** The longest wait for the critical section. */
@@ -90,13 +90,15 @@ export const checkProgress: Check = ({ run, steps }) => {
       other.requested <= at && Math.min(other.entered, other.ended) > at ? [other.node] : [],
     );
     const timer = explainRunningTimer({ run, steps }, { at, since: requested, nodes: nodes.map(({ id }) => id) });
+    const lostRequest = explainLostRequest(own);
+    const rivals = lostRequest === undefined ? waiting.slice(0, 2) : [];
     return {
       invariant: 'mutex.progress',
       message: (quote) =>
         `${nameOf(node)} wanted to enter the critical section, but it was still waiting ${quote(formatLength(at - requested), `${formatLength(waitLimit)} or more`)} later.`,
-      hint: explainLostRequest(own) ?? (isStarved ? starved : joinHints(explainWait(past, own, waiting), timer)),
+      hint: lostRequest ?? (isStarved ? starved : joinHints(explainWait(past, own, waiting), timer)),
       at,
-      evidence: [own[0], ...waiting.slice(0, 2).map((id) => stepsOfRequest(past, id, at)[0])],
+      evidence: [own[0], ...rivals.map((id) => stepsOfRequest(past, id, at)[0])],
       nodes: nodes.map(({ id }) => id),
     };
   }

@@ -3,17 +3,9 @@ import type { Quote } from '../../../runtime/program/wording.ts';
 import { nameOf } from '../text.ts';
 import { describeMessage, shorten } from '../trace.ts';
 import type { TimedExchange } from '../types.ts';
-import type { Cite, Hint } from './check.ts';
+import type { Hint } from './check.ts';
 
 const maxMessageLength = 64;
-
-export const writeHint = (hint: Hint, quote: Quote, cite: Cite): string =>
-  typeof hint === 'string' ? hint : hint(quote, cite);
-
-export const joinHints =
-  (...hints: readonly (Hint | undefined)[]): Hint =>
-  (quote, cite) =>
-    hints.flatMap((hint) => (hint === undefined ? [] : writeHint(hint, quote, cite))).join(' ');
 
 export const isIdle = ({ actions }: TimedExchange): boolean => actions.every(({ type }) => type === 'log');
 

@@ -1,11 +1,13 @@
 /** Checks an election with terms and majorities, in the manner of Raft (Ongaro and Ousterhout 2014). */
+
+import { joinHints, listUsualCauses } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf } from './causality.ts';
 import type { Check, Hint, Violation } from './check.ts';
 import { choicesOf, electionTime } from './election.ts';
 import { endOf, runningAt } from './periods.ts';
-import { describeOccasion, joinHints } from './step-wording.ts';
+import { describeOccasion } from './step-wording.ts';
 
 interface Claim {
   readonly step: TimedExchange;
@@ -41,7 +43,16 @@ export const checkTerms: Check = ({ steps }) => {
           ...found,
           message: (quote) =>
             `${nameOf(first.leader)} and ${nameOf(leader)} were both named as the leader of ${quote(`term ${term}`, 'one term')}.`,
-          hint: joinHints(describeClaim(first), describeClaim(claim)),
+          hint: joinHints(
+            describeClaim(first),
+            describeClaim(claim),
+            listUsualCauses(
+              'a node votes twice in a term',
+              'it does not store its vote for a restart',
+              'a winner lacks the votes of more than half of all nodes in its own term',
+              'follow gets the wrong node',
+            ),
+          ),
           evidence: [first.step, step],
           nodes: [...new Set([node, first.leader, leader, ...steps.map((each) => each.node)])],
         };
@@ -54,6 +65,7 @@ export const checkTerms: Check = ({ steps }) => {
             'The term of a node never decreases, not even after a restart.',
             describeClaim(previous),
             describeClaim(claim),
+            listUsualCauses('a message of an earlier term is not ignored', 'the term is not stored for a restart'),
           ),
           evidence: [previous.step, step],
         };

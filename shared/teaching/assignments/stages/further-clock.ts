@@ -21,21 +21,22 @@ export const leaderChanges = (target: ClockTarget): StagePlan => ({
       createNode(id, offset, id === 2 ? -maxDrift : maxDrift),
     );
     const at = sum(convergenceTime, drawTime(context.random, 0, 2));
-    return { ...base, nodes, election: {}, timeline: [crash(3, at, driftTime)], span: sum(at, driftTime, base.span) };
+    // A node that stops asking when the leader returns needs the same time to drift away.
+    return { ...base, nodes, election: {}, timeline: [crash(3, at, driftTime)], span: sum(at, driftTime, driftTime) };
   },
 });
 
 /** The last reading of the crashed node is far from the common time, so it does harm if it is used again. */
 export const followerDies = (target: ClockTarget): StagePlan => ({
   name: 'follower-dies',
-  description: 'The clocks drift. A follower crashes just after its first correction, and stays down.',
+  description: 'The clocks drift. A follower crashes early, and stays down.',
   ...rulesFor(target),
   draw(context) {
     const nodes = drawClocks(context, 3, maxDrift, true);
     const start = { ...base, nodes, election: {} };
     const correction = context.rehearse(start).steps.find((step) => step.node === 1 && adjusts(step));
-    if (correction === undefined) return start;
-    const at = microseconds(correction.at + 1);
+    // n1 gets no correction if the program takes it for the server.
+    const at = correction === undefined ? convergenceTime : microseconds(correction.at + 1);
     return { ...start, timeline: [crash(1, at)], span: sum(at, driftTime) };
   },
 });

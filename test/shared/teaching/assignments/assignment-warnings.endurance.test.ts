@@ -43,3 +43,18 @@ it('warns after the pass, with a replay, and with the key warnings', async () =>
   });
   expect(JSON.parse((await check('--json', '--stage', 'alone')).out).warnings).toEqual([]);
 });
+
+it('keeps the exit code of a pass after Ctrl-C in the further runs', async () => {
+  const stuck = lease.replace('name): self.free()', 'name):\n        while self.queue: pass');
+  const { start } = createWorkspace({ 'lease.py': stuck });
+  const check = start('check', 'mutex', '--seeds', '1', '--timeout', '1h', '--', 'python3', 'lease.py');
+  const finished = waitForExit(check);
+  check.stdout.on('data', (text) => String(text).includes('stages passed') && check.kill('SIGINT'));
+  expect(await finished).toMatchObject({ code: 0, out: expect.stringContaining('were stopped') });
+});
+
+it('fails the replay of a further run if the program has a syntax error', async () => {
+  const { lockstep } = createWorkspace({ 'broken.py': 'def (' });
+  const { code, out } = await lockstep('check', 'bully', '--stage', 'leader-returns', '--', 'python3', 'broken.py');
+  expect([code, out]).toEqual([1, expect.stringMatching(/^FAIL.*SyntaxError/s)]);
+});

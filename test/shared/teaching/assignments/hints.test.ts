@@ -1,6 +1,7 @@
 /** A hint states only what its run shows. `assignment-hints.endurance.test.ts` plays all mistakes in all stages. */
 import { expect, it } from 'vitest';
 import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { formatFinding } from '../../../../shared/teaching/assignments/result-lines.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { findFalseStatements } from '../../../programs/hint-oracle.ts';
 import { mistakes } from '../../../programs/mistakes.ts';
@@ -54,4 +55,32 @@ it('names the step that passed a token on too early, and the check of the hints 
     'n1, n2 and n3 all wait.',
   ];
   for (const hint of wrongHints) expect(findFalseStatements({ ...failure, hint }), hint).toHaveLength(1);
+});
+
+it('ends the hint with its advice, which the check of the hints knows only from the data', () => {
+  const failure = fail('does not start the election again', 'successor-dies');
+  const [, facts, advice] = formatFinding(failure);
+  expect([failure.hint, advice]).toEqual([`${facts} ${advice}`, expect.stringMatching(/^Advice: .*time-out/)]);
+  expect(formatFinding({ ...failure, ...failure.secret }).at(-1)).toBe(advice);
+  expect(findFalseStatements(failure)).toEqual([]);
+  expect(findFalseStatements({ ...failure, advice: [] })).toHaveLength(1);
+});
+
+it('folds the election from before the crash', () => {
+  const { trace } = fail('does not start the election again', 'successor-dies');
+  expect(trace.slice(1, 3).join()).toMatch(/steps not shown.*n3 crashes/);
+});
+
+it('gives the last letter to the step that drops the result at a node that is down', () => {
+  const edit = ['this.sendAfter(peer, message);', "if (message.type === 'election') this.sendAfter(peer, message);"];
+  const launch = launchInProcess('solutions/ring.mjs', edit);
+  const failure = [1, 2, 3]
+    .values()
+    .map((seed) => runTrial(trialOf('ring', 'one-notices', seed), launch).failure)
+    .find(Boolean);
+  expect(failure.steps.findLast(({ role }) => role).input).toMatchObject({
+    type: 'undelivered',
+    message: { type: 'coordinator' },
+  });
+  expect(findFalseStatements(failure)).toEqual([]);
 });

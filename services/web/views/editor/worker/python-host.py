@@ -12,6 +12,13 @@ class Started(BaseException):
     """Ends the file's top level in run(), which never returns under `lockstep check` either."""
 
 
+class Stream(io.StringIO):
+    """Stands for a standard stream."""
+
+    def reconfigure(self, **settings):
+        """Programs for Windows set the encoding. This stream holds text, so it needs none."""
+
+
 def compile_file(name, text):
     # Tracebacks read the text of a line from this cache.
     linecache.cache[name] = (len(text), None, text.splitlines(True), name)
@@ -40,7 +47,7 @@ class Process:
         self.modules = {name: types.ModuleType(name) for name in ("lockstep", "__main__")}
         self.program = None
         # A logger keeps the stream that it was given, so all steps use the same one.
-        self.output = io.StringIO()
+        self.output = Stream()
         # With shared loggers, each start of a node would add its handlers to those of all earlier starts.
         self.loggers = logging.Manager(logging.RootLogger(logging.WARNING))
 
@@ -52,7 +59,7 @@ class Process:
         logging.root = logging.Logger.root = self.loggers.root
         logging.Logger.manager = self.loggers
         originals = sys.stdin, sys.stdout, sys.stderr
-        sys.stdin, sys.stdout, sys.stderr = io.StringIO(), output, output
+        sys.stdin, sys.stdout, sys.stderr = Stream(), output, output
         sys.modules.update(self.modules)
         try:
             if self.program is None:

@@ -21,7 +21,10 @@ const [right, warned] = ['solutions/ring', 'should-warn/ring-last-survivor'];
 
 it('gives the result first, and then the warning with the command that repeats it', async () => {
   const { code, out } = await check(warned);
-  expect([code, out]).toEqual([0, expect.stringMatching(/passed.*\n\nWarning.*last-node.*--stage last-node/s)]);
+  expect([code, out]).toEqual([
+    0,
+    expect.stringMatching(/passed.*\n\nWarning.*last-node.*Usual mistakes.*--stage last-node/s),
+  ]);
   expect(out.match(/^ring: .*/gm)).toEqual([expect.not.stringContaining('seed')]);
   for (const text of [furtherRunsPassed, furtherRunsStopped]) expect(out).not.toContain(text);
 });
