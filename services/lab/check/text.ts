@@ -6,7 +6,7 @@ import { formatTable } from '../../../shared/core/text/table.ts';
 import { formatPassed } from '../../../shared/teaching/assignments/result-lines.ts';
 import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
 import type { Assignment, Failure } from '../../../shared/teaching/assignments/types.ts';
-import { findUsualMistakes } from '../../../shared/teaching/assignments/usual-mistakes.ts';
+import { findUsualMistakes, mistakesHeading } from '../../../shared/teaching/assignments/usual-mistakes.ts';
 import { countPassed, type StageResult, scoreOf } from './stages.ts';
 
 const indent = (lines: readonly string[]): readonly string[] =>
@@ -43,8 +43,8 @@ export function formatDetails({ scenario, original, trace, output }: Failure): r
 export function formatUsualMistakes({ task }: Assignment, { output }: Failure): readonly string[] {
   const mistakes = findUsualMistakes(task);
   if (mistakes === undefined) return [];
-  if (output !== '') return ['See also "Usual mistakes" in TASK.md.', ''];
-  return ['Usual mistakes in this assignment:', ...indent([mistakes.replaceAll('`', '')]), ''];
+  if (output !== '') return [`See also "${mistakesHeading}" in TASK.md.`, ''];
+  return [`${mistakesHeading} in this assignment:`, ...indent([mistakes.replaceAll('`', '')]), ''];
 }
 
 export const formatStep = (purpose: string, command: string): readonly string[] => [`${purpose}:`, `  ${command}`];

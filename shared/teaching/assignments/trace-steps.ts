@@ -11,6 +11,8 @@ const maxRows = 25;
 const longPause = seconds(10);
 /** If fewer steps follow a long pause, the program hardly reacts, and the reason lies before the pause. */
 const minSteps = 6;
+/** A fault can interrupt what the nodes began this long before it. */
+const exchangeTime = seconds(1);
 /** Enough for a request, its answer and a release. */
 const maxMessageTypes = 3;
 
@@ -84,15 +86,16 @@ const countRows = (steps: Steps, shown: ReadonlySet<CausalStep | undefined>): nu
 
 /**
  * Never cuts the marked steps, the last messages between two rivals, or the steps that directly caused either. The
- * nearest other steps from the time `since` fill the remaining rows. `nodes` are those that the violation is about.
+ * nearest other steps fill the remaining rows, but none from before the faults.
+ * `nodes` are those that the violation is about.
  */
 export function selectSteps(
   steps: Steps,
   marked: Steps,
   nodes: readonly number[],
-  since: number,
+  faultsFrom: number,
 ): ReadonlySet<CausalStep> {
-  const recent = sinceLongPause(steps).filter(({ at }) => at >= since);
+  const recent = sinceLongPause(steps).filter(({ at }) => at >= faultsFrom - exchangeTime);
   const markedNodes = [...new Set(marked.map(({ node }) => node))];
   const rivals = [nodes, markedNodes].find(({ length }) => length === 2) ?? [];
   const deciding = [...marked, ...findLastMessages(recent, rivals)];

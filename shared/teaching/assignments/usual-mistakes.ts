@@ -1,5 +1,9 @@
-/** The section "Usual mistakes" of a task, as Markdown without its heading. A lecturer's task need not have one. */
+/** The heading of the section of a task to which a failure leads. */
+export const mistakesHeading = 'Usual mistakes';
+
+/** That section as Markdown, without its heading. A lecturer's task need not have one. */
 export function findUsualMistakes(task = ''): string | undefined {
-  const [, rest] = task.replaceAll('\r', '').split(/^#+ Usual mistakes *$/im);
-  return rest?.split(/^##+ /m)[0]?.trim() || undefined;
+  const sections = task.split(/^##+ /m).map((section) => section.split(/\r?\n/));
+  const lines = sections.find(([heading]) => heading?.trim().toLowerCase() === mistakesHeading.toLowerCase());
+  return lines?.slice(1).join('\n').trim() || undefined;
 }

@@ -109,7 +109,7 @@ describe('the cause of an overlap', () => {
       timeline: ['4s enter kmc', '5s enter mit', '6s elect master'],
       span: '12s',
     });
-    expect(verdictOn('mutex.exclusion')?.cause?.description).toMatch(/accepted master as leader/);
+    expect(verdictOn('mutex.exclusion')?.cause?.description).toMatch(/master became the leader/);
   });
 
   it('is the suspicion that led to a second token', () => {

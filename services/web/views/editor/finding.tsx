@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { factsOf } from '../../../../shared/teaching/assignments/hint.ts';
 import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
-import { findUsualMistakes } from '../../../../shared/teaching/assignments/usual-mistakes.ts';
+import { findUsualMistakes, mistakesHeading } from '../../../../shared/teaching/assignments/usual-mistakes.ts';
 import { Markdown } from './markdown.tsx';
 import { LetterLink } from './trace.tsx';
 
@@ -47,7 +47,7 @@ export function Finding({ failure, task, children }: Props) {
       <p class="soft">{children}</p>
       {mistakes !== undefined && (
         <details class="usual-mistakes soft">
-          <summary>Usual mistakes in this assignment</summary>
+          <summary>{mistakesHeading} in this assignment</summary>
           <Markdown text={mistakes} />
         </details>
       )}

@@ -113,7 +113,7 @@ function findDroppedMessage({ steps, period }: Situation): CausalStep | undefine
 function adviseOnResult(situation: Situation, node: number, winner: number): Hint {
   const name = nameOf(node);
   const hasMessages = findResults(situation, node, winner).length > 0;
-  if (!hasMessages && describeChoice(situation, node) !== undefined)
+  if ((!hasMessages || node === winner) && describeChoice(situation, node) !== undefined)
     return listUsualCauses(`that step of ${name} is wrong`, `the result is not sent to ${name} after it`);
   const dropped = findDroppedMessage(situation);
   if (dropped !== undefined)
@@ -125,7 +125,8 @@ function adviseOnResult(situation: Situation, node: number, winner: number): Hin
         `${name} does not accept it`,
       ),
     );
-  if (node === winner) return advise('The winner must learn the result, and call follow too.');
+  if (node === winner)
+    return listUsualCauses('the winner does not call follow with its own id', `the result is not sent to ${name}`);
   if (!hasMessages) return advise('The result of an election must reach every node.');
   return listUsualCauses(
     `no node sends the result to ${name}`,

@@ -3,7 +3,7 @@ import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
-import { joinHints } from '../hint.ts';
+import { joinHints, listUsualCauses } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { causalStepsOf } from './causality.ts';
 import { type Check, sendsOf } from './check.ts';
@@ -117,7 +117,7 @@ export const checkEntryCost: Check = ({ run, steps }) => {
       invariant: 'program.cost',
       message: (quote) =>
         `The nodes sent ${quote(`more than ${limit} messages for ${pluralise(earlier.length, 'request')}`, 'too many messages')}, but ${nodes.length} nodes need only ${perRequest} for each request.`,
-      hint: 'Each other node gets one request and sends one reply.',
+      hint: joinHints('Each other node gets one request and sends one reply.', listUsualCauses('a reply is sent twice', 'a message is sent that nobody needs')),
       at,
       evidence: [step],
       nodes: [from, to],

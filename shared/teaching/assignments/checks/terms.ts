@@ -1,6 +1,5 @@
 /** Checks an election with terms and majorities, in the manner of Raft (Ongaro and Ousterhout 2014). */
-
-import { joinHints, listUsualCauses } from '../hint.ts';
+import { joinHints } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf } from './causality.ts';
@@ -43,16 +42,7 @@ export const checkTerms: Check = ({ steps }) => {
           ...found,
           message: (quote) =>
             `${nameOf(first.leader)} and ${nameOf(leader)} were both named as the leader of ${quote(`term ${term}`, 'one term')}.`,
-          hint: joinHints(
-            describeClaim(first),
-            describeClaim(claim),
-            listUsualCauses(
-              'a node votes twice in a term',
-              'it does not store its vote for a restart',
-              'a winner lacks the votes of more than half of all nodes in its own term',
-              'follow gets the wrong node',
-            ),
-          ),
+          hint: joinHints(describeClaim(first), describeClaim(claim)),
           evidence: [first.step, step],
           nodes: [...new Set([node, first.leader, leader, ...steps.map((each) => each.node)])],
         };
@@ -65,7 +55,6 @@ export const checkTerms: Check = ({ steps }) => {
             'The term of a node never decreases, not even after a restart.',
             describeClaim(previous),
             describeClaim(claim),
-            listUsualCauses('a message of an earlier term is not ignored', 'the term is not stored for a restart'),
           ),
           evidence: [previous.step, step],
         };

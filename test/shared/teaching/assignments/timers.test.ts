@@ -15,7 +15,7 @@ function hintOf(check, workload, handle, timeline = []) {
     scenario,
     launcher((id) => (id === 2 ? handle : () => [])),
   );
-  return markEvidence(played.steps, check(played)).hint;
+  return markEvidence(played.steps, check(played)).facts;
 }
 const atInit =
   (...actions) =>

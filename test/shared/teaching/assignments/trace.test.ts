@@ -33,7 +33,7 @@ const isStep = (line) => /^ *[\d.]+ +n\d /.test(line);
 const timeOf = (line) => Math.round(Number.parseFloat(line) * 1e6);
 
 it.each([
-  ['the last step is marked', [kill('n3', 19.2), kill('n2', 19.6)], { marked: [-1] }],
+  ['the last step is marked', [kill('n3', 12.2), kill('n2', 19.6)], { marked: [-1] }],
   ['steps far apart are marked', [kill('n3', 5.1), kill('n2', 9.1)], { marked: [10, 40, -1] }],
   ['no step is marked', [], { marked: [] }],
 ])('uses all its rows, and marks each gap where it is, if %s', (_, timeline, violation) => {
@@ -54,6 +54,11 @@ it.each([
     passed += isStep(line) ? 1 : Number(/(\d+) steps? not shown/.exec(line)?.[1] ?? 0);
   }
   expect(passed).toBe(steps.length);
+});
+
+it('folds the steps from before the last series of faults, unless they are marked', () => {
+  const { shown, steps } = failureOf([kill('n3', 2), kill('n2', 19)], ticks(() => 0.35), { marked: [0, -1] });
+  expect(shown.filter((i) => steps[i].at < seconds(18))).toEqual([0]);
 });
 
 it('never cuts a marked step, or the step that set its timer', () => {
