@@ -307,7 +307,9 @@ describe('a node that starts while its peers are silent', () => {
 
 describe('a crash that the console has only inferred', () => {
   const claimsOf = (monitor: Monitor): readonly string[] =>
-    JSON.stringify(monitor.snapshot.state.verdicts.map(({ cause, possibleCauses }) => [cause, possibleCauses])).match(/master (?:crashed|is down|(?:re)?started)/g) ?? [];
+    JSON.stringify(monitor.snapshot.state.verdicts.map(({ cause, possibleCauses }) => [cause, possibleCauses])).match(
+      /master (?:crashed|is down|(?:re)?started)/g,
+    ) ?? [];
 
   it('is no cause of a later violation, once the same process has answered', () => {
     const monitor = createMonitor();

@@ -117,7 +117,10 @@ export const checkEntryCost: Check = ({ run, steps }) => {
       invariant: 'program.cost',
       message: (quote) =>
         `The nodes sent ${quote(`more than ${limit} messages for ${pluralise(earlier.length, 'request')}`, 'too many messages')}, but ${nodes.length} nodes need only ${perRequest} for each request.`,
-      hint: joinHints('Each other node gets one request and sends one reply.', listUsualCauses('a reply is sent twice', 'a message is sent that nobody needs')),
+      hint: joinHints(
+        'Each other node gets one request and sends one reply.',
+        listUsualCauses('a reply is sent twice', 'a message is sent that nobody needs'),
+      ),
       at,
       evidence: [step],
       nodes: [from, to],

@@ -216,21 +216,21 @@ describe('shrinking', () => {
       [2, 'n2'],
     ]);
     expect(failure.trace.join('\n')).toMatchInlineSnapshot(`
-      "time (s)  node  mark  input                     actions
-      0.000000  n1          init                      print: got init
-      0.000000  n2          init                      print: got init
-      1.000000  n1          want                      print: got want
-                                                      to n2: request(time=1)
-      1.000000  n2          want                      print: got want
-                                                      to n1: request(time=1)
-      1.002951  n1    A     from n2: request(time=1)  print: got message
-                                                      to n2: reply
-      1.012108  n2    B     from n1: request(time=1)  print: got message
-                                                      to n1: reply
-      1.012108  n2    C     from n1: reply            print: got message
-                                                      enter
-      1.021141  n1    D     from n2: reply            print: got message
-                                                      enter
+      "time (s)  node  letter  input                     actions
+      0.000000  n1            init                      print: got init
+      0.000000  n2            init                      print: got init
+      1.000000  n1            want                      print: got want
+                                                        to n2: request(time=1)
+      1.000000  n2            want                      print: got want
+                                                        to n1: request(time=1)
+      1.002951  n1    A       from n2: request(time=1)  print: got message
+                                                        to n2: reply
+      1.012108  n2    B       from n1: request(time=1)  print: got message
+                                                        to n1: reply
+      1.012108  n2    C       from n1: reply            print: got message
+                                                        enter
+      1.021141  n1    D       from n2: reply            print: got message
+                                                        enter
       1.021141  !! mutex.exclusion is violated"
     `);
     expect(structuredClone(failure)).toEqual(failure);

@@ -57,7 +57,11 @@ it.each([
 });
 
 it('folds the steps from before the last series of faults, unless they are marked', () => {
-  const { shown, steps } = failureOf([kill('n3', 2), kill('n2', 19)], ticks(() => 0.35), { marked: [0, -1] });
+  const { shown, steps } = failureOf(
+    [kill('n3', 2), kill('n2', 19)],
+    ticks(() => 0.35),
+    { marked: [0, -1] },
+  );
   expect(shown.filter((i) => steps[i].at < seconds(18))).toEqual([0]);
 });
 
