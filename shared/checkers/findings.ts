@@ -231,6 +231,8 @@ export class Findings {
           ...verdictCauseOf(one),
           atUs: one.from,
           ...(one.isProbable && { isProbable: true }),
+          // With a conflict, `cause` names more than this fault.
+          ...(one.isInCause && !conflict && { isInCause: true }),
         })),
       }),
       ...(violation && { kind: violation.kind, atUs: violation.at }),

@@ -4,16 +4,15 @@
  */
 
 import { boundMemory } from '../algorithms/clocks/estimation/track.ts';
+import { Clause } from '../core/text/clause.ts';
 import type { TrueTime } from '../core/time.ts';
 import { type BrokenAssumption, type BrokenAssumptions, isInferredRestart } from './broken-assumptions.ts';
 import type { Faults } from './faults.ts';
 import { clockAssumptions } from './invariant-assumptions.ts';
 import { maxCommandSpread } from './limits.ts';
-import { endsWithFault } from './verdict.ts';
+import type { CauseRank } from './verdict.ts';
 
-export interface PossibleCause extends BrokenAssumption {
-  readonly isProbable?: true;
-}
+export type PossibleCause = BrokenAssumption & CauseRank;
 
 interface Records {
   readonly brokenAssumptions: BrokenAssumptions;
@@ -38,7 +37,15 @@ export function listPossibleCauses(
   if (distinct.length < 2) return [];
   const probable = behindCause.find((fault) => endsWithFault(cause, fault)) ?? behindCause[0] ?? cause;
   const rest = distinct.filter((one) => !isSameFault(probable, one, spread) && !isSameFault(one, probable, spread));
-  return rest.length === 0 ? [] : [{ ...probable, isProbable: true } as const, ...rest].sort(byStart);
+  const rank: CauseRank = { isProbable: true, ...(endsWithFault(cause, probable) && { isInCause: true }) };
+  return rest.length === 0 ? [] : [{ ...probable, ...rank }, ...rest].sort(byStart);
+}
+
+/** Whether the clause of a cause is that of this fault, or has it as its reason. */
+function endsWithFault(cause: BrokenAssumption, fault: BrokenAssumption): boolean {
+  const { parts } = new Clause([fault.description]);
+  const ending = new Clause([cause.description]).parts.slice(-parts.length);
+  return JSON.stringify(ending) === JSON.stringify(parts);
 }
 
 /** Such as a safeguard that is turned off. It is the cause, whichever fault has shown it. */

@@ -45,6 +45,12 @@ export interface VerdictCause extends SentenceData {
   readonly description: string;
 }
 
+export interface CauseRank {
+  readonly isProbable?: true;
+  /** Set on the probable fault if `cause` names it too, as in "kmc suspected mit, which was running: mit was paused". */
+  readonly isInCause?: true;
+}
+
 export interface Judgement extends SentenceData {
   readonly verdict: VerdictKind;
   /** Only a violation has a kind. */
@@ -56,9 +62,7 @@ export interface Judgement extends SentenceData {
    * Present if several faults can explain an expected violation: all of them, each with its start, earliest first.
    * `cause` then describes the probable one, or its effect.
    */
-  readonly possibleCauses?:
-    | readonly (VerdictCause & { readonly atUs: number; readonly isProbable?: boolean })[]
-    | undefined;
+  readonly possibleCauses?: readonly (VerdictCause & CauseRank & { readonly atUs: number })[] | undefined;
   /** The true time at which the violation was found. */
   readonly atUs?: number | undefined;
 }
@@ -113,16 +117,12 @@ export const clauseOf = (text: string, parts: SentenceData['parts']): Clause => 
 export const describeFinding = ({ finding, parts }: Judgement): string => clauseOf(finding, parts).describe();
 export const describeCause = ({ description, parts }: VerdictCause): string => clauseOf(description, parts).describe();
 
-/** Whether a cause is this fault, or names it as its reason: "kmc suspected mit, which was running: mit was paused". */
-export const endsWithFault = (cause: { readonly description: Text }, fault: { readonly description: Text }): boolean =>
-  `: ${cause.description}`.endsWith(`: ${fault.description}`);
-
 /** What a view shows as the causes: the probable one, and then the others, newest first. */
 export function causesOf({ cause, possibleCauses = [] }: Judgement): readonly VerdictCause[] {
   if (cause === undefined) return [];
-  const probable = possibleCauses.find(({ isProbable }) => isProbable) ?? cause;
-  const first = endsWithFault(cause, probable) ? cause : probable;
-  return [first, ...possibleCauses.filter((one) => !endsWithFault(first, one)).reverse()];
+  const first = possibleCauses.find(({ isProbable, isInCause }) => isProbable && !isInCause) ?? cause;
+  const others = possibleCauses.filter((one) => !one.isInCause && one.description !== first.description);
+  return [first, ...others.reverse()];
 }
 
 /** Names the causes of an expected violation, without the last full stop. `when` follows the word "cause". */

@@ -107,7 +107,7 @@ it('of two faults, the one that violates the invariant by itself is named', { ti
 
 // The seeds are fixed, because the ranking is only probable.
 it.skipIf(isReplay)('the harmful fault comes first, whether it is the older or the newer one', { timeout: 0 }, () => {
-  const judged = Array.from({ length: Math.max(40, Number(process.env.SEEDS ?? 0)) }, (_, i) =>
+  const judged = Array.from({ length: Math.max(60, Number(process.env.SEEDS ?? 0)) }, (_, i) =>
     judgeFaultPair(i + 1),
   ).flat();
   for (const isOlder of [true, false]) {
