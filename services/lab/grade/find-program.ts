@@ -10,26 +10,19 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
-import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
+import { dirname, join, posix } from 'node:path';
 import { isFolder } from '../../common/files.ts';
 import { renamePath } from '../../common/held-files.ts';
 import { dockerFolder } from '../../common/package.ts';
-import { withForwardSlashes } from '../../common/platform.ts';
-import { type ProgramCommand, quoteArgument } from '../../common/program/command.ts';
-import { findUtf16, isSourceName, listWords as listTypedWords } from '../../common/program/start-failure.ts';
+import { findUtf16, isSourceName } from '../../common/program/start-failure.ts';
 import { libraryOf } from '../../starter/kit.ts';
 import type { Language } from '../../starter/languages.ts';
+import { maxSourceBytes } from './by-name.ts';
 import { decodeSourceFile, decodeText } from './code-pages.ts';
-import { stemOf } from './entries.ts';
+import { type Commands, findWantedFile, isLocal, listWords } from './commands.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, simplifyName } from './file-names.ts';
-import { areDifferentTasks, isNamedAfterAnotherLab } from './labs.ts';
-import { isSavedList, type SavedPrograms, unpackSavedPrograms } from './saved-work.ts';
-
-export interface Commands {
-  readonly command: ProgramCommand;
-  readonly build?: string;
-}
+import { isSavedList, unpackSavedPrograms } from './saved-work.ts';
+import { listSourceFiles } from './source-files.ts';
 
 export interface Arranged {
   /** The folder in which the commands run. */
@@ -45,10 +38,6 @@ export interface Arranged {
 /** `problem` says why the commands cannot run. */
 export type Found = (Arranged | { readonly problem: string }) & { readonly remarks: readonly string[] };
 
-/** Each candidate has its own time limit, so one submission must not have any number of them. */
-const maxSavedCandidates = 8;
-/** A larger file is data, and is not read. */
-export const maxSourceBytes = 2e6;
 const libraryLanguages: Readonly<Record<string, Language>> = {
   '.py': 'python',
   '.js': 'javascript',
@@ -56,9 +45,6 @@ const libraryLanguages: Readonly<Record<string, Language>> = {
   '.ts': 'typescript',
   '.mts': 'typescript',
 };
-
-/** The paths of a submission have forward slashes on every system. */
-const listWords = (command: ProgramCommand): readonly string[] => listTypedWords(command).map(withForwardSlashes);
 
 /**
  * `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. `skeletons` has
@@ -102,33 +88,10 @@ export function findProgram(
 
   const isPattern = wanted.includes('*');
   const saved = unpackSavedPrograms(root, submitted, assignment);
-  const isSkeleton = matchSkeletons(skeletons, sourceOf);
-  const inOtherLanguage = [...files, ...saved.own].find(
-    (path) => !isPattern && isInOtherLanguage(path, wanted, saved) && !isSkeleton(path),
-  );
-  const isOtherLab = (path: string): boolean =>
-    inOtherLanguage !== undefined && !saved.others.includes(path) && isNamedAfterAnotherLab(path, wanted);
-  const byName = isPattern
-    ? findByExtension(wanted, files)
-    : findOwnProgram(
-        wanted,
-        files.filter((path) => !isOtherLab(path)),
-        sourceOf,
-        isSkeleton,
-      );
-  const own = saved.own.filter((path) => !isPattern && posix.extname(path) === posix.extname(wanted));
-  // Of several files whose names fit equally well, saved work rules out those for other assignments.
-  const fitting = byName.candidates.filter((path, _, all) => all.length === 1 || !saved.others.includes(path));
-  const candidates = withoutCopies(
-    [...own.slice(0, maxSavedCandidates), ...(fitting.length === 1 ? fitting : [])],
-    sourceOf,
-  );
-  const found = candidates[index];
-  const hasWantedName = (path: string): boolean => simplifyName(path) === simplifyName(wanted);
-  const isOwnFile = (path: string): boolean =>
-    (own.includes(path) || (hasWantedName(path) && !saved.others.includes(path))) && !isSkeleton(path);
-  const needsOtherCommand = inOtherLanguage !== undefined && ![...own, ...fitting].some(isOwnFile);
-  if (needsOtherCommand) remarks.push(adviseOnLanguage(inOtherLanguage));
+  const listing = listSourceFiles({ files, saved, sourceOf }, wanted, skeletons);
+  const { candidates, fitting, unused } = listing;
+  const { path: found, ...doubts } = candidates[index] ?? {};
+  remarks.push(...listing.remarks);
   if (found === undefined && fitting.length > 1)
     return { problem: `several files could be ${wanted}: ${formatNames(fitting, 10)}`, remarks };
   if (found === undefined) {
@@ -147,9 +110,6 @@ export function findProgram(
   const folder = posix.dirname(found);
   if (isPattern ? folder !== posix.dirname(wanted) : found !== wanted)
     remarks.unshift(isPattern ? `the program was found in ${folder}` : `${found} was used as ${wanted}`);
-  const unused = [...byName.unused, ...own.slice(maxSavedCandidates), ...saved.otherTexts].filter(
-    (path) => !candidates.includes(path),
-  );
   if (unused.length > 0) remarks.push(`not used: ${formatNames([...new Set(unused)])}`);
   addLibrary(folder, found);
   const beside = files.filter(
@@ -164,66 +124,8 @@ export function findProgram(
     chmodSync(program, 0o755);
   }
   const cwd = placeFolder(root, folder, posix.dirname(wanted));
-  const isForOtherTask = saved.others.includes(found);
-  if (isForOtherTask && needsOtherCommand)
-    return { cwd, remarks, candidates, needsOtherCommand, doubt: `${found} was saved for another task` };
-  const isGuess = !own.includes(found) && !hasWantedName(found) && (isForOtherTask || areDifferentTasks(found, wanted));
-  const doubt = isGuess
-    ? `${found} may be for another task. If it is not, rename it to ${posix.basename(wanted)}, and grade again`
-    : undefined;
-  return { cwd, remarks, candidates, doubt };
+  return { cwd, remarks, candidates: candidates.map(({ path }) => path), ...doubts };
 }
-
-const withoutCopies = (paths: readonly string[], sourceOf: (path: string) => string): readonly string[] =>
-  [...Map.groupBy(paths, sourceOf).values()].flatMap((copies) => copies.slice(0, 1));
-
-/** Whether the file is the task's own program, in another language than the command's. */
-function isInOtherLanguage(path: string, wanted: string, saved: SavedPrograms): boolean {
-  const name = simplifyName(path);
-  const wantedName = simplifyName(wanted);
-  if (!isSourceName(name) || !isSourceName(wantedName) || posix.extname(name) === posix.extname(wantedName))
-    return false;
-  return saved.own.includes(path) || (!saved.others.includes(path) && stemOf(name) === stemOf(wantedName));
-}
-
-function adviseOnLanguage(path: string): string {
-  const name = posix.basename(path);
-  const starter = /\.py$/i.test(name) ? 'python3' : /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
-  const advice = `${path} needs another command`;
-  return starter === undefined ? advice : `${advice}: grade again with -- ${starter} ${quoteArgument(name)}`;
-}
-
-function adviseOnFormats(files: readonly string[]): readonly string[] {
-  const archive = files.find(isOtherArchive);
-  const notebook = files.find((path) => /\.ipynb$/i.test(path));
-  return [
-    ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}, and grade its files`]),
-    ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script, and grade that`]),
-  ];
-}
-
-const isLocal = (word: string): boolean =>
-  !isAbsolute(word) && !word.split('/').includes('..') && !/^[-~]|\$/.test(word);
-
-/** Returns the file that the lecturer expects in each submission, such as `bully.py`, `src/*.java` or `Makefile`. */
-export function findWantedFile({ command, build }: Commands): string | undefined {
-  const buildWords = listWords(build ?? []);
-  const words = listWords(command);
-  const findSource = (all: readonly string[]): string | undefined =>
-    all.find((word) => isLocal(word) && isSourceName(word) && !word.includes('**'));
-  const executable = words[0]?.includes('/') && isLocal(words[0]) ? words[0] : undefined;
-  const makefile = buildWords.join() === 'make' ? 'Makefile' : undefined;
-  const wanted =
-    build === undefined ? (findSource(words) ?? executable) : (findSource(buildWords) ?? makefile ?? findSource(words));
-  return wanted && posix.normalize(wanted);
-}
-
-/** Returns the words that may be folders, such as `lab2` in `python3 lab2/ring.py` or in `make -C lab2`. */
-export const listNamedFolders = ({ command, build }: Commands): readonly string[] =>
-  [build ?? [], command]
-    .flatMap(listWords)
-    .filter(isLocal)
-    .flatMap((word) => (isSourceName(word) ? posix.dirname(word).split('/') : word.split(/[/.]/)));
 
 /**
  * A browser names a second download `Node (1).java`. A compiler or an import needs the original name. Returns a remark
@@ -236,103 +138,6 @@ function removeDownloadNumbers(root: string, paths: readonly string[]): readonly
     renamePath(join(root, path), join(root, original));
     return [`${path} was renamed to ${posix.basename(original)}`];
   });
-}
-
-const isBelow = (folder: string, path: string): boolean => folder === '.' || path.startsWith(`${folder}/`);
-
-interface Candidates {
-  readonly candidates: readonly string[];
-  /** Other versions of the only candidate. */
-  readonly unused: readonly string[];
-}
-
-/** A program calls `run` of the library, or has a main function, or reads its input itself. */
-export const looksLikeProgram = (source: string): boolean =>
-  /^\s*(?:lockstep\.)?run\(|\b(?:void|int|func|fn) main\s*\(|\bstdin\b/m.test(source);
-
-/** Returns a function that says whether a file is a skeleton in which at most white space has changed. */
-function matchSkeletons(skeletons: readonly string[], sourceOf: (path: string) => string): (path: string) => boolean {
-  const withoutSpaces = (text: string): string => text.replaceAll(/[^!-~]/g, '');
-  const texts = new Set(skeletons.map(withoutSpaces));
-  return (path) => isSourceName(simplifyName(path)) && texts.has(withoutSpaces(sourceOf(path)));
-}
-
-/**
- * A skeleton is not graded if the submission has another program. A student may also work in the folder of the
- * assignment, so a changed file there is the second choice.
- */
-function findOwnProgram(
-  wanted: string,
-  files: readonly string[],
-  sourceOf: (path: string) => string,
-  isSkeleton: (path: string) => boolean,
-): Candidates {
-  const handouts = files.filter((path) => path.endsWith(`/${mainFileName}`)).map(posix.dirname);
-  const changed = files.filter((path) => !isSkeleton(path));
-  const outside = changed.filter((path) => !handouts.some((folder) => isBelow(folder, path)));
-  const all = findByName(wanted, files, sourceOf);
-  for (const own of [outside, changed]) {
-    if (all.candidates.every((path) => own.includes(path))) break;
-    const { candidates, unused } = findByName(wanted, own, sourceOf);
-    const isProgram = (path: string): boolean =>
-      simplifyName(path) === simplifyName(wanted) || looksLikeProgram(sourceOf(path));
-    if (candidates.some(isProgram))
-      return { candidates, unused: [...unused, ...all.candidates.filter((path) => !own.includes(path))] };
-  }
-  return all;
-}
-
-function findByName(wanted: string, files: readonly string[], sourceOf: (path: string) => string): Candidates {
-  const simple = simplifyName(wanted);
-  const similar = files.filter((path) => simplifyName(path) === simple);
-  // A file with the exact name wins over the versions beside it and below it, as it would in a submission without outer
-  // folders.
-  const exact = similar.filter((path) => posix.basename(path) === posix.basename(wanted));
-  const best =
-    exact.find((path) => path === wanted) ??
-    exact.find((path) => similar.every((other) => isBelow(posix.dirname(path), other)));
-  if (best !== undefined) {
-    const isVersion = (path: string): boolean =>
-      similar.includes(path) ||
-      (simplifyName(path).includes(stemOf(simple)) &&
-        isSourceName(path) &&
-        !isLibrary(path) &&
-        looksLikeProgram(sourceOf(path)));
-    return { candidates: [best], unused: files.filter((path) => isVersion(path) && sourceOf(path) !== sourceOf(best)) };
-  }
-
-  let candidates = similar;
-  if (similar.length === 0 && isSourceName(wanted)) {
-    candidates = files.filter(
-      (path) => posix.extname(simplifyName(path)) === posix.extname(simple) && !isLibrary(path),
-    );
-    // Some platforms accept no source files, but text.
-    if (candidates.length === 0)
-      candidates = files.filter(
-        (path) => simplifyName(path) === `${stemOf(simple)}.txt` && looksLikeProgram(sourceOf(path)),
-      );
-    for (const isLikely of [
-      (path: string) => looksLikeProgram(sourceOf(path)),
-      (path: string) => simplifyName(path).includes(stemOf(simple)),
-    ])
-      if (candidates.some(isLikely)) candidates = candidates.filter(isLikely);
-  }
-  // A student may hand in both a zip file and its contents.
-  const areCopies = new Set(candidates.map(sourceOf)).size === 1;
-  return { candidates: areCopies ? candidates.slice(0, 1) : candidates, unused: [] };
-}
-
-/**
- * For a pattern such as `*.java`, returns one file of each folder that has such files and is not inside another one.
- */
-function findByExtension(wanted: string, files: readonly string[]): Candidates {
-  const matches = files.filter((path) => posix.extname(path) === posix.extname(wanted));
-  const byFolder = new Map(matches.toReversed().map((path) => [posix.dirname(path), path]));
-  const inPlace = byFolder.get(posix.dirname(wanted));
-  const outermost = [...byFolder].filter(
-    ([folder]) => !byFolder.keys().some((other) => other !== folder && isBelow(other, folder)),
-  );
-  return { candidates: inPlace === undefined ? outermost.map(([, path]) => path).toSorted() : [inPlace], unused: [] };
 }
 
 /** Returns the folder from which the path `wanted` leads to `folder`. If there is none, `folder` is moved. */
@@ -400,15 +205,11 @@ function supplyLibrary(language: Language, folder: string, root: string, files: 
   });
 }
 
-/**
- * A command runs in a copy. A path in it such as `../../start.sh` still means the file beside the original `folder`.
- */
-export function resolveOuterPaths<Command extends ProgramCommand>(command: Command, folder: string): Command {
-  const replace = (text: string, pattern: RegExp, quote: (path: string) => string): string =>
-    text.replaceAll(pattern, (path) => (existsSync(resolve(folder, path)) ? quote(resolve(folder, path)) : path));
-  if (typeof command === 'string')
-    return replace(command, /(?<=^|[\s=:])\.\.[/\\][^\s:;&|<>'"]+/g, quoteArgument) as Command;
-  return command.map((word) =>
-    replace(word, /(?<=^|[=:])\.\.[/\\][^:]+/g, (path) => path),
-  ) as readonly string[] as Command;
+function adviseOnFormats(files: readonly string[]): readonly string[] {
+  const archive = files.find(isOtherArchive);
+  const notebook = files.find((path) => /\.ipynb$/i.test(path));
+  return [
+    ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}, and grade its files`]),
+    ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script, and grade that`]),
+  ];
 }

@@ -8,10 +8,13 @@ import { runCheck } from '../check/run-check.ts';
 import { type CheckPlan, initialResults, scoreOf } from '../check/stages.ts';
 import { reasonOf, StartFailure } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
+import { maxSourceBytes } from './by-name.ts';
+import { resolveOuterPaths } from './commands.ts';
 import { copySubmission } from './copy.ts';
+import { type Attempt, chooseBest, type Ending } from './decision.ts';
 import type { FileEntry } from './entries.ts';
 import { isDocument, isOtherArchive, isZipName } from './file-names.ts';
-import { type Arranged, findProgram, maxSourceBytes, resolveOuterPaths } from './find-program.ts';
+import { type Arranged, findProgram } from './find-program.ts';
 import type { Submission } from './platforms.ts';
 import { describeVersions, findOlderPythonError, type OlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
@@ -25,20 +28,6 @@ interface GradeOptions {
   readonly looseFiles: readonly FileEntry[];
   readonly skeletons: readonly string[];
   onProgress(text: string): void;
-}
-
-interface Ending {
-  /** `broke-off` is a failure of Lockstep or of the machine, and not of the submission. */
-  readonly outcome: 'checked' | 'timed-out' | 'not-started' | 'broke-off';
-  readonly stopReason: string | undefined;
-}
-
-/** The check of one of the files that may be the program. */
-interface Attempt extends Grade, Ending {
-  readonly remarks: readonly string[];
-  /** Those of the whole submission. */
-  readonly candidates: readonly string[];
-  readonly mayBeForOtherTask: boolean;
 }
 
 /** A class may share a file beside its submissions, such as `../lockstep.mjs`. */
@@ -62,25 +51,6 @@ export async function gradeSubmission(
   while (attempts.length < candidates.length && !options.interrupted.aborted)
     attempts.push(await gradeCandidate(submission, attempts.length, plan, program, options));
   return chooseBest(attempts, candidates);
-}
-
-/** Of equal scores, the first counts. A score that is not full is uncertain if that of another candidate is. */
-function chooseBest(attempts: readonly Attempt[], candidates: readonly string[]): Grade & Ending {
-  const pointsIn = ({ results }: Attempt): number => scoreOf(results).score;
-  const nameOf = (attempt: Attempt): string => candidates[attempts.indexOf(attempt)] as string;
-  const best = attempts.reduce((a, b) => (pointsIn(b) > pointsIn(a) ? b : a));
-  const { score, maxScore } = scoreOf(best.results);
-  const scores = attempts.map((attempt) => `${nameOf(attempt)} has ${pointsIn(attempt)}/${maxScore}`);
-  const remarks = [`the best score counts: ${scores.join(', ')}`, ...best.remarks];
-  const uncertain = attempts.find(({ whyNoMark, mayBeForOtherTask }) => whyNoMark !== undefined && !mayBeForOtherTask);
-  if (score === maxScore || best.whyNoMark !== undefined || uncertain === undefined) return { ...best, remarks };
-  const whyNoMark = `${nameOf(uncertain)} may be the better program, but ${uncertain.whyNoMark}`;
-  return {
-    ...best,
-    whyNoMark,
-    remarks: [...remarks, whyNoMark],
-    olderPython: uncertain.olderPython ?? best.olderPython,
-  };
 }
 
 async function gradeCandidate(

@@ -8,10 +8,10 @@ import { savedWorkNames } from '../../../shared/simulation/formats/version.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
+import { looksLikeProgram, maxSourceBytes } from './by-name.ts';
 import { copyLimits } from './copy.ts';
 import { type Entry, openZip, stemOf } from './entries.ts';
 import { isDocument, isLibrary, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
-import { looksLikeProgram, maxSourceBytes } from './find-program.ts';
 import { findOnlyCandidate } from './labs.ts';
 
 /** The file that the command names, such as `ring.py`. */

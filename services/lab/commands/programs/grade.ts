@@ -17,7 +17,7 @@ import { locateReportFile, locateReportFolder, writeReportFile } from '../../che
 import { formatTextReport } from '../../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../../check/stages.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
-import { findWantedFile, listNamedFolders } from '../../grade/find-program.ts';
+import { findWantedFile, listNamedFolders } from '../../grade/commands.ts';
 import { gradeSubmission } from '../../grade/grade-submission.ts';
 import type { Mark } from '../../grade/gradebook.ts';
 import type { Submission } from '../../grade/platforms.ts';

@@ -13,13 +13,9 @@ import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { quoteArgument } from '../../../../services/common/program/command.ts';
 import { createNameDecoder } from '../../../../services/lab/grade/code-pages.ts';
+import { type Commands, findWantedFile, resolveOuterPaths } from '../../../../services/lab/grade/commands.ts';
 import { type CopyLimits, copyLimits, copySubmission } from '../../../../services/lab/grade/copy.ts';
-import {
-  type Commands,
-  findProgram,
-  findWantedFile,
-  resolveOuterPaths,
-} from '../../../../services/lab/grade/find-program.ts';
+import { findProgram } from '../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
 import { hasSymbolicLinks } from '../../../helpers/platform.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
