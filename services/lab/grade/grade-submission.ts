@@ -5,19 +5,23 @@ import { formatStartFailure } from '../../common/program/start-failure.ts';
 import type { BuildResult } from '../check/build.ts';
 import { describeTimeLimit, type Program } from '../check/options.ts';
 import { runCheck } from '../check/run-check.ts';
-import { type CheckPlan, initialResults, scoreOf } from '../check/stages.ts';
+import { type CheckPlan, initialResults } from '../check/stages.ts';
+import { startTimeLimit } from '../check/time-limit.ts';
 import { reasonOf, StartFailure } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
+import { arrangeCopy } from './arrange.ts';
 import { maxSourceBytes } from './by-name.ts';
 import { resolveOuterPaths } from './commands.ts';
 import { copySubmission } from './copy.ts';
-import { type Attempt, chooseBest, type Ending } from './decision.ts';
+import { type Attempt, decide } from './decision.ts';
 import type { FileEntry } from './entries.ts';
 import { isDocument, isOtherArchive, isZipName } from './file-names.ts';
-import { type Arranged, findProgram } from './find-program.ts';
 import type { Submission } from './platforms.ts';
-import { describeVersions, findOlderPythonError, type OlderPythonError } from './python-version.ts';
+import { findOlderPythonError, type OlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
+import type { Listing } from './source-files.ts';
+
+type Ending = Pick<Grade, 'outcome' | 'stopReason'>;
 
 interface GradeOptions {
   readonly jobs: number;
@@ -43,30 +47,32 @@ export async function gradeSubmission(
   plan: CheckPlan,
   program: Program,
   options: GradeOptions,
-): Promise<Grade & Ending> {
-  const first = await gradeCandidate(submission, 0, plan, program, options);
-  const { candidates } = first;
-  if (candidates.length <= 1) return first;
-  const attempts = [first];
-  while (attempts.length < candidates.length && !options.interrupted.aborted)
-    attempts.push(await gradeCandidate(submission, attempts.length, plan, program, options));
-  return chooseBest(attempts, candidates);
+): Promise<Grade> {
+  const { attempt, listing } = await runCandidate(submission, 0, plan, program, options);
+  const attempts: [Attempt, ...Attempt[]] = [attempt];
+  while (attempts.length < (listing?.candidates.length ?? 0) && !options.interrupted.aborted) {
+    const next = await runCandidate(submission, attempts.length, plan, program, options);
+    // A run that has broken off may have no listing of its own.
+    attempts.push({ ...next.attempt, candidate: listing?.candidates[attempts.length] });
+  }
+  return decide(attempts, listing, submission.doubt);
 }
 
-async function gradeCandidate(
+async function runCandidate(
   submission: Submission,
   index: number,
   plan: CheckPlan,
   program: Program,
   options: GradeOptions,
-): Promise<Attempt> {
+): Promise<{ readonly attempt: Attempt; readonly listing: Listing | undefined }> {
   const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
-  const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeLimitMs)]);
+  const timeLimit = startTimeLimit(timeLimitMs);
+  const signal = AbortSignal.any([interrupted, timeLimit.signal]);
   const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
   let results = initialResults(plan);
   let build: BuildResult | undefined;
-  let arranged: Arranged | undefined;
+  let listing: Listing | undefined;
   let olderPython: OlderPythonError | undefined;
 
   async function check(root: string): Promise<Ending> {
@@ -75,10 +81,10 @@ async function gradeCandidate(
     const copy = await copySubmission(submission, root, signal);
     remarks.push(...copy.remarks);
     if (signal.aborted) return timedOut;
-    const found = findProgram(root, copy.files, program, skeletons, plan.assignment.name, index);
+    const found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, index);
     remarks.push(...found.remarks);
+    listing = found.listing;
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
-    arranged = found;
     const { folder } = submission;
     const commands = folder !== undefined && {
       command: resolveOuterPaths(program.command, folder),
@@ -107,25 +113,15 @@ async function gradeCandidate(
         : { outcome: 'broke-off', stopReason: `Lockstep failed: ${reason}` };
     },
   );
-  const { score, maxScore } = scoreOf(results);
-  const doubt = score < maxScore ? (submission.doubt ?? arranged?.doubt) : undefined;
-  if (doubt !== undefined) remarks.push(doubt);
-  const versions = olderPython && describeVersions(olderPython.version);
-  if (versions !== undefined) remarks.push(versions);
-  const versionDoubt =
-    olderPython?.mayBeVersion && score < maxScore ? `its error may come from the version: ${versions}` : undefined;
-  // The cause may be on the lecturer's side, such as a missing module.
-  const failsAtStart = score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
-  return {
-    whyNoMark: doubt ?? versionDoubt ?? ending.stopReason ?? (failsAtStart ? 'the program could not start' : undefined),
-    hasRun: ending.outcome !== 'not-started' && !failsAtStart && !arranged?.needsOtherCommand,
-    candidates: arranged?.candidates ?? [],
-    mayBeForOtherTask: arranged?.doubt !== undefined,
-    olderPython,
+  timeLimit.cancel();
+  const attempt = {
     submission: submission.name,
+    candidate: listing?.candidates[index],
     results,
     remarks,
+    olderPython,
     ...(build !== undefined && { buildOutput: build.output }),
     ...ending,
   };
+  return { attempt, listing };
 }

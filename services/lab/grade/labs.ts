@@ -12,6 +12,9 @@ const spellOut = (path: string): string =>
     .match(/\p{L}+|\d+/gu)
     ?.join(' ')} `;
 
+const allLabs: readonly string[] = [...assignmentNames, ...exampleNames];
+/** `election.py` may be a program for any election. */
+const specificLabs = allLabs.filter((name) => !['clock', 'election', 'mutex'].includes(name));
 const labWords = new Set(assignmentNames.flatMap((name) => name.split('-')));
 const numberedLab = / (?:lab|ex|exercise|experiment|task|week|part|assignment|hw)(?: \d{1,2})?(?= )/g;
 
@@ -58,14 +61,18 @@ export function areDifferentTasks(path: string, other: string): boolean {
 }
 
 /** Whether the file has the name of one of Lockstep's assignments, and not that of `wanted`. */
-export function isNamedAfterAnotherLab(path: string, wanted: string): boolean {
+export function isNamedAfterAnotherLab(path: string, wanted: string, labs = allLabs): boolean {
   const wordsOf = (file: string): string => spellOut(stemOf(posix.basename(file)));
   const words = wordsOf(path);
-  const names = [...assignmentNames, ...exampleNames].map(spellOut).filter((name) => words.includes(name));
+  const names = labs.map(spellOut).filter((name) => words.includes(name));
   // `token_ring.py` has the word `ring`, but is no program for that lab.
   const isOtherLab = (name: string): boolean => name.includes(wordsOf(wanted)) && name !== wordsOf(wanted);
   return words.includes(wordsOf(wanted)) ? names.some(isOtherLab) : names.length > 0;
 }
+
+/** Whether the name of the file rules out the task with this file in its command. */
+export const isOnlyForAnotherLab = (path: string, wanted: string, assignment = wanted): boolean =>
+  [wanted, assignment].every((name) => isNamedAfterAnotherLab(path, name, specificLabs));
 
 /** The words in the name of the file or folder that do not name a lab, and so may name a student. */
 function listOwnWords([path = '']: readonly string[], lab: string): readonly string[] {

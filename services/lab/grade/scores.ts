@@ -9,6 +9,8 @@ import type { OlderPythonError } from './python-version.ts';
 export interface Grade {
   readonly submission: string;
   readonly results: readonly StageResult[];
+  /** `broke-off` is a failure of Lockstep or of the machine, and not of the submission. */
+  readonly outcome: 'checked' | 'timed-out' | 'not-started' | 'broke-off';
   /** Why the check ended before its last stage. */
   readonly stopReason: string | undefined;
   /** Why the score is not certain enough for a gradebook, as a clause. */
@@ -16,12 +18,12 @@ export interface Grade {
   /** Whether the command started the program. If not, it may be in another language. */
   readonly hasRun: boolean;
   readonly olderPython?: OlderPythonError | undefined;
-  readonly remarks?: readonly string[];
+  readonly remarks: readonly string[];
   readonly buildOutput?: string;
 }
 
 /** The reason why the check stopped, or else the first failure. The remarks on the submission follow in brackets. */
-export function noteOf({ results, stopReason, olderPython, remarks = [] }: Grade): string {
+export function noteOf({ results, stopReason, olderPython, whyNoMark, remarks = [] }: Grade): string {
   const failed = results.find((result) => result.failure !== undefined);
   const failure = failed?.failure;
   const finding =
@@ -30,7 +32,8 @@ export function noteOf({ results, stopReason, olderPython, remarks = [] }: Grade
   // The failure of a program that cannot start already names its error.
   const isNamed = stopReason === undefined && failed?.startOutput !== undefined;
   const error = olderPython === undefined || isNamed ? [] : [olderPython.line];
-  const about = [...error, ...remarks].join('; ');
+  const decision = whyNoMark === undefined ? [] : ['no mark'];
+  const about = [...error, ...remarks, ...decision].join('; ');
   return printable(finding === undefined ? about : about === '' ? finding : `${finding} (${about})`);
 }
 

@@ -1,95 +1,133 @@
-/** The first step of grading: lists the files of a submission that may be its program. It reads and changes no file. */
+/**
+ * The first step of grading: lists the source files of a submission, and changes nothing. Each file is a candidate, or
+ * has a reason why it is not. A file that no rule explains is `not-run`, and so prevents a mark below full.
+ */
 import { posix } from 'node:path';
-import { quoteArgument } from '../../common/program/command.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
-import { findByExtension, findOwnProgram, matchSkeletons } from './by-name.ts';
+import { looksLikeProgram } from './by-name.ts';
+import { chooseCandidates, findInOtherLanguage, hasOtherLanguage, hasWantedName, type Search } from './candidates.ts';
 import { stemOf } from './entries.ts';
-import { simplifyName } from './file-names.ts';
-import { areDifferentTasks, isNamedAfterAnotherLab } from './labs.ts';
-import type { SavedPrograms } from './saved-work.ts';
+import { isLibrary, isOtherArchive, isZipName, simplifyName } from './file-names.ts';
+import { findImportedFiles } from './imports.ts';
+import { areDifferentTasks, isOnlyForAnotherLab } from './labs.ts';
 
-export interface Contents {
-  readonly files: readonly string[];
-  readonly saved: SavedPrograms;
-  sourceOf(path: string): string;
+export interface Candidate {
+  readonly path: string;
+  /**
+   * The task for which it was written. It is `doubtful` if it seems to be for another one, and `other` if it was saved
+   * for another one while the submission has a program for this task.
+   */
+  readonly task: 'own' | 'doubtful' | 'other';
+  readonly hasWantedName: boolean;
+}
+
+type Reason =
+  | 'library'
+  | 'skeleton'
+  /** A candidate has the same text. */
+  | 'copy'
+  /** The student has put it aside in the editor. */
+  | 'other-text'
+  | 'other-task'
+  /** A module, a test or a tool. */
+  | 'no-program'
+  | 'other-language'
+  | 'not-run';
+
+export interface OtherFile {
+  readonly path: string;
+  readonly reason: Reason;
 }
 
 export interface Listing {
-  readonly candidates: readonly { readonly path: string; readonly doubt?: string; readonly needsOtherCommand?: true }[];
-  readonly fitting: readonly string[];
+  readonly wanted: string;
+  readonly candidates: readonly Candidate[];
+  readonly others: readonly OtherFile[];
+  /** Files whose names fit equally well. */
+  readonly rivals: readonly string[];
+  /** The files that a note names as not used. */
   readonly unused: readonly string[];
-  readonly remarks: readonly string[];
+  /** The task's own program, if it exists only in another language than the command's. */
+  readonly needsOtherCommand: string | undefined;
 }
 
-/** Each candidate has its own time limit, so one submission must not have any number of them. */
-const maxSavedCandidates = 8;
+export const mayBeProgram = ({ reason }: OtherFile): boolean => reason === 'not-run' || reason === 'other-language';
 
-export function listSourceFiles(
-  { files, saved, sourceOf }: Contents,
-  wanted: string,
-  skeletons: readonly string[],
-): Listing {
-  const isPattern = wanted.includes('*');
-  const isSkeleton = matchSkeletons(skeletons, sourceOf);
-  const inOtherLanguage = [...files, ...saved.own].find(
-    (path) => !isPattern && isInOtherLanguage(path, wanted, saved) && !isSkeleton(path),
-  );
-  const isOtherLab = (path: string): boolean =>
-    inOtherLanguage !== undefined && !saved.others.includes(path) && isNamedAfterAnotherLab(path, wanted);
-  const byName = isPattern
-    ? findByExtension(wanted, files)
-    : findOwnProgram(
-        wanted,
-        files.filter((path) => !isOtherLab(path)),
-        sourceOf,
-        isSkeleton,
-      );
-  const own = saved.own.filter((path) => !isPattern && posix.extname(path) === posix.extname(wanted));
-  // Of several files whose names fit equally well, saved work rules out those for other assignments.
-  const fitting = byName.candidates.filter((path, _, all) => all.length === 1 || !saved.others.includes(path));
-  const candidates = withoutCopies(
-    [...own.slice(0, maxSavedCandidates), ...(fitting.length === 1 ? fitting : [])],
-    sourceOf,
-  );
-  const hasWantedName = (path: string): boolean => simplifyName(path) === simplifyName(wanted);
-  const isOwnFile = (path: string): boolean =>
-    (own.includes(path) || (hasWantedName(path) && !saved.others.includes(path))) && !isSkeleton(path);
-  const needsOtherCommand = inOtherLanguage !== undefined && ![...own, ...fitting].some(isOwnFile);
+export function listSourceFiles(search: Search, choice = chooseCandidates(search)): Listing {
+  const { files, saved, wanted, isSkeleton } = search;
+  const { candidates, rivals, versions } = choice;
+  const sources = [
+    ...new Set([...files.filter((path) => mayHoldSource(path, search)), ...saved.own, ...saved.otherTexts]),
+  ];
+  const reasonOf = createExplainer(search, candidates, sources);
+  const others = sources.filter((path) => !candidates.includes(path)).map((path) => ({ path, reason: reasonOf(path) }));
+  const isOwn = (path: string): boolean =>
+    (saved.own.includes(path) || (hasWantedName(path, search) && !saved.others.includes(path))) && !isSkeleton(path);
+  const inOtherLanguage = findInOtherLanguage(search);
+  const hasOwn = [...candidates, ...rivals].some(isOwn);
 
-  function describe(path: string): Listing['candidates'][number] {
-    const isForOtherTask = saved.others.includes(path);
-    if (isForOtherTask && needsOtherCommand)
-      return { path, needsOtherCommand, doubt: `${path} was saved for another task` };
-    const isGuess = !own.includes(path) && !hasWantedName(path) && (isForOtherTask || areDifferentTasks(path, wanted));
-    const doubt = `${path} may be for another task. If it is not, rename it to ${posix.basename(wanted)}, and grade again`;
-    return isGuess ? { path, doubt } : { path };
+  function taskOf(path: string): Candidate['task'] {
+    const isSavedForOther = saved.others.includes(path);
+    if (isSavedForOther && (hasOwn || inOtherLanguage !== undefined)) return 'other';
+    if (saved.own.includes(path) || hasWantedName(path, search)) return 'own';
+    return isSavedForOther || areDifferentTasks(path, wanted) ? 'doubtful' : 'own';
   }
-  const unused = [...byName.unused, ...own.slice(maxSavedCandidates), ...saved.otherTexts].filter(
-    (path) => !candidates.includes(path),
-  );
+
+  const named = others.filter(({ path, reason }) => reason === 'other-text' || (reason === 'not-run' && !isArchive(path))).map(({ path }) => path);
   return {
-    candidates: candidates.map(describe),
-    fitting,
-    unused,
-    remarks: needsOtherCommand ? [adviseOnLanguage(inOtherLanguage)] : [],
+    wanted,
+    candidates: candidates.map((path) => ({ path, task: taskOf(path), hasWantedName: hasWantedName(path, search) })),
+    others,
+    rivals,
+    unused: [...new Set([...versions, ...named])].filter((path) => !candidates.includes(path)),
+    needsOtherCommand: hasOwn ? undefined : inOtherLanguage,
   };
 }
 
-const withoutCopies = (paths: readonly string[], sourceOf: (path: string) => string): readonly string[] =>
-  [...Map.groupBy(paths, sourceOf).values()].flatMap((copies) => copies.slice(0, 1));
+/** A zip file is among the files only if it could not be unpacked. */
+const isArchive = (path: string): boolean => isOtherArchive(path) || isZipName(path);
 
-/** Whether the file is the task's own program, in another language than the command's. */
-function isInOtherLanguage(path: string, wanted: string, saved: SavedPrograms): boolean {
+function mayHoldSource(path: string, search: Search): boolean {
   const name = simplifyName(path);
-  const wantedName = simplifyName(wanted);
-  if (!isSourceName(name) || !isSourceName(wantedName) || posix.extname(name) === posix.extname(wantedName))
-    return false;
-  return saved.own.includes(path) || (!saved.others.includes(path) && stemOf(name) === stemOf(wantedName));
+  const isText = name === `${stemOf(simplifyName(search.wanted))}.txt`;
+  return isSourceName(name) || hasWantedName(path, search) || isText || name.endsWith('.ipynb') || isArchive(path);
 }
 
-function adviseOnLanguage(path: string): string {
-  const name = posix.basename(path);
-  const starter = /\.py$/i.test(name) ? 'python3' : /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
-  const advice = `${path} needs another command`;
-  return starter === undefined ? advice : `${advice}: grade again with -- ${starter} ${quoteArgument(name)}`;
+function createExplainer(
+  search: Search,
+  candidates: readonly string[],
+  sources: readonly string[],
+): (path: string) => Reason {
+  const { saved, wanted, assignment, sourceOf, isSkeleton } = search;
+  const textOf = (path: string): string => sourceOf(path).replaceAll('\r', '').trim();
+  const texts = new Set(candidates.map(textOf));
+  const imported = findImportedFiles(candidates, sources, sourceOf);
+  return (path) => {
+    if (isArchive(path)) return 'not-run';
+    if (isLibrary(path)) return 'library';
+    if (saved.otherTexts.includes(path)) return 'other-text';
+    if (isSkeleton(path)) return 'skeleton';
+    if (texts.has(textOf(path))) return 'copy';
+    if (saved.others.includes(path)) return 'other-task';
+    if (!saved.own.includes(path) && !hasWantedName(path, search)) {
+      if (isOnlyForAnotherLab(path, wanted, assignment)) return 'other-task';
+      if (imported.has(path) || isUsedByCommand(path, search, candidates)) return 'no-program';
+      if (!mayStartAlone(path, sourceOf(path))) return 'no-program';
+    }
+    return hasOtherLanguage(path, search) ? 'other-language' : 'not-run';
+  };
+}
+
+/** A pattern takes a whole folder. A script, an executable or a Makefile may use any source file. */
+function isUsedByCommand(path: string, { wanted, words }: Search, candidates: readonly string[]): boolean {
+  if (wanted.includes('*')) return candidates.some((each) => posix.dirname(each) === posix.dirname(path));
+  if (!isSourceName(wanted) || /\.(?:sh|jar)$/.test(wanted)) return true;
+  return words.some((word) => posix.basename(word) === posix.basename(path));
+}
+
+/** A test may write to the program's `stdin`, or have a main function, without being a node itself. */
+function mayStartAlone(path: string, source: string): boolean {
+  if (/\b(?:import|from)\b.*\blockstep\b/.test(source) && /(?<!subprocess\.)\brun\s*\(/.test(source)) return true;
+  const isTest = /(?:^|[_.])tests?[_.]/.test(simplifyName(path));
+  return !isTest && (looksLikeProgram(source) || /\binput\(\)/.test(source));
 }

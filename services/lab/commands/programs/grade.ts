@@ -126,13 +126,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     const replayCommandOf = reveal
       ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
       : undefined;
-    return formatTextReport({
-      assignment: name,
-      stopReason,
-      replayCommandOf,
-      ...rest,
-      whyNoMark: uploadPaths && rest.whyNoMark,
-    });
+    return formatTextReport({ assignment: name, stopReason, replayCommandOf, ...rest });
   }
 
   function writeReport(file: string, report: string): void {
@@ -211,6 +205,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         score,
         maxScore,
         note,
+        whyNoMark: whyNoMark === undefined ? null : printable(whyNoMark),
         stages: results.map((result) => stageToJson(result)),
         buildOutput,
       });

@@ -159,11 +159,15 @@ describe.runIf(hasPython)('a class', () => {
     expect(read(`feedback/${ana}.txt`)).not.toContain('newer');
   });
 
-  test.skipIf(process.platform === 'win32')('in Gradescope is graded by the documented script', () => {
+  test.skipIf(process.platform === 'win32').each([
+    [savedWork('submission', wrong, right), 3, /3 of 3 points/, { status: 'passed', score: 3, max_score: 3 }],
+    [{ 'submission/ring.py': wrong }, 0, /0 of 3 points/, { status: 'failed', score: 0, max_score: 3 }],
+    [{ 'submission/cristian.py': wrong }, 0, /^No mark.*only ring\.py.*cristian\.py/s, { status: 'failed' }],
+  ])('in Gradescope is graded by the documented script: %#', (files, score, output, stage) => {
     const { folder, read } = createWorkspace({
       'lab/assignment.yaml': lab,
       'results/.keep': '',
-      ...savedWork('submission', wrong, right),
+      ...files,
     });
     const [, documented] = /`run_autograder`.*?```bash\n(.*?)```/s.exec(
       readFileSync('docs/reference/grading.md', 'utf8'),
@@ -172,12 +176,15 @@ describe.runIf(hasPython)('a class', () => {
       .replace('cd /autograder', 'cd .')
       .replace('lockstep grade bully', `"${process.execPath}" "${resolve('services/lab/lockstep.cjs')}" grade ./lab`)
       .replaceAll(`python${pagePython}`, python)
-      .replace('bully.py', 'ring.py');
+      .replaceAll('bully.py', 'ring.py');
     expect(spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8' })).toMatchObject({ status: 0 });
     expect(JSON.parse(read('results/results.json'))).toMatchObject({
-      score: 3,
-      output: expect.stringContaining('3 of 3 points'),
+      score,
+      output: expect.stringMatching(output),
     });
+    expect(JSON.parse(read('results/results.json')).tests).toEqual([
+      { name: 'two', output: expect.any(String), ...stage },
+    ]);
   });
 
   test('with semicolons is uploaded with that separator', async () => {
@@ -206,6 +213,6 @@ describe.runIf(hasPython)('a class', () => {
     const { out, err, filled } = await grade();
     expect(out).toContain('not used: ring_v2.py');
     expect(err).toContain('grades-filled-old.csv');
-    expect([filled, read('grades-filled-old.csv')]).toEqual([moodle(0), moodle(7)]);
+    expect([filled, read('grades-filled-old.csv')]).toEqual([moodle(''), moodle(7)]);
   });
 });

@@ -12,10 +12,10 @@ import {
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { quoteArgument } from '../../../../services/common/program/command.ts';
+import { arrangeCopy } from '../../../../services/lab/grade/arrange.ts';
 import { createNameDecoder } from '../../../../services/lab/grade/code-pages.ts';
 import { type Commands, findWantedFile, resolveOuterPaths } from '../../../../services/lab/grade/commands.ts';
 import { type CopyLimits, copyLimits, copySubmission } from '../../../../services/lab/grade/copy.ts';
-import { findProgram } from '../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
 import { hasSymbolicLinks } from '../../../helpers/platform.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
@@ -57,7 +57,7 @@ async function prepare(path: string, commands = python, limits: Partial<CopyLimi
       cwd = '',
       problem,
       remarks,
-    } = { cwd: undefined, problem: undefined, ...findProgram(root, copy.files, commands, [skeleton]) };
+    } = { cwd: undefined, problem: undefined, ...arrangeCopy(root, copy.files, commands, [skeleton]) };
     const note = [problem ?? [], submission.remarks, copy.remarks, remarks].flat().join('; ');
     prepared.push({
       name: submission.name,

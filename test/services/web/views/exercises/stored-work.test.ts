@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { findProgram } from '../../../../../services/lab/grade/find-program.ts';
+import { arrangeCopy } from '../../../../../services/lab/grade/arrange.ts';
 import { openSubmissions } from '../../../../../services/lab/grade/submissions.ts';
 import {
   openPackaged,
@@ -99,9 +99,8 @@ it('each program is a file, which grade finds', () =>
         writeFileSync(join(root, path), content);
       }
       const paths = files.map(([path]) => path);
-      const { candidates, doubt } = findProgram(root, paths, { command: ['start', name] }, [], opened.assignment.name);
-      expect(candidates.map((path) => `/${path}`)).toContain(pathsOf(text)[0]);
-      expect(doubt).toBeUndefined();
+      const { listing } = arrangeCopy(root, paths, { command: ['start', name] }, [], opened.assignment.name);
+      expect(listing.candidates.map(({ path, task }) => [`/${path}`, task])).toContainEqual([pathsOf(text)[0], 'own']);
     }
   }));
 

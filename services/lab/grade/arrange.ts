@@ -1,4 +1,4 @@
-/** Finds the program in the copy of a submission, and arranges the copy so that the lecturer's command starts it. */
+/** The second step of grading: arranges the copy of a submission so that the lecturer's command starts one candidate. */
 import { isUtf8 } from 'node:buffer';
 import {
   chmodSync,
@@ -17,26 +17,20 @@ import { dockerFolder } from '../../common/package.ts';
 import { findUtf16, isSourceName } from '../../common/program/start-failure.ts';
 import { libraryOf } from '../../starter/kit.ts';
 import type { Language } from '../../starter/languages.ts';
-import { maxSourceBytes } from './by-name.ts';
+import { adviseOnLanguage, describeMissingProgram } from './advice.ts';
+import { matchSkeletons, maxSourceBytes } from './by-name.ts';
+import type { Search } from './candidates.ts';
 import { decodeSourceFile, decodeText } from './code-pages.ts';
 import { type Commands, findWantedFile, isLocal, listWords } from './commands.ts';
-import { formatNames, isDocument, isLibrary, isOtherArchive, simplifyName } from './file-names.ts';
+import { formatNames, isDocument, isLibrary, simplifyName } from './file-names.ts';
 import { isSavedList, unpackSavedPrograms } from './saved-work.ts';
-import { listSourceFiles } from './source-files.ts';
+import { type Listing, listSourceFiles } from './source-files.ts';
 
-export interface Arranged {
-  /** The folder in which the commands run. */
-  readonly cwd: string;
-  /** The files that may be the program, all with different texts. Each needs a copy and a check of its own. */
-  readonly candidates?: readonly string[];
-  /** Why this candidate may be for another task, as a clause. */
-  readonly doubt?: string | undefined;
-  /** Whether the program for this task is in another language than this candidate. */
-  readonly needsOtherCommand?: boolean;
-}
-
-/** `problem` says why the commands cannot run. */
-export type Found = (Arranged | { readonly problem: string }) & { readonly remarks: readonly string[] };
+/** The commands run in `cwd`, or `problem` says why they cannot. There is no `listing` if they name no file. */
+export type Arranged = ({ readonly cwd: string } | { readonly problem: string }) & {
+  readonly remarks: readonly string[];
+  readonly listing?: Listing;
+};
 
 const libraryLanguages: Readonly<Record<string, Language>> = {
   '.py': 'python',
@@ -50,28 +44,18 @@ const libraryLanguages: Readonly<Record<string, Language>> = {
  * `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. `skeletons` has
  * the texts that students start with. The copy is arranged for the candidate with the number `index`.
  */
-export function findProgram(
+export function arrangeCopy(
   root: string,
   submitted: readonly string[],
   commands: Commands,
   skeletons: readonly string[] = [],
   assignment?: string,
   index = 0,
-): Found {
+): Arranged {
   const files = submitted.filter((path) => !isSavedList(path));
   const wanted = findWantedFile(commands);
   const words = [commands.build ?? [], commands.command].flatMap(listWords);
   const remarks = files.flatMap((path) => convertToUtf8(root, path));
-  const sourceOf = (path: string): string =>
-    statSync(join(root, path)).size > maxSourceBytes ? '' : readFileSync(join(root, path), 'latin1');
-
-  function addLibrary(folder: string, program?: string): void {
-    const language = libraryLanguages[posix.extname(wanted ?? '')];
-    const sources = files.filter((path) => isSourceName(simplifyName(path))).concat(program ?? []);
-    if (language !== undefined && sources.some((path) => /\blockstep\b/.test(sourceOf(path))))
-      remarks.push(...supplyLibrary(language, join(root, folder), root, files));
-  }
-
   if (wanted === undefined) {
     const folder = skipOuterFolders(root, words);
     return {
@@ -79,52 +63,63 @@ export function findProgram(
       remarks: folder === '' ? remarks : [`the program was found in ${folder}`, ...remarks],
     };
   }
-  // A command such as `cd src && python3 bully.py` names the folder of the file apart from the file.
-  const named = words.find((word) => word !== '.' && isLocal(word) && existsSync(join(root, word, wanted)));
-  if (named !== undefined) {
-    addLibrary(posix.dirname(posix.join(named, wanted)));
-    return { cwd: root, remarks };
-  }
 
-  const isPattern = wanted.includes('*');
+  const sourceOf = (path: string): string =>
+    statSync(join(root, path)).size > maxSourceBytes ? '' : readFileSync(join(root, path), 'latin1');
   const saved = unpackSavedPrograms(root, submitted, assignment);
-  const listing = listSourceFiles({ files, saved, sourceOf }, wanted, skeletons);
-  const { candidates, fitting, unused } = listing;
-  const { path: found, ...doubts } = candidates[index] ?? {};
-  remarks.push(...listing.remarks);
-  if (found === undefined && fitting.length > 1)
-    return { problem: `several files could be ${wanted}: ${formatNames(fitting, 10)}`, remarks };
-  if (found === undefined) {
-    // The build may write the file. A file in a hidden folder is not listed.
-    if (commands.build !== undefined || existsSync(join(root, wanted))) return { cwd: root, remarks };
-    const others = files.filter((path) => !isLibrary(path));
-    const contents =
-      files.length === 0
-        ? ['the submission has no files']
-        : others.length === 0
-          ? []
-          : [`the submission has ${formatNames(others)}`];
-    return { problem: `there is no file ${wanted}`, remarks: [...remarks, ...contents, ...adviseOnFormats(others)] };
+  const search = { files, saved, wanted, assignment, words, sourceOf, isSkeleton: matchSkeletons(skeletons, sourceOf) };
+  // A command such as `cd src && python3 bully.py` names the folder of the file apart from the file.
+  const named = words
+    .filter((word) => word !== '.' && isLocal(word))
+    .map((word) => posix.join(word, wanted))
+    .find((path) => existsSync(join(root, path)) && !isFolder(join(root, path)));
+  if (named !== undefined) {
+    const listing = listSourceFiles(search, { candidates: [named], rivals: [], versions: [] });
+    return { cwd: root, listing, remarks: [...remarks, ...addLibrary(root, named, search)] };
   }
 
-  const folder = posix.dirname(found);
-  if (isPattern ? folder !== posix.dirname(wanted) : found !== wanted)
-    remarks.unshift(isPattern ? `the program was found in ${folder}` : `${found} was used as ${wanted}`);
-  if (unused.length > 0) remarks.push(`not used: ${formatNames([...new Set(unused)])}`);
-  addLibrary(folder, found);
+  const listing = listSourceFiles(search);
+  const { candidates, rivals, unused, needsOtherCommand } = listing;
+  if (needsOtherCommand !== undefined) remarks.push(adviseOnLanguage(needsOtherCommand));
+  const candidate = candidates[index];
+  if (candidate !== undefined) {
+    if (unused.length > 0) remarks.push(`not used: ${formatNames(unused)}`);
+    return { ...placeProgram(root, candidate.path, search, remarks), listing };
+  }
+  // The build may write the file. A file in a hidden folder is not listed.
+  if (rivals.length === 0 && (commands.build !== undefined || existsSync(join(root, wanted))))
+    return { cwd: root, listing, remarks };
+  const missing = describeMissingProgram(listing, files);
+  return { problem: missing.problem, listing, remarks: [...remarks, ...missing.remarks] };
+}
+
+/** Gives the file at `path` the name and the folder that the commands expect. */
+function placeProgram(root: string, path: string, search: Search, earlierRemarks: readonly string[]): Arranged {
+  const { files, wanted } = search;
+  const isPattern = wanted.includes('*');
+  const folder = posix.dirname(path);
   const beside = files.filter(
-    (path) => posix.dirname(path) === folder && !isLibrary(path) && (isPattern || path !== found),
+    (each) => posix.dirname(each) === folder && !isLibrary(each) && (isPattern || each !== path),
   );
-  remarks.push(...removeDownloadNumbers(root, beside));
+  const remarks = [...earlierRemarks, ...addLibrary(root, path, search), ...removeDownloadNumbers(root, beside)];
+  if (isPattern ? folder !== posix.dirname(wanted) : path !== wanted)
+    remarks.unshift(isPattern ? `the program was found in ${folder}` : `${path} was used as ${wanted}`);
   if (!isPattern) {
     const program = join(root, folder, posix.basename(wanted));
     if (isFolder(program)) return { problem: `${wanted} is a folder`, remarks };
-    renamePath(join(root, found), program);
+    renamePath(join(root, path), program);
     // Zip files from Windows have no permissions.
     chmodSync(program, 0o755);
   }
-  const cwd = placeFolder(root, folder, posix.dirname(wanted));
-  return { cwd, remarks, candidates: candidates.map(({ path }) => path), ...doubts };
+  return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks };
+}
+
+/** Puts the library beside `program`, if a source file names it. Returns the remarks. */
+function addLibrary(root: string, program: string, { files, wanted, sourceOf }: Search): readonly string[] {
+  const language = libraryLanguages[posix.extname(wanted)];
+  const sources = [program, ...files.filter((path) => isSourceName(simplifyName(path)))];
+  if (language === undefined || !sources.some((path) => /\blockstep\b/.test(sourceOf(path)))) return [];
+  return supplyLibrary(language, join(root, posix.dirname(program)), root, files);
 }
 
 /**
@@ -203,13 +198,4 @@ function supplyLibrary(language: Language, folder: string, root: string, files: 
       ? []
       : [own === undefined ? `the missing library ${name} was added` : `${own} was used as the library`];
   });
-}
-
-function adviseOnFormats(files: readonly string[]): readonly string[] {
-  const archive = files.find(isOtherArchive);
-  const notebook = files.find((path) => /\.ipynb$/i.test(path));
-  return [
-    ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}, and grade its files`]),
-    ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script, and grade that`]),
-  ];
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findProgram } from '../../../../services/lab/grade/find-program.ts';
+import { arrangeCopy } from '../../../../services/lab/grade/arrange.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { drawWork, markOf } from '../../../programs/drafts-and-solutions.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
@@ -16,14 +16,18 @@ function grade(paths, { listed = undefined, wanted = 'ring.py', skeletons = [] }
     ...(listed && { 'lockstep-work.json': JSON.stringify({ format: 'lockstep-work', programs }) }),
   };
   writeFiles(root, files);
-  const { cwd, remarks, doubt } = findProgram(
+  const { cwd, remarks, listing } = arrangeCopy(
     root,
     Object.keys(files),
     { command: ['start', wanted] },
     skeletons,
     'ring',
   );
-  return { used: cwd && readFileSync(join(cwd, wanted), 'utf8'), note: remarks.join('; '), doubt };
+  return {
+    used: cwd && readFileSync(join(cwd, wanted), 'utf8'),
+    note: remarks.join('; '),
+    task: listing.candidates[0]?.task,
+  };
 }
 
 it.each([
@@ -38,16 +42,16 @@ it.each([
 );
 
 it('has nothing to say about a program in both languages', () =>
-  expect(grade(['ring.py', 'ring.mjs', 'bully.py'])).toEqual({ used: 'ring.py', note: '', doubt: undefined }));
+  expect(grade(['ring.py', 'ring.mjs', 'bully.py'])).toEqual({ used: 'ring.py', note: '', task: 'own' }));
 
 it('takes the program of the assignment from saved work, whatever the command calls it', () =>
   expect(
     grade(['bully.py', 'ring.py'], { listed: { 'bully.py': 'bully', 'ring.py': 'ring' }, wanted: 'main.py' }),
-  ).toMatchObject({ used: 'ring.py', doubt: undefined }));
+  ).toMatchObject({ used: 'ring.py', task: 'own' }));
 
 it('doubts a program that was saved for another assignment, unless it has the name in the command', () => {
-  expect(grade(['lab.py'], { listed: { 'lab.py': 'lab' } }).doubt).toContain('another task');
-  expect(grade(['ring.py'], { listed: { 'ring.py': 'lab' } })).toEqual({ used: 'ring.py', note: '', doubt: undefined });
+  expect(grade(['lab.py'], { listed: { 'lab.py': 'lab' } }).task).toBe('doubtful');
+  expect(grade(['ring.py'], { listed: { 'ring.py': 'lab' } })).toEqual({ used: 'ring.py', note: '', task: 'own' });
 });
 
 it('advises no other language if that file is only the skeleton', () =>
@@ -57,7 +61,7 @@ it.each(['lab.py', 'ring.py'])('doubts %s of another task, if the own program is
   expect(grade([file, 'ring.mjs'], { listed: { [file]: 'lab', 'ring.mjs': 'ring' } })).toEqual({
     used: file,
     note: expect.stringContaining('-- node ring.mjs'),
-    doubt: expect.stringContaining('another task'),
+    task: 'other',
   }),
 );
 
@@ -67,9 +71,9 @@ it('runs the best program of random saved work, and no text twice', () => {
     function arrange(index) {
       const root = temporaryFolder();
       writeFiles(root, files);
-      return findProgram(root, Object.keys(files), { command: ['start', wanted] }, [], 'ring', index);
+      return arrangeCopy(root, Object.keys(files), { command: ['start', wanted] }, [], 'ring', index);
     }
-    const { candidates = [] } = arrange(0);
+    const { candidates } = arrange(0).listing;
     const texts = candidates.map((_, index) => readFileSync(join(arrange(index).cwd, wanted), 'utf8'));
     expect(Math.max(0, ...texts.map(markOf)), `seed ${seed}`).toBeGreaterThanOrEqual(deserved);
     expect(texts).toEqual([...new Set(texts)]);
@@ -79,10 +83,45 @@ it('runs the best program of random saved work, and no text twice', () => {
 it('checks eight saved programs at most, and names the others', () => {
   const paths = [...'abcdefghi'].map((folder) => `${folder}/lab.py`);
   const listed = Object.fromEntries(paths.map((path) => [path, 'ring']));
-  expect(grade(paths, { listed })).toEqual({ used: 'a/lab.py', note: expect.stringMatching(/not used: i\/lab.py$/) });
+  expect(grade(paths, { listed })).toEqual({
+    used: 'a/lab.py',
+    task: 'own',
+    note: expect.stringMatching(/not used: i\/lab.py$/),
+  });
 });
 
 it('takes the one of two files with the right name that was not saved for another task', () => {
   const paths = ['a/ring.py', 'b/ring.py'];
   expect([grade(paths).used, grade(paths, { listed: { 'a/ring.py': 'lab' } }).used]).toEqual([undefined, 'b/ring.py']);
+});
+
+const program = 'from lockstep import run\nrun(Other)\n';
+
+it.each([
+  ['ring_v2.py', program, 'not-run'],
+  ['old/Ring (2).py', 'anything', 'not-run'],
+  ['leader_election.py', 'import lockstep as ls\nif True: ls.run(A)', 'not-run'],
+  ['test.py', program, 'not-run'],
+  ['ring.txt', program, 'not-run'],
+  ['lab.rar', '', 'not-run'],
+  ['solution.mjs', program, 'other-language'],
+  ['my_bully.py', program, 'other-task'],
+  ['copy.py', 'from net import send\r\n', 'copy'],
+  ['lockstep.py', program, 'library'],
+  ['start.py', 'run( Skeleton )', 'skeleton'],
+  ['net.py', 'sys.stdin', 'no-program'],
+  ['test_ring.py', 'child.stdin', 'no-program'],
+  ['plot.py', 'print(1)', 'no-program'],
+])('beside ring.py, %s with %j is listed as %s', (path, text, reason) => {
+  const root = temporaryFolder();
+  const files = { 'ring.py': 'from net import send\n', [path]: text };
+  writeFiles(root, files);
+  const { listing } = arrangeCopy(
+    root,
+    Object.keys(files),
+    { command: ['start', 'ring.py'] },
+    ['run(Skeleton)'],
+    'ring',
+  );
+  expect(listing.others).toEqual([{ path, reason }]);
 });

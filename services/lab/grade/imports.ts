@@ -1,0 +1,25 @@
+/** Finds the files that belong to a program of several files. */
+import { posix } from 'node:path';
+import { stemOf } from './entries.ts';
+
+const pythonImport = /^[ \t]*(?:from[ \t]+([\w.]+)|import[ \t]+([\w., ]+))/gm;
+const quotedImport = /\b(?:from|import|require|include)[ (]{0,2}['"]([^'"\n]+)['"]/g;
+
+/** The names of the imported modules, without their folders and extensions. */
+const listImports = (source: string): readonly string[] => [
+  ...[...source.matchAll(pythonImport)].flatMap(([, from, names]) => (from ?? names ?? '').split(/[., ]+/)),
+  ...[...source.matchAll(quotedImport)].map(([, path = '']) => stemOf(posix.basename(path))),
+];
+
+/** Returns `programs`, and those of `files` that they import, directly or not. Only the names are compared. */
+export function findImportedFiles(
+  programs: readonly string[],
+  files: readonly string[],
+  sourceOf: (path: string) => string,
+): ReadonlySet<string> {
+  const byName = Map.groupBy(files, (path) => stemOf(posix.basename(path)));
+  const found = new Set(programs);
+  for (const path of found)
+    for (const imported of listImports(sourceOf(path)).flatMap((name) => byName.get(name) ?? [])) found.add(imported);
+  return found;
+}
