@@ -2,6 +2,8 @@
 import { isTimeUnit } from '../../core/time.ts';
 import type { Input } from './fields.ts';
 import { InputError } from './reader/form.ts';
+import { normalise } from './reader/list.ts';
+import { rewriteComma, rewritePairs } from './rewrites.ts';
 import type { Mistake } from './sentences/mistakes.ts';
 
 /** Words in brackets after a name or a value. The brackets of `send(m)` and `V(a)` have a meaning. */
@@ -23,11 +25,29 @@ function attempt<T>(read: (input: Input) => T, input: Input): { value: T; mistak
   }
 }
 
+/** These refusals only ask the student to go on, so the reading may be the right one. */
+const nextSteps: readonly unknown[] = [undefined, 'comma', 'count', 'no-sign'];
+
+/** Tries each reading that a refusal would offer. If none is accepted, the question has another mistake, and all stay. */
+function markRefusedReadings<T>(mistake: Mistake, read: (input: Input) => T, input: Input): Mistake {
+  if (mistake.kind !== 'comma' && mistake.kind !== 'pairs') return mistake;
+  const { flag } = mistake;
+  const field = normalise(input[flag] ?? '');
+  const [found, rewrites] =
+    mistake.kind === 'comma' ? [mistake.found, rewriteComma(mistake.found)] : [field, rewritePairs(mistake)];
+  const texts = Object.values(rewrites);
+  const kinds = texts.map(
+    (text) => attempt(read, { ...input, [flag]: field.replace(found, () => text) }).mistake?.kind,
+  );
+  const refused = texts.filter((_, i) => !nextSteps.includes(kinds[i]));
+  return kinds.includes(undefined) && refused.length > 0 ? { ...mistake, refused } : mistake;
+}
+
 /** Returns what `read` returns. A note in brackets is the cause of a refusal if the field is accepted without it. */
 export function withTypedRefusal<T>(read: (input: Input) => T, input: Input): T {
   const outcome = attempt(read, input);
   if (outcome.mistake === undefined) return outcome.value;
-  const { mistake } = outcome;
+  const mistake = markRefusedReadings(outcome.mistake, read, input);
   const { flag, kind } = mistake;
   const raw = input[flag] ?? '';
   if (!('found' in mistake) || raw === '') throw new InputError(flag, mistake);

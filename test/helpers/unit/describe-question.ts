@@ -6,7 +6,7 @@ import { describeRemark } from '../../../shared/teaching/exercises/sentences/rem
 import { labelVoice, optionVoice } from '../../../shared/teaching/exercises/sentences/voice.ts';
 
 /** As in `clocks 3:00\n3:25 | limit 1h`. A question with `on simulator` or `on real` is typed in a terminal. */
-const parseFields = (question) =>
+export const parseFields = (question) =>
   Object.fromEntries(
     question.split(' | ').map((field) => {
       const [flag, ...words] = field.split(' ');

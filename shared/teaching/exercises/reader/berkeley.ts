@@ -16,6 +16,7 @@ import {
 import {
   arePlain,
   isCalledSlow,
+  isNumber,
   joinValues,
   matchLabels,
   parseNames,
@@ -85,6 +86,8 @@ function lastOffsetBeforeGap(offsets: readonly number[]): number {
 function readClocks(form: Form): BerkeleyQuestion {
   const items = readNamedClocks(form);
   const isPlain = arePlain(items.map(({ text }) => text));
+  // A plain number lacks a unit only if the other values are right, so their mistakes come first.
+  for (const { text } of items) if (!isNumber(text) && !isTimeOfDayText(text)) parseOffset('clocks', text, 'clock');
   const typed = items.map(({ name, text }) => {
     if (isPlain) return { name, text, time: undefined, us: parsePlainNumber('clocks', text) };
     const time = isTimeOfDayText(text) ? parseTime(form, 'clocks', text) : undefined;
@@ -149,7 +152,11 @@ export function readBerkeley(form: Form): Read<BerkeleyQuestion> {
   const trips = typed['round-trip'] === undefined ? undefined : addRoundTrips(form, typed['round-trip'], read);
   const { clocks } = trips ?? read;
   const text = typed.limit === undefined ? undefined : readValue(form, 'limit', typed.limit);
-  if (/^(?:±|\+\/?-)/.test(text ?? '')) throw new InputError('limit', { kind: 'signed-limit' });
+  const [, unsigned] = /^(?:±|\+\/?-) ?(.+)/.exec(text ?? '') ?? [];
+  if (unsigned !== undefined) {
+    parseLength('limit', unsigned, read.isPlain, 'limit');
+    throw new InputError('limit', { kind: 'signed-limit', unsigned });
+  }
   const length = text === undefined ? undefined : parseLength('limit', text, read.isPlain, 'limit');
   const limit = length === undefined ? undefined : chooseLimit(length, clocks, read.isPlain, isRealTime);
   return {

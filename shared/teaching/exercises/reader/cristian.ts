@@ -141,8 +141,10 @@ function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duratio
 }
 
 const isRequestLabel = (label: string): boolean =>
-  /req|(?<!server.*)send|forward|\b(?:out|up)|^client\b.*\bserver/i.test(label);
+  /req|(?<!(?:server|master|leader|coordinator).*)send|forward|\b(?:out|up)|^client\b.*\bserver/i.test(label);
 const isReplyLabel = (label: string): boolean => /rep|resp|return|back|\bdown|^server\b.*\bclient/i.test(label);
+/** Such a label only says what the field is. */
+const namesNoDirection = (label: string): boolean => /^(?:t?[ _]?min\w*)? ?(?:delay)?$/i.test(label);
 
 /** The request's delay comes first, unless the labels say otherwise. */
 function orderMinDelays(form: Form, values: Values, clients: readonly string[] = []): Values {
@@ -154,14 +156,17 @@ function orderMinDelays(form: Form, values: Values, clients: readonly string[] =
   if (name !== undefined && isSameForAll) return values;
   if (name !== undefined) throw new InputError('min-delay', { kind: 'delay-of-client', name });
   if (second === undefined) {
-    if (isRequestLabel(first) || isReplyLabel(first))
+    if (!namesNoDirection(first) && !clients.includes(owners[0] ?? ''))
       form.remark('min-delay', { kind: 'both-directions', label: first });
     return values;
   }
   const leanOf = (label: string): number => Number(isReplyLabel(label)) - Number(isRequestLabel(label));
   const entries = leanOf(first) > leanOf(second) ? values.entries.toReversed() : values.entries;
   const [request, reply] = entries.map(({ label, text }) => label ?? text);
-  if (labels.every(Boolean) && request !== undefined && reply !== undefined && leanOf(first) === leanOf(second))
+  // In "host receives", the host may be the client or the server.
+  const isClear = (label: string): boolean => leanOf(label) !== 0 || /^(?:receives?)?$/i.test(label);
+  const isUnderstood = leanOf(first) !== leanOf(second) && labels.every(isClear);
+  if (labels.some(Boolean) && !isUnderstood && request !== undefined && reply !== undefined)
     form.remark('min-delay', { kind: 'directions', request, reply });
   return { ...values, entries, texts: entries.map(({ text }) => text) };
 }

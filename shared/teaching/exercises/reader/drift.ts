@@ -110,7 +110,7 @@ export function readDrift(form: Form): Read<DriftQuestion> {
     if (found === undefined) return undefined;
     const us = parsePeriod(found);
     if (us < 1e15 && (us > 0 || (us === 0 && flag === 'residual'))) return us;
-    if (us === 0) throw mismatch(flag, found, 'span');
+    if (!Number.isNaN(us)) throw mismatch(flag, found, us > 0 ? 'shorter-span' : 'span');
     throw new InputError(flag, { kind: 'not-a-duration', found, value: found, expected: 'span' });
   });
   if (intervalUs === undefined && limitUs === undefined) throw new InputError('limit', { kind: 'no-drift-question' });

@@ -52,7 +52,8 @@ function splitAt(ends: RegExp, typed: string): readonly Item[] {
 /** For items that have no spaces. A space or `>` then also separates them. */
 export const splitWords = (text: string): readonly Item[] => splitAt(wordEnds, text);
 
-const shapeOf = (word: string): string => word.replaceAll(/[+-]?\d[\d.]*/g, '0').replace(/^\p{L}(?=$|=)/u, 'A');
+const shapeOf = (word: string): string =>
+  word.replaceAll(/[+-]?\d[\d.]*/g, '0').replace(/^\p{L}$|^\p{L}[\p{L}\d_-]*(?==)/u, 'A');
 
 /**
  * Items are separated by lines, tabs, commas, semicolons, arrows or "and", except inside brackets. A list without any

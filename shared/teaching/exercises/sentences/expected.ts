@@ -36,6 +36,7 @@ export const expectations = ({ literal }: Voice) => ({
   vectors: `two or more vectors, such as ${literal('[4,2],[3,3]')}`,
   rate: `a drift below 100%, such as 40ppm, 0.1%, 1e-6 or ${literal('2 s a day')}`,
   ticks: 'a number of ticks that is close to the nominal number, and has the same unit',
+  'shorter-span': 'a length of time of at most 31 years',
   span: 'a length of time above 0, such as 2ms, 5min or 1day',
 });
 

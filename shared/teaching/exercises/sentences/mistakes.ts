@@ -5,6 +5,7 @@ import { explainDuration } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
 import { formatLength } from '../format.ts';
 import { describeIds, isRange, type Processes, processNamer } from '../processes.ts';
+import { omitRefused, type Pairs, rewriteComma, rewritePairs } from '../rewrites.ts';
 import { unitsOf } from '../units.ts';
 import { type Expected, expectations } from './expected.ts';
 import { describeNoon, describeRemark, type NoonDoubt, type OtherLabels, type Remark } from './remarks.ts';
@@ -19,18 +20,16 @@ type Plain = { isPlain: boolean };
 const describeMismatch = ({ found, expected }: Found & { expected: Expected }, voice: Voice): string =>
   `found ${found === '' ? 'nothing' : quote(found)}, expected ${expectations(voice)[expected]}`;
 
+/** The texts of the readings that the field would refuse. They are not offered. */
+type Refused = { refused?: readonly string[] };
+
 /** Names each reading, by the text that asks for it. */
-function describeComma({ found }: Found, { literal }: Voice): string {
-  const [, unit = ''] = /\d ?([^\d.,: '’][^,]*)$/.exec(found) ?? [];
-  const isGrouped = /^[+-]?[1-9]\d{0,2}(?:[,. '’]\d{2,3})*[, '’]\d{3}(?!\d)|\.\d{3},/.test(found);
-  const whole = /\.\d{3},/.test(found)
-    ? found.replaceAll('.', '').replace(',', '.')
-    : found.replaceAll(/[, '’](?=\d)/g, '');
+function describeComma({ found, refused }: Found & Refused, { literal }: Voice): string {
+  const { decimal, whole, list } = omitRefused(rewriteComma(found), refused);
   const readings = [
-    /^[^,.]*,[^,.]*$/.test(found) && `a decimal point, as in ${found.replace(',', '.')}`,
-    isGrouped && `no separator of thousands, as in ${whole}`,
-    !found.includes(':') &&
-      `a comma and a space between two values, as in ${literal(found.replaceAll(/(?<=\d)[, '’](?=\d)/g, `${unit}, `))}`,
+    decimal && `a decimal point, as in ${decimal}`,
+    whole && `no separator of thousands, as in ${whole}`,
+    list && `a comma and a space between two values, as in ${literal(list)}`,
   ];
   return `${quote(found)} may be one number or several: write ${readings.filter(Boolean).join(', or ')}`;
 }
@@ -42,10 +41,15 @@ function formatLimit(us: number): string {
   return `${us / length}${unit}`;
 }
 
-type Pairs = { entries: readonly { label: string | undefined; text: string }[] };
-
-const formatFlat = ({ entries }: Pairs): string =>
-  entries.flatMap(({ label, text }) => (label === undefined ? text : [label, text])).join(', ');
+function describePairs(m: Pairs & Refused, { literal }: Voice, flag: Flag): string {
+  const { labelled, flat } = omitRefused(rewritePairs(m), m.refused);
+  const noun = flag === 'requests' ? 'requests with timestamps' : 'values with labels';
+  const readings = [
+    labelled && `For ${m.entries.length} ${noun}, write ${literal(labelled)}`,
+    flat && `For a list of ${2 * m.entries.length}, write ${literal(flat)}`,
+  ];
+  return ['this list has two kinds of separator', ...readings.filter(Boolean)].join('. ');
+}
 
 /** In some fields a note changes the question, so the same text without it would be bad advice. */
 function describeNote({ found, rest }: Found & { rest: string }, voice: Voice, flag: Flag): string {
@@ -70,12 +74,13 @@ function describeRequests({ items }: { items: readonly string[] }, voice: Voice)
 
 const onLists = {
   note: describeNote,
-  pairs: (m: Pairs, { literal }: Voice, flag: Flag) =>
-    `this list has two kinds of separator. For ${m.entries.length} ${flag === 'requests' ? 'requests with timestamps' : 'values with labels'}, write ${literal(m.entries.map(({ label, text }) => `${label}=${text}`).join(', '))}. For a list of ${2 * m.entries.length}, write ${literal(formatFlat(m))}`,
+  pairs: describePairs,
   'paired-ids'(m: Pairs, { literal }: Voice) {
     const numbers = new Set(m.entries.flatMap(({ label, text }) => [Number(label), Number(text)]));
     const other =
-      numbers.size === 2 * m.entries.length ? `. If the labels are ids too, write ${literal(formatFlat(m))}` : '';
+      numbers.size === 2 * m.entries.length
+        ? `. If the labels are ids too, write ${literal(rewritePairs(m).flat)}`
+        : '';
     return `this list looks like labels and values: write only the ids, as in ${literal(m.entries.map(({ text }) => text).join(', '))}${other}`;
   },
   dash: ({ found }: Found, { literal }: Voice) =>
@@ -88,7 +93,9 @@ const onLists = {
   count: ({ count, noun, min, max }: { count: number; noun: string; min: number; max: number }) =>
     count > max
       ? `found ${count} ${noun}, expected at most ${max}`
-      : `found only ${count}, expected at least ${min} ${noun}`,
+      : count === 0
+        ? `found no ${noun}, expected at least ${min}`
+        : `found only ${count}, expected at least ${min} ${noun}`,
   repeated: (m: Named) => `found ${m.name} twice, expected it once`,
   comma: describeComma,
   unnamed: (m: Found) => `found ${quote(m.found)} without a name: name every value, or none`,
@@ -158,7 +165,8 @@ const onClocks = {
   },
   'master-offset': (m: Named) =>
     `${m.name} has a time of day, but the master has an offset: give the master a time of day too`,
-  'signed-limit': () => 'the limit is the difference between two clocks, so it has no sign: write it as in 3s',
+  'signed-limit': (m: { unsigned: string }, { literal }: Voice) =>
+    `the limit is the difference between two clocks, so it has no sign: write ${literal(m.unsigned)}`,
   'undecided-limit'(
     m: Plain & { limit: number; sets: readonly (readonly string[])[]; next: number },
     { setting }: Voice,

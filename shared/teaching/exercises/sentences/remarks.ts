@@ -56,14 +56,18 @@ const writers = {
   'by-position': (r: OtherLabels, { field }: Voice) =>
     `The labels (${r.labels}) are not those of ${field(r.other)} (${r.otherLabels}), so the values are matched by their position.`,
   directions: (r: { request: string; reply: string }) =>
-    `Your ${r.request} is read as the delay of the request, and your ${r.reply} as that of the reply.`,
+    `"${r.request}" is read as the delay of the request, and "${r.reply}" as that of the reply.`,
   'both-directions': (r: { label: string }) => [
-    `Your ${r.label} is used for both directions.`,
+    `The value of "${r.label}" is used for both directions.`,
     'If the request and the reply differ, give two values.',
   ],
   'no-labels': (r: { entries: readonly { label: string | undefined; text: string }[] }, { literal }: Voice) => [
     `Each line is read as two values, so these are ${2 * r.entries.length} values.`,
     `If each line begins with a label, write ${literal(r.entries.map(({ label, text }) => `${label}=${text}`).join(', '))}.`,
+  ],
+  bullets: (r: Found) => [
+    'The dash at the start of each line is read as a bullet, not as a minus sign.',
+    `For a negative value, write -${r.found} without a space.`,
   ],
   'signed-clock': (r: Found) => [
     `${r.found} is read as the value of a clock, not as its offset from the master.`,

@@ -89,7 +89,7 @@ describe('logical', () => {
     [{ events: 'P1: a; P2: a' }, '--events: found a twice'],
     [{ events: 'P1: a; P1: b' }, '--events: found P1 twice'],
     [{ events: 'P: e1..e999999999; Q: b' }, 'a range of up to 60 events'],
-    [{ events: 'P:; Q:' }, '--events: found only 0, expected at least 1 event'],
+    [{ events: 'P:; Q:' }, '--events: found no events, expected at least 1'],
     [{ events: `P: ${range(60)}; Q: a` }, 'found 61 events, expected at most 60'],
     [{ compare: 'a,q' }, '--compare: there is no event "q"'],
     [{ compare: 'a,a' }, '--compare: found "a,a"'],

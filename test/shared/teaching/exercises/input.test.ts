@@ -44,11 +44,7 @@ it.each([
   ['cristian', { ...times, 'min-delay': '501ms' }, 'do not fit into a round trip of 1 s'],
   ['cristian', { ...times, 'min-delay': '0,2s' }, 'write a decimal point, as in 0.2s'],
   ['cristian', { 'round-trip': '2s,3s', 'server-time': '3:00' }, 'the number of values is 2, but --server-time has 1'],
-  [
-    'cristian',
-    { 'round-trip': '22,5ms', 'server-time': '3:00' },
-    'as in 22.5ms, or a comma and a space between two values, as in "22ms, 5ms"',
-  ],
+  ['cristian', { 'round-trip': '22,5ms', 'server-time': '3:00' }, /as in 22\.5ms$/],
   ['cristian', { 'round-trip': '22', 'server-time': '3:00' }, 'the unit is missing'],
   ['cristian', { 'round-trip': '-2s', 'server-time': '3:00' }, 'expected a duration from 0'],
   ['cristian', { clients: 'PC=+1,5s' }, 'write a decimal point, as in +1.5s'],

@@ -42,10 +42,10 @@ it.each([
   [
     { ...oneExchange, 'min-delay': 'server receives=8, server sends=2' },
     '507',
-    /receives is read as the delay of the request/,
+    /receives" is read as the delay of the request/,
   ],
   [{ ...oneExchange, 'min-delay': 'receive=2, send to server=8' }, '507', /^$/],
-  [{ ...oneExchange, 'min-delay': 'x=8, y=2' }, '507', /x is read as the delay of the request/],
+  [{ ...oneExchange, 'min-delay': 'x=8, y=2' }, '507', /"x" is read as the delay of the request/],
   [{ ...oneExchange, 'min-delay': 'reply=2' }, '510', /used for both directions/],
 ])('cristian answers %j', (input, newTime, remarks) => {
   const { result, task } = solve('cristian', input);
