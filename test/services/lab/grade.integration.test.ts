@@ -196,7 +196,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
       ...node,
     );
     expect(out).toMatch(
-      /\nbroken,0,.*,the build failed with code 3: a\.c:3: error: no semicolon\nworks,0,.*exited with code 9/,
+      /\nbroken,0,.*,the build failed with code 3: a\.c:3: error: no semicolon \(no mark\)\nworks,0,.*exited with code 9/,
     );
     expect(read('feedback/broken.txt')).toMatch(/The output of the build:\n(?: {2}(?:compiling|a\.c:3.*)\n){2}/);
     expect(read('feedback/works.txt')).toMatch(
@@ -264,7 +264,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     expect([read('mine/kept.txt'), read('scores.csv'), read('feedback/a.txt')]).toEqual([
       'kept',
       expect.stringMatching(/\na,0/),
-      expect.stringMatching(/^cristian: 0/),
+      expect.stringMatching(/^cristian: no mark/),
     ]);
   });
 
