@@ -264,7 +264,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     expect([read('mine/kept.txt'), read('scores.csv'), read('feedback/a.txt')]).toEqual([
       'kept',
       expect.stringMatching(/\na,0/),
-      expect.stringMatching(/^cristian: no mark/),
+      expect.stringMatching(/^cristian: 0/),
     ]);
   });
 

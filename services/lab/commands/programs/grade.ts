@@ -126,7 +126,13 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     const replayCommandOf = reveal
       ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
       : undefined;
-    return formatTextReport({ assignment: name, stopReason, replayCommandOf, ...rest });
+    return formatTextReport({
+      assignment: name,
+      stopReason,
+      replayCommandOf,
+      ...rest,
+      whyNoMark: uploadPaths && rest.whyNoMark,
+    });
   }
 
   function writeReport(file: string, report: string): void {

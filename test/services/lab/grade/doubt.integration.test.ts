@@ -162,7 +162,7 @@ describe.runIf(hasPython)('a class', () => {
   test.skipIf(process.platform === 'win32').each([
     [savedWork('submission', wrong, right), 3, /3 of 3 points/, { status: 'passed', score: 3, max_score: 3 }],
     [{ 'submission/ring.py': wrong }, 0, /0 of 3 points/, { status: 'failed', score: 0, max_score: 3 }],
-    [{ 'submission/cristian.py': wrong }, 0, /^No mark.*only ring\.py.*cristian\.py/s, { status: 'failed' }],
+    [{ 'submission/cristian.py': wrong }, 0, /^No mark(?!.*points).*ring\.py.*cristian\.py/s, { status: 'failed' }],
   ])('in Gradescope is graded by the documented script: %#', (files, score, output, stage) => {
     const { folder, read } = createWorkspace({
       'lab/assignment.yaml': lab,
