@@ -5,6 +5,7 @@ import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
+import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { rewordFinding } from '../../text/algorithms.ts';
 import type { Tone } from '../../text/event-sentences.ts';
@@ -138,9 +139,13 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
         <p class="soft">No fault and no change of leader was recorded in the last ten minutes.</p>
       )}
       <ol>
-        {incidents.map(({ atUs, text, tone }) => (
+        {incidents.map(({ atUs, text, tone, events }) => (
           <li key={`${atUs} ${text}`} class={tone === 'bad' ? 'fault' : ''}>
-            <button type="button" title="Show this instant in the Cluster view" onClick={() => showInstant(atUs)}>
+            <button
+              type="button"
+              title="Show this instant in the Cluster view"
+              onClick={() => showInstant(effectInstantOf(store, events))}
+            >
               {ageOf(atUs)}
             </button>
             {text}
