@@ -44,6 +44,7 @@ import {
   formatSummary,
   formatUsualMistakes,
 } from '../../check/text.ts';
+import { startTimeLimit } from '../../check/time-limit.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { findInvocation } from '../../invocation.ts';
@@ -294,7 +295,8 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
 
   writeReports();
   const interrupted = createInterruptSignal();
-  const signal = timeLimit === undefined ? interrupted : AbortSignal.any([interrupted, AbortSignal.timeout(timeLimit)]);
+  const signal =
+    timeLimit === undefined ? interrupted : AbortSignal.any([interrupted, startTimeLimit(timeLimit).signal]);
   let stopReason: string | undefined;
   try {
     const hasFinished = await runCheck(plan, program, {
