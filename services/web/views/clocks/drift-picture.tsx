@@ -33,7 +33,7 @@ export function DriftPicture({ state, rest, algorithm, children }: Props) {
     <Picture
       name="drift"
       title={describeFastestDrift(state)}
-      sentence="No clock drifts faster. A clock that is ahead has a positive offset."
+      sentence="No other clock drifts faster. A clock that is ahead has a positive offset."
     >
       <div class={`drawing ${length > maxRows.ofTwoLines ? 'many' : ''} ${length > maxRows.onScreen ? 'is-tall' : ''}`}>
         <table>
@@ -47,7 +47,7 @@ export function DriftPicture({ state, rest, algorithm, children }: Props) {
                 drift <small>against true time</small>
               </th>
               <th scope="col">
-                rate correction <small>always added</small>
+                rate correction <small>all the time</small>
               </th>
             </tr>
           </thead>
