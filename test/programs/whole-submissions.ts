@@ -1,14 +1,6 @@
-/** Random submissions for a task `ring` of two stages, with real programs in Python and JavaScript. */
+/** Random submissions for a task `ring` whose two stages check the agreement of two nodes and of three. */
 import { pick, stream } from '../../shared/core/random.ts';
 import { zip } from './zip.ts';
-
-export const ringLab = `lockstep-assignment: 1
-name: ring
-workload: election
-stages:
-  - { name: two, seeds: 1, scenario: { nodes: 2 }, check: [election.agreement] }
-  - { name: three, seeds: 1, scenario: { nodes: 3 }, check: [election.agreement] }
-`;
 
 /** A program that passes this many stages. The tag makes its text unique. */
 function programOf(points, name, tag) {

@@ -73,7 +73,9 @@ export function listSourceFiles(search: Search, choice = chooseCandidates(search
     return isSavedForOther || areDifferentTasks(path, wanted) ? 'doubtful' : 'own';
   }
 
-  const named = others.filter(({ path, reason }) => reason === 'other-text' || (reason === 'not-run' && !isArchive(path))).map(({ path }) => path);
+  const named = others
+    .filter(({ path, reason }) => reason === 'other-text' || (reason === 'not-run' && !isArchive(path)))
+    .map(({ path }) => path);
   return {
     wanted,
     candidates: candidates.map((path) => ({ path, task: taskOf(path), hasWantedName: hasWantedName(path, search) })),

@@ -14,8 +14,7 @@ import { drawSubmission } from '../../../programs/whole-submissions.ts';
 vi.mock('../../../../services/lab/check/run-check.ts', () => ({
   async runCheck({ stages }, { cwd, command }, { onStage }) {
     const comment = command[1].endsWith('.py') ? '#' : '//';
-    const [, points] =
-      new RegExp(`^${comment} (\\d) points`).exec(readFileSync(join(cwd, command[1]), 'utf8')) ?? [];
+    const [, points] = new RegExp(`^${comment} (\\d) points`).exec(readFileSync(join(cwd, command[1]), 'utf8')) ?? [];
     const startOutput = points === undefined ? 'SyntaxError' : undefined;
     onStage(
       undefined,
