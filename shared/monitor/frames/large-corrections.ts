@@ -7,8 +7,8 @@ import type { ConsoleEvent, ConsoleEventOf } from './live-frames.ts';
 
 type Reading = ConsoleEventOf<'berkeley.sampled' | 'cristian.sampled' | 'marzullo.sampled'>;
 
-/** No correction uses more readings. */
-const maxReadings = 200;
+/** A round or a selection reads many nodes. But every node may run Cristian's algorithm, which takes at most 64 samples. */
+const maxReadingsOf = ({ kind }: Reading): number => (kind === 'cristian.sampled' ? 64 : 200);
 
 const isFar = (us: number): boolean => Math.abs(us) > maxInSyncUs;
 
@@ -35,7 +35,7 @@ export class LargeCorrections {
       case 'berkeley.sampled':
       case 'cristian.sampled':
       case 'marzullo.sampled':
-        this.#readings.set(event.node, [...this.#readingsOf(event).slice(1 - maxReadings), event]);
+        this.#readings.set(event.node, [...this.#readingsOf(event).slice(1 - maxReadingsOf(event)), event]);
         return false;
       case 'berkeley.round-finished': {
         const peersUs = this.#readingsOf(event).flatMap((one) => (one.kind === 'berkeley.sampled' ? one.offset : []));
