@@ -70,7 +70,7 @@ it('aims its faults at the steps of a program, and is also played for one that t
     ricart-agrawala waiter-restarts, drifts -47,-100: 1 enter n1; 1.05 enter n2; 1.13 kill n2 for 0.02; 1.379314 enter n2; passes
     ricart-agrawala repeated-request, drifts 69,-42,53: 0.9 kill n3 for 0.6; 1 enter n1; 1.2 enter n2; 1.501 enter n3; passes
     ricart-agrawala repeated-request, drifts 52,-48,33: 0.9 kill n1 for 0.6; 1 enter n3; 1.2 enter n2; 1.501 enter n1; passes
-    clock follower-dies, drifts -95,-100,100: clock.precision
+    clock follower-dies, drifts -95,-100,100: 15 kill n1; clock.precision
     clock leader-changes, drifts 100,-100,100: 15.169 kill n3 for 70; clock.precision
     bully last-node, drifts 45,-66,75: 13.706 kill n3; 27.509 kill n2; election.agreement
     bully leader-returns, drifts 99,-4,1: 13.135 kill n3; election.agreement
