@@ -17,7 +17,7 @@ interface Props {
   readonly size: Size;
 }
 
-/** The axis of the drift grows in steps, so that it stands still. */
+/** The axis of the drift grows in steps, so that it rarely changes. */
 const roundUp = (us: number): number => maxInSyncUs * Math.max(1, Math.ceil(us / maxInSyncUs));
 /** An unknown time is named if it is this wide. */
 const minUnknownWidth = 80;
