@@ -25,6 +25,12 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 const verdict = () => page.locator('.lesson .verdict');
 const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
 
+/** Leaving the page before a command has its answer would abort the request, which counts as an error. */
+function answersTo(commands) {
+  let answers = 0;
+  return page.waitForEvent('requestfinished', (request) => request.method() === 'POST' && ++answers === commands);
+}
+
 it('opens the URL of a story for a viewer without the token on a simulated cluster, and then returns', async () => {
   await page.goto(`${lab.url.replace(/#.*/, '')}#view=room&story=worst`);
   await button('13 to 24').click();
@@ -56,11 +62,13 @@ it('runs on the live cluster with the keys of a presentation remote, and shows t
   await page.keyboard.press('PageDown');
   await said('How many leaders');
   expect(lab.monitor.snapshot.state.faults).toEqual([]);
+  const answered = answersTo(1);
   await button('one').click();
   // The lesson waits for the partition. Impatient presses skip nothing, and a reload loses nothing.
   await button('Waiting…').waitFor();
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.url()).toContain('lesson=split');
+  await answered;
   await page.reload();
   await said('No message crosses the partition');
   expect(await verdict().count()).toBe(0);
@@ -81,11 +89,13 @@ it('offers to send a command again that did not get through', async () => {
   await goTo('lesson=crowd');
   await said('Rule 1.');
   await page.route('**/api/commands', (route) => route.fulfill({ json: { ok: false, error: 'not now' } }));
+  const refused = answersTo(5);
   await button('Next').click();
   await button('Skip the question').click();
   await button('Try again').waitFor();
+  await refused;
   await page.unrouteAll();
-  const sent = page.waitForRequest('**/api/commands');
+  const sent = answersTo(5);
   await page.keyboard.press('PageDown');
   expect((await sent).postDataJSON().verb).toBe('enter');
   await button('Close').click();
@@ -133,4 +143,4 @@ it('shows nothing but the lesson, and returns to the earlier run if a view is ch
   await expect.poll(() => nodes.count()).toBe(2);
 });
 
-it('logs no errors', () => expect(errors).toEqual([]));
+it('logs no errors', () => expect(errors, errors.join('\n')).toEqual([]));
