@@ -26,6 +26,7 @@ import {
   ratesOf,
   uncorrectedErrors,
 } from '../../data/analysis/clock-statistics.ts';
+import { minuteUs } from '../../data/analysis/clocks-at-rest.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import * as format from '../../text/format.ts';
@@ -34,8 +35,7 @@ import { type Axis, Figure, figureHeight, figureWidth } from './figure.tsx';
 
 const refreshMs = 2_000;
 const bins = 41;
-const minuteS = 60;
-const minuteUs = minuteS * 1e6;
+const minuteS = minuteUs / 1e6;
 
 const titles = {
   bound: 'Is the estimate within its bound?',

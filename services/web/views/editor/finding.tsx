@@ -3,19 +3,16 @@ import type { ComponentChildren } from 'preact';
 import { factsOf } from '../../../../shared/teaching/assignments/hint.ts';
 import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { findUsualMistakes, mistakesHeading } from '../../../../shared/teaching/assignments/usual-mistakes.ts';
+import { splitAtLetters } from './letters.ts';
 import { Markdown } from './markdown.tsx';
 import { LetterLink } from './trace.tsx';
 
-/** `(A)`, or `A:` for the events of a logical clock. */
-const letterPattern = /(\([A-Z]\)|\b[A-Z]:)/;
-
-function linkLetters(text: string, { steps }: Failure): ComponentChildren {
-  return text.split(letterPattern).map((part, i) => {
-    const letter = part.replaceAll(/[():]/g, '');
-    if (i % 2 === 0 || !steps.some(({ role }) => role === letter)) return part;
+function linkLetters(facts: string, { steps }: Failure): ComponentChildren {
+  return splitAtLetters(facts).map(({ text, letter }, i) => {
+    if (letter === undefined || !steps.some(({ role }) => role === letter)) return text;
     return (
       <LetterLink key={i} letter={letter}>
-        {part}
+        {text}
       </LetterLink>
     );
   });

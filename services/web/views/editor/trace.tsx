@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { factsOf } from '../../../../shared/teaching/assignments/hint.ts';
 import {
   describeNote,
   type StepRow,
@@ -10,6 +11,7 @@ import {
   tabulateTrace,
 } from '../../../../shared/teaching/assignments/trace-table.ts';
 import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
+import { chooseFirstSteps } from './letters.ts';
 
 /** A gap can have many thousands of steps. */
 const maxStepsPerClick = 100;
@@ -64,10 +66,11 @@ const Cells = ({ columns, row }: Pick<TraceTable, 'columns'> & { readonly row: S
 /** The steps that the hint is about. On a laptop, their rows in the trace are below the screen. */
 export function LetteredSteps({ failure }: { readonly failure: Failure }) {
   const { columns, rows } = useMemo(() => tabulateTrace(failure, failure.shown), [failure]);
-  const lettered = rows.filter((row) => row.kind === 'step').filter(({ mark }) => mark !== '');
+  const steps = rows.filter((row) => row.kind === 'step');
+  const lettered = chooseFirstSteps(steps, factsOf(failure));
   if (lettered.length === 0) return null;
   return (
-    <div class="trace">
+    <div class="trace first-steps">
       <table aria-label="Steps with a letter">
         <Head columns={columns} />
         <tbody translate={false}>
