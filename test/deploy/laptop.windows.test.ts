@@ -58,6 +58,7 @@ describe('a cluster', () => {
   const launcherPid = (): number => Number(/cluster-(\d+)-/.exec(cluster.folder)[1]);
   const status = async () => JSON.parse((await lockstep('status --json')).out);
   const isUp = async (name: string) => (await status()).nodes.find((node) => node.name === name).up;
+  const firstPidOf = (name: string): number => cluster.nodes.find((node) => node.name === name).pid;
   const polling = { timeout: 120_000 };
   afterAll(async () => {
     if (cluster !== undefined && (await listRunning([launcherPid()])).length > 0)
@@ -80,6 +81,7 @@ describe('a cluster', () => {
 
   it('elects another leader after kill, and takes the node back after restart', async () => {
     expect(await lockstep('kill tapmi')).toMatchObject({ code: 0 });
+    await expect.poll(() => listRunning([firstPidOf('tapmi')]), polling).toEqual([]);
     await expect.poll(async () => (await status()).leaders, polling).toEqual(['mit']);
     expect(await lockstep('restart tapmi')).toMatchObject({ code: 0 });
     await expect.poll(async () => (await status()).leaders, polling).toEqual(['tapmi']);
@@ -98,16 +100,21 @@ describe('a cluster', () => {
 
   it('stops a node gracefully', async () => {
     expect(await lockstep('stop kmc')).toMatchObject({ code: 0 });
+    await expect.poll(() => listRunning([firstPidOf('kmc')]), polling).toEqual([]);
     await expect.poll(() => isUp('kmc'), polling).toBe(false);
     expect((await run(work, `type "${cluster.folder}\\kmc.log"`)).out).toContain('"node.stopped"');
   });
 
   it('ends all its processes and removes its files after Ctrl-C', async () => {
+    // The id of a node that ended minutes ago may belong to another process by now.
+    const nodes = cluster.nodes.filter(({ name }) => name !== 'tapmi' && name !== 'kmc');
+    const pids = [launcherPid(), ...nodes.map(({ pid }) => pid)];
+    expect(await listRunning(pids)).toEqual(pids);
     up.pressControlC();
     await expect.poll(up.out, polling).toContain('stopping the cluster');
     const { out } = await up.result;
     expect(out).not.toMatch(/^ +at |could not be built/m);
-    expect(await listRunning([launcherPid(), ...cluster.nodes.map(({ pid }) => pid)])).toEqual([]);
+    expect(await listRunning(pids), JSON.stringify(cluster)).toEqual([]);
     expect((await run(work, `if exist "${cluster.folder}" echo it exists`)).out).toBe('');
   });
 });
