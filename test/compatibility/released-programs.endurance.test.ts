@@ -230,15 +230,20 @@ describe.each(commitsSince('0.10.0'))('a warning of %s', (commit) => {
     expect(result).toMatchObject({ ok: true, score: recorded.score, maxScore: recorded.maxScore });
   });
 
-  it.each(recorded.warnings)('is repeated by its command, with the same marked steps: $name', async (warning) => {
-    const line = warning.failure.replay.replace('npx lockstep check ', '');
-    const { warnings } = await check(line, copyReleased(commit, 'warning'));
-    expect(outcomesOf(warnings)).toEqual(outcomesOf([warning]));
-    const marksOf = ({ failure }) =>
-      failure.trace.flatMap((row) => /^ *([\d.]+) +(n\d+) +([A-Z]) /.exec(row)?.slice(1) ?? []);
-    expect(marksOf(warning)).not.toEqual([]);
-    expect(marksOf(warnings[0])).toEqual(marksOf(warning));
-  });
+  it.each(recorded.warnings)(
+    'is repeated by its command, and marks the same steps after the fault: $name',
+    async (warning) => {
+      const line = warning.failure.replay.replace('npx lockstep check ', '');
+      const { warnings } = await check(line, copyReleased(commit, 'warning'));
+      expect(outcomesOf(warnings)).toEqual(outcomesOf([warning]));
+      const marksIn = (rows) => rows.flatMap((row) => /^ *([\d.]+) +(n\d+) +[A-Z] /.exec(row)?.slice(1) ?? []);
+      // 0.10.0 also marks a step of the healthy election before the crash, which proves nothing.
+      const { trace } = warning.failure;
+      const expected = marksIn(trace.slice(trace.findIndex((row) => row.includes('crashes'))));
+      expect(expected).not.toEqual([]);
+      expect(marksIn(warnings[0].failure.trace)).toEqual(expected);
+    },
+  );
 });
 
 const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
