@@ -31,12 +31,25 @@ async function serve(...options) {
   ]);
 }
 
+/** As on a slow computer, the page has only the first part of the history when the user clicks. */
+function stopLoadingAfter(seconds) {
+  globalThis.Worker = class extends Worker {
+    constructor(...args) {
+      super(...args);
+      this.addEventListener('message', (event) => {
+        if (event.data.uptoUs > seconds * 1e6) event.stopImmediatePropagation();
+      });
+    }
+  };
+}
+
 it.each([
-  [0.25, 0.5],
-  [9, 9.9],
+  [0.25, 0.5, 60],
+  [9, 9.9, 60],
+  [9, 9.9, 8.5],
 ])(
-  '--from %ds --until %ds opens paused at the end of that span, and the diagram stays fitted to it',
-  async (from, until) => {
+  '--from %ds --until %ds opens paused at the end of that span, and the diagram stays fitted to it (loaded: %d s)',
+  async (from, until, loadedS) => {
     const url = await serve('--from', `${from}s`, '--until', `${until}s`);
     const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
     onTestFinished(() => page.close());
@@ -44,6 +57,7 @@ it.each([
     // The other views usually load after the diagram is fitted, and must not change it. They are held back, so that
     // this order is certain.
     const otherViews = new Promise<Route>((resolve) => void page.route(/lazy-views.*\.js$/, resolve));
+    await page.addInitScript(stopLoadingAfter, loadedS);
     await page.goto(url);
     // The URL has the instant only while playback is paused.
     const pausedAt = () => Number(new URLSearchParams(new URL(page.url()).hash).get('at')) / 1e6;

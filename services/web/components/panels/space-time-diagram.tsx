@@ -4,11 +4,12 @@
  * It scrolls with the playhead, and dragging moves the playhead. Clicking a message shows its causal past and future.
  * The mouse wheel scrolls, and zooms with Ctrl or Cmd. The History view has the same data as a table.
  */
-import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 
+import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Cone } from '../../data/analysis/cone.ts';
 import type { Message } from '../../data/history/messages.ts';
+import { recording } from '../../data/playback/run-progress.ts';
 import {
   defaultUsPerPx,
   followPlayhead,
@@ -260,8 +261,11 @@ function attachDiagram(
     drawing.toDrawingPosition(offsetX, offsetY);
   const messageUnder = (event: MouseEvent): Message | undefined =>
     drawing.messageAt(diagramState.view, playback.at(performance.now()), ...positionOf(event));
+  // The span that a recording opens on may still be loading.
+  const latestInstant = (): number =>
+    Math.max(playback.live(performance.now()), recording.peek() === undefined ? 0 : (currentFocus()?.toUs ?? 0));
   const scrub = (event: PointerEvent): void =>
-    playback.seek(Math.min(instantAt(diagramState.view, positionOf(event)[0]), playback.live(performance.now())));
+    playback.seek(Math.min(instantAt(diagramState.view, positionOf(event)[0]), latestInstant()));
 
   const listeners = new AbortController();
   const listen = <K extends keyof HTMLElementEventMap>(
