@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { removeAbandonedDownloads } from '../../../services/lab/download-node.cjs';
 import { removePath, removeTemporary, removeUnlessHeld, renameNewProgram } from '../../../services/lab/held-files.cjs';
-import { hasSymbolicLinks } from '../../helpers/platform.ts';
+import { hasJunctions } from '../../helpers/platform.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
 
 function holdFiles(refusesUntilMs: number, names: readonly string[]) {
@@ -27,7 +27,7 @@ it('gives a folder up at the first file that stays held', () => {
   expect(disk.waitedMs).toBe(5_000);
 });
 
-it.runIf(hasSymbolicLinks)('removes a held link, and not the files behind it', () => {
+it.runIf(hasJunctions)('removes a held link, and not the files behind it', () => {
   const { disk, at, list } = holdFiles(100, ['a']);
   fs.symlinkSync(disk.folder, at('link'), 'junction');
   removePath(at('link'));
