@@ -4,6 +4,7 @@ import { seconds } from '../../core/time.ts';
 import { isClusterRequest, type Scenario } from '../../simulation/scenario/scenario.ts';
 import { type CausalStep, senderOf } from './checks/causality.ts';
 import { endOf } from './checks/periods.ts';
+import { isWarning } from './trace.ts';
 
 /** Each step and each gap is one row. */
 const maxRows = 25;
@@ -81,12 +82,29 @@ export function findStartOfFaults({ timeline }: Pick<Scenario, 'timeline'>, unti
   return start;
 }
 
+const prints = ({ actions }: CausalStep): boolean =>
+  actions.some((action) => action.type === 'log' && !isWarning(action));
+
+/**
+ * The steps that help even if they come before the faults. A node that does nothing decides so from what it stored
+ * earlier. And a student who misses a printed line will think that its code never ran.
+ */
+function findClues(steps: Steps, marked: Steps, predecessors: Predecessors): Steps {
+  const idle = marked.filter(
+    ({ input, actions }) => input.type !== 'init' && actions.every(({ type }) => type === 'log'),
+  );
+  return [
+    ...idle.flatMap((step) => predecessors.get(step) ?? []),
+    ...sinceLongPause(steps).filter(prints).toReversed(),
+  ];
+}
+
 const countRows = (steps: Steps, shown: ReadonlySet<CausalStep | undefined>): number =>
   steps.filter((step, i) => i === 0 || shown.has(step) || shown.has(steps[i - 1])).length;
 
 /**
  * Never cuts the marked steps, the last messages between two rivals, or the steps that directly caused either. The
- * nearest other steps fill the remaining rows, but none from before the faults.
+ * nearest other steps fill the remaining rows, but of those before the faults only the ones of `findClues`.
  * `nodes` are those that the violation is about.
  */
 export function selectSteps(
@@ -102,7 +120,8 @@ export function selectSteps(
   const shown = new Set([...deciding, ...deciding.flatMap(({ trigger }) => trigger ?? [])]);
   const predecessors = predecessorsOf(steps);
   const starts = [...findForks(marked, predecessors), ...deciding, ...steps.slice(-1)];
-  for (const step of sortByDistance(recent, starts, predecessors).slice(0, 2 * maxRows))
+  const others = new Set([...sortByDistance(recent, starts, predecessors), ...findClues(steps, marked, predecessors)]);
+  for (const step of [...others].slice(0, 2 * maxRows))
     if (countRows(steps, new Set([...shown, step])) <= Math.max(maxRows, countRows(steps, shown))) shown.add(step);
   // A gap of one step would save no row.
   const isShownOrEnd = (step: CausalStep | undefined): boolean => step === undefined || shown.has(step);

@@ -65,6 +65,29 @@ it('folds the steps from before the last series of faults, unless they are marke
   expect(shown.filter((i) => steps[i].at < seconds(18))).toEqual([0]);
 });
 
+/** Each node has three early steps, and one at 19 s. */
+function listShownBeforeCrash(actionsOf) {
+  const create = (id) => (line) =>
+    line.type === 'init' ? [timer('a', 1), timer('b', 2), timer('last', 19)] : actionsOf(id, line.name);
+  const { shown, steps } = failureOf([kill('n2', 18), kill('n3', 18)], create, { marked: [-1] });
+  return shown.flatMap((i) => (steps[i].at < seconds(18) ? [[steps[i].node, steps[i].input.name]] : []));
+}
+const print = { type: 'log', text: 'the leader is None' };
+
+it('does not fold a step in which the program printed', () => {
+  const shown = listShownBeforeCrash((id, name) => (id === 2 && name === 'a' ? [print] : [timer('never', 60)]));
+  expect(shown.filter(([, name]) => name !== undefined)).toEqual([[2, 'a']]);
+});
+
+it.each([
+  [[], true],
+  [[print], true],
+  [[timer('never', 60)], false],
+])("if a marked step does %j, showing the node's step before it is %s", (actions, isShown) => {
+  const shown = listShownBeforeCrash((_, name) => (name === 'last' ? actions : []));
+  expect(shown.filter(([, name]) => name !== undefined)).toEqual(isShown ? [[1, 'b']] : []);
+});
+
 it('never cuts a marked step, or the step that set its timer', () => {
   const marked = Array.from({ length: 15 }, (_, i) => 10 * (i + 1));
   const { shown, steps } = failureOf(
