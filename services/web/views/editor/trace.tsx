@@ -71,7 +71,8 @@ export function LetteredSteps({ failure }: { readonly failure: Failure }) {
   if (lettered.length === 0) return null;
   return (
     <div class="trace first-steps">
-      <table aria-label="Steps with a letter">
+      <table>
+        <caption>Steps with a letter</caption>
         <Head columns={columns} />
         <tbody translate={false}>
           {lettered.map((row) => (
