@@ -13,8 +13,8 @@ import {
   recordedCommandLines,
   recordsOf,
 } from '../helpers/interface/records.ts';
+import { readReleased } from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
-import { readReleased } from '../programs/released.ts';
 
 let seen: Awaited<ReturnType<typeof tourCluster>>;
 // The limit leaves time for several waits to reach their deadlines, so that a removed key is reported by name.

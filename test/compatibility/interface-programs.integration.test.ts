@@ -8,7 +8,8 @@ import { probeCheckAndGrade } from '../helpers/interface/check-and-grade.ts';
 import { run } from '../helpers/interface/cli.ts';
 import { assertNothingMissing, missingFrom, missingFromEach, recordsOf } from '../helpers/interface/records.ts';
 import { missingFromLibrary } from '../helpers/interface/starter-libraries.ts';
-import { copySolution, hasPython, readReleased, releasedSolutions } from '../programs/released.ts';
+import { readReleased } from '../helpers/released-files.ts';
+import { copySolution, hasPython, releasedSolutions } from '../programs/released.ts';
 
 const testIn = (language: string) => it.runIf(hasPython || language !== 'python');
 

@@ -20,7 +20,6 @@ import {
   recordedCommandLines,
   records,
   recordsOf,
-  releasedFiles,
   root,
 } from '../helpers/interface/records.ts';
 import {
@@ -33,6 +32,7 @@ import {
   readNodeConfig,
 } from '../helpers/interface/source.ts';
 import { baseEnvironments, composeVariables, missingVariables } from '../helpers/interface/variables.ts';
+import { releasedFiles } from '../helpers/released-files.ts';
 import { releases } from '../helpers/releases.ts';
 
 const program = await loadProgram();

@@ -4,7 +4,7 @@
  * plays them.
  */
 import { globSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, posix } from 'node:path';
 import { signal } from '@preact/signals';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
@@ -16,12 +16,12 @@ import { decodeAssignment } from '../../services/web/views/editor/assignment/url
 import { createChoice } from '../../services/web/views/editor/assignment-choice.ts';
 import { createDrafts } from '../../services/web/views/editor/work/drafts.ts';
 import { openPackaged } from '../../services/web/views/editor/work/starter-files.ts';
-import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
+import { copyReleasedFolder, readReleased, releasedFiles, releasedPath } from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
-const textOf = (name: string): string => readFileSync(releasedPath(name), 'utf8');
+const copyOf = (name: string): string => copyReleasedFolder(name, temporaryFolder());
 
 const filesIn = (folder: string): Map<string, string> =>
   new Map(
@@ -32,18 +32,18 @@ const filesIn = (folder: string): Map<string, string> =>
   );
 
 const unwrap = (result: OpenResult): Opened => (result.ok ? result.opened : expect.fail(result.error));
-const openReleased = (name: string): Opened => unwrap(openFolder(filesIn(releasedPath(name))));
+const openReleased = (name: string): Opened => unwrap(openFolder(filesIn(copyOf(name))));
 
 describe.each(releasedFiles('*/{assignments,handouts}/*'))('the folder %s', (name) => {
   it('opens on the command line and in the editor, with the stages that it states', () => {
-    const written = parse(textOf(`${name}/assignment.yaml`));
+    const written = parse(readReleased(`${name}/assignment.yaml`));
     const stages = written.stages.map((stage) => ({
       name: stage.name ?? basename(stage['built-in']),
       points: stage.points ?? 1,
       isHidden: stage.hidden !== undefined,
       ...(stage.seeds && { seeds: stage.seeds }),
     }));
-    const assignment = loadAssignment(releasedPath(name));
+    const assignment = loadAssignment(copyOf(name));
     expect(assignment).toMatchObject({ name: written.name, workload: written.workload, stages });
     expect(openReleased(name).assignment).toEqual(assignment);
   });
@@ -52,13 +52,13 @@ describe.each(releasedFiles('*/{assignments,handouts}/*'))('the folder %s', (nam
 // The key of a student's draft is a hash of this copy, so a change of one byte would hide the draft.
 it.each(releasedFiles('*/handouts/*'))("the students' copy %s is written again byte for byte", async (name) => {
   const folder = join(temporaryFolder(), 'handout');
-  await lockstep('new', releasedPath(name.replace('handouts', 'assignments')), folder, '--copy-for', 'students');
-  expect(filesIn(folder)).toEqual(filesIn(releasedPath(name)));
+  await lockstep('new', copyOf(name.replace('handouts', 'assignments')), folder, '--copy-for', 'students');
+  expect(filesIn(folder)).toEqual(filesIn(copyOf(name)));
 });
 
 describe('the URL of an assignment', () => {
   const urls = releasedFiles('*/shared-urls.jsonl')
-    .flatMap((name) => textOf(name).trimEnd().split('\n'))
+    .flatMap((name) => readReleased(name).trimEnd().split('\n'))
     .map((line) => JSON.parse(line));
   const open = async (url: string): Promise<Opened> => unwrap(await decodeAssignment(parseUrlState(url).assignment));
 
@@ -72,8 +72,8 @@ describe('the URL of an assignment', () => {
   });
 
   it.each(releasedFiles('*/assignment-address.txt'))('in %s opens the drafts of its folder', async (name) => {
-    const { assignment, key } = await open(textOf(name).trim());
-    expect(key).toBe(openReleased(join(name, '../assignments', assignment.name)).key);
+    const { assignment, key } = await open(readReleased(name).trim());
+    expect(key).toBe(openReleased(posix.join(name, '../assignments', assignment.name)).key);
   });
 });
 
@@ -87,7 +87,9 @@ describe('the editor', () => {
       { 'vector-clock': 'javascript', 'time-lab': 'javascript' },
     ]),
   ])('finds the last assignment and every draft that %s stored', async (commit, last, languages) => {
-    const stored = new Map<string, string>(Object.entries(JSON.parse(textOf(`${commit}/editor-local-storage.json`))));
+    const stored = new Map<string, string>(
+      Object.entries(JSON.parse(readReleased(`${commit}/editor-local-storage.json`))),
+    );
     const ownValues = [...stored].filter(([key]) => !key.includes('.skeleton.')).map(([, value]) => value);
     const texts = new Set(ownValues.filter((text) => text.includes('\n')));
     const drafts = createDrafts(pageOn(storageOf(stored)).browser);
@@ -113,6 +115,6 @@ describe('the editor', () => {
     const { assignment, key } = unwrap(
       openFolder({ get: (file) => files[`assignment/${file}`] && strFromU8(files[`assignment/${file}`]) }),
     );
-    expect(key).toBe(openReleased(join(name, '../assignments', assignment.name)).key);
+    expect(key).toBe(openReleased(posix.join(name, '../assignments', assignment.name)).key);
   });
 });

@@ -1,14 +1,13 @@
 /** The URL of an exercise that a release wrote opens the same question, and gives the same answer. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseUrlState } from '../../services/web/data/state/url-state.ts';
 import { answerQuestion } from '../../services/web/views/exercises/answer.ts';
 import { parseExerciseUrl } from '../../shared/teaching/exercises/url.ts';
-import { releasedFiles, releasedPath } from '../helpers/interface/records.ts';
+import { readReleased, releasedFiles } from '../helpers/released-files.ts';
 import { lockstep } from '../helpers/run-command.ts';
 
 const urls = releasedFiles('*/exercise/urls.jsonl').flatMap((file) =>
-  readFileSync(releasedPath(file), 'utf8')
+  readReleased(file)
     .trimEnd()
     .split('\n')
     .map((line) => ({ ...JSON.parse(line), file })),

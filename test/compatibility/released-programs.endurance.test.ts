@@ -10,11 +10,12 @@ import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../helpers/interface/cli.ts';
 import { stableKeyPaths } from '../helpers/interface/key-paths.ts';
-import { missingFrom, releasedPath, root } from '../helpers/interface/records.ts';
+import { missingFrom, root } from '../helpers/interface/records.ts';
+import { copyReleasedFolder, readReleased, releasedFiles, releasedPath } from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { importCanvasGrades } from '../programs/importers.ts';
-import { copyReleased, copySolution, readReleased, releasedSolutions } from '../programs/released.ts';
+import { copyReleased, copySolution, releasedSolutions } from '../programs/released.ts';
 import { python } from '../programs/solutions.ts';
 
 const readJson = (name) => JSON.parse(readReleased(name));
@@ -63,7 +64,7 @@ describe.for(releasedSolutions)('$version in $language', (solution) => {
 
   it('the skeleton runs, and fails on an invariant of the algorithm', async () => {
     const folder = copySolution(solution);
-    cpSync(releasedPath(`${commit}/skeletons/${language}`), folder, { recursive: true });
+    copyReleasedFolder(`${commit}/skeletons/${language}`, folder);
     expect((await check(line, folder)).stages[0]).toMatchObject(failsOnAlgorithm);
   });
 });
@@ -80,15 +81,15 @@ describe('an assignment folder', () => {
     ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
-    cpSync(releasedPath(name), join(folder, 'assignment'), { recursive: true });
+    copyReleasedFolder(name, join(folder, 'assignment'));
     expect(await check(`./assignment -- ${command}`, folder)).toMatchObject({ score: points, maxScore: points });
   });
 
-  const skeletons = globSync('*/assignments/*/*.{py,mjs,mts}', { cwd: releasedPath('') }).toSorted();
+  const skeletons = releasedFiles('*/assignments/*/*.{py,mjs,mts}');
   const languages = { '.py': 'python', '.mjs': 'javascript', '.mts': 'typescript' };
 
   it.each(skeletons)('starts a student with its skeleton, which fails on an invariant: %s', async (name) => {
-    const [folder, assignment] = [temporaryFolder(), releasedPath(dirname(name))];
+    const [folder, assignment] = [temporaryFolder(), copyReleasedFolder(dirname(name), temporaryFolder())];
     await lockstep('new', assignment, folder, '--language', languages[extname(name)]);
     expect(readFileSync(join(folder, basename(name)), 'utf8')).toBe(readReleased(name));
     cpSync(assignment, join(folder, 'assignment'), { recursive: true });
@@ -158,7 +159,7 @@ describe.for(faultyPrograms)('$file of $commit with a bug', (program) => {
   const { commit, place, report, language, assignment, file, event, action } = program;
   const interpreter = language === 'python' ? 'python3' : 'node';
   const found = (pattern: string): readonly string[] =>
-    globSync(pattern, { cwd: releasedPath(`${commit}/${place}`) }).toSorted();
+    releasedFiles(`${commit}/${place}/${pattern}`).map((name) => name.replace(`${commit}/${place}/`, ''));
   const readRecorded = (name: string): string => readReleased(`${commit}/${place}/${name}`);
 
   it('has the same results, in JSON, JUnit XML, the results for Gradescope and the files of each failure', async () => {
@@ -312,7 +313,7 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
         headingsOf(strFromU8(bytes)),
       ]),
     });
-    expect(resultsIn(folder)).toEqual(resultsIn(releasedPath(commit)));
+    expect(resultsIn(folder)).toEqual(resultsIn(copyReleased(commit)));
   });
 
   it('reads the filled file as that of the last run', async () => {

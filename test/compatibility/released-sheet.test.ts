@@ -1,13 +1,12 @@
 /** The numbers that a release remembered for the lab sheet open, and give the same answers. */
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createRemembered, withoutEmptyFields } from '../../services/web/views/exercises/saved-work/remembered.ts';
-import { releasedPath } from '../helpers/interface/records.ts';
+import { readReleased } from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
 import { lockstep } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
-const read = (commit, name) => readFileSync(releasedPath(`${commit}/${name}`), 'utf8');
+const read = (commit, name) => readReleased(`${commit}/${name}`);
 const tasks = commitsSince('0.7.0').flatMap((commit) =>
   read(commit, 'lab-record/tasks.jsonl')
     .match(/.+/g)

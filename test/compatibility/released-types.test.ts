@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { assertNothingMissing, missingFrom, releasedPath, root } from '../helpers/interface/records.ts';
+import { assertNothingMissing, missingFrom, root } from '../helpers/interface/records.ts';
+import { releasedPath } from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
 
 /** The exports and their members. */

@@ -2,10 +2,9 @@
  * URLs of the released dashboards still open what they named. A URL has the uid of a dashboard, and may have the id of
  * a panel (`viewPanel=8`) and values of variables (`var-node=kmc`). A release's `dashboards.json` lists them.
  */
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { dashboards, panelsOf } from '../helpers/grafana/dashboards.ts';
-import { releasedPath } from '../helpers/interface/records.ts';
+import { readReleased } from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
 
 interface Released {
@@ -15,9 +14,11 @@ interface Released {
 }
 
 const released = commitsSince('0.3.0').flatMap((commit) =>
-  Object.entries<Released>(JSON.parse(readFileSync(releasedPath(`${commit}/dashboards.json`), 'utf8'))).map(
-    ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
-  ),
+  Object.entries<Released>(JSON.parse(readReleased(`${commit}/dashboards.json`))).map(([uid, dashboard]) => ({
+    commit,
+    uid,
+    ...dashboard,
+  })),
 );
 
 const verdicts = 'Invariants';

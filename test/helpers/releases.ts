@@ -1,4 +1,4 @@
-/** The releases that the compatibility tests cover. The files of each are in `test/fixtures/released/COMMIT/`. */
+/** The releases that the compatibility tests cover. `released-files.ts` reads the files of each. */
 
 export interface Release {
   readonly version: string;

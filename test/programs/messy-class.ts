@@ -1,13 +1,13 @@
 /** Thirty ways to hand in one program, as students, their computers and the learning platforms produce them. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { releasedPath } from '../helpers/interface/records.ts';
+import { readReleased } from '../helpers/released-files.ts';
 import { type Content, zip, zipRecords } from './zip.ts';
 
 export type Files = Readonly<Record<string, Content>>;
 
 export const library = readFileSync(new URL('../../services/starter/python/lockstep.py', import.meta.url), 'utf8');
-const oldLibrary = readFileSync(releasedPath('6ff4177/programs/python/lockstep.py'), 'utf8');
+const oldLibrary = readReleased('6ff4177/programs/python/lockstep.py');
 const utf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le');
 const appleDouble = Buffer.from([0, 5, 22, 7, 0, 2, 0, 0]);
 const under = (folder: string, files: Files): Files =>

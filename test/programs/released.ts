@@ -1,8 +1,7 @@
 /** The programs of each release. A test runs a copy, because `check` and Python write files beside a program. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { releasedPath } from '../helpers/interface/records.ts';
+import { copyReleasedFolder } from '../helpers/released-files.ts';
 import { releasesSince } from '../helpers/releases.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { python } from './solutions.ts';
@@ -45,15 +44,9 @@ export const releasedSolutions: readonly ReleasedSolution[] = [
   ),
 ];
 
-/** `name` starts with the commit, as in `6ff4177/check/failed.json`. */
-export const readReleased = (name: string): string => readFileSync(releasedPath(name), 'utf8');
-
 /** Copies all files of a release, so that paths between its folders hold, and returns the copy of `folder`. */
-export function copyReleased(commit: string, folder = '.'): string {
-  const copy = temporaryFolder();
-  cpSync(releasedPath(commit), copy, { recursive: true });
-  return join(copy, folder);
-}
+export const copyReleased = (commit: string, folder = '.'): string =>
+  join(copyReleasedFolder(commit, temporaryFolder()), folder);
 
 export const copySolution = ({ commit, language }: ReleasedSolution): string =>
   copyReleased(commit, `programs/${language}`);

@@ -3,17 +3,15 @@
  */
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readReleased, releasedPath } from '../released-files.ts';
 import { inTemporaryFolder, run, runJson } from './cli.ts';
 import { keyPaths } from './key-paths.ts';
-import { releasedPath } from './records.ts';
 
 /**
  * A solution of `bully` that fails only when its node restarts, so that the failure has the input of a second start.
  */
 function writeProgram(folder) {
-  const solution = JSON.parse(readFileSync(releasedPath('6ff4177/editor-local-storage.json'), 'utf8'))[
-    'lockstep.code.bully.javascript'
-  ];
+  const solution = JSON.parse(readReleased('6ff4177/editor-local-storage.json'))['lockstep.code.bully.javascript'];
   cpSync(releasedPath('6ff4177/programs/javascript/lockstep.mjs'), join(folder, 'lockstep.mjs'));
   writeFileSync(
     join(folder, 'bully.mjs'),

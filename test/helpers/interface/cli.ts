@@ -1,11 +1,12 @@
 /** Runs the command line as a process, through the entry point that package.json names. */
 import { spawn } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { copyReleasedFolder } from '../released-files.ts';
 import { keyPaths } from './key-paths.ts';
-import { recordedCommandLines, releasedPath, root } from './records.ts';
+import { recordedCommandLines, root } from './records.ts';
 
 export const packageJson = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const entry = join(root, packageJson.scripts.lab.split(' ').at(-1));
@@ -60,7 +61,7 @@ export async function inTemporaryFolder(use) {
 export const runStandalone = (line) =>
   inTemporaryFolder(async (folder) => {
     if (line.includes('history.jsonl')) await run('run split-classic --history history.jsonl', {}, folder);
-    if (line.includes('cristian.mjs')) cpSync(releasedPath('6ff4177/programs/javascript'), folder, { recursive: true });
+    if (line.includes('cristian.mjs')) copyReleasedFolder('6ff4177/programs/javascript', folder);
     if (line.includes('checkout')) symlinkSync(root, join(folder, 'checkout'), 'junction');
     return runJson(line, {}, folder);
   });

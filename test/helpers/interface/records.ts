@@ -1,28 +1,16 @@
 /**
- * The records of the public interface: every `surface*.json` in `test/fixtures/released/COMMIT/`. The tests run once
+ * The records of the public interface: every `surface*.json` of a release. The tests run once
  * for each record, so a new release only needs its file. `record.ts` writes one.
  */
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readReleased, releasedFiles } from '../released-files.ts';
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-const folder = join(root, 'test/fixtures/released');
-
-/** The path of a file that a release wrote, such as `6ff4177/saved-run.json`. */
-export const releasedPath = (name: string): string => join(folder, name);
-
-/** The names of the released files and folders that match, such as `6ff4177/saved-run.json`. Throws if there is none. */
-export function releasedFiles(pattern: string): readonly string[] {
-  const names = globSync(pattern, { cwd: folder }).map((name) => name.replaceAll('\\', '/'));
-  if (names.length === 0) throw new Error(`no released file matches ${pattern}`);
-  return names.toSorted();
-}
-
-export const records = globSync('*/surface*.json', { cwd: folder })
-  .toSorted()
-  .map((file) => ({ file, surface: JSON.parse(readFileSync(join(folder, file), 'utf8')) }));
+export const records = releasedFiles('*/surface*.json').map((file) => ({
+  file,
+  surface: JSON.parse(readReleased(file)),
+}));
 
 /** The records that have a section, as rows for `it.each`. The section may be nested: `env.node`. */
 export const recordsOf = (section: string) =>

@@ -9,7 +9,7 @@ import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
 import { writeHistory } from '../../../shared/simulation/formats/history.ts';
 import { replayOf } from '../../../shared/simulation/replay/replay.ts';
 import { clockAssumptionsOf } from '../../../shared/simulation/scenario/scenario.ts';
-import { releasedFiles, releasedPath } from '../../helpers/interface/records.ts';
+import { releasedFiles, releasedPath } from '../../helpers/released-files.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));

@@ -4,12 +4,10 @@ import { join, relative } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { refuseToOverwrite } from '../../../services/lab/output.ts';
 import { hasSymbolicLinks } from '../../helpers/platform.ts';
+import { readReleased } from '../../helpers/released-files.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
-const history = readFileSync(
-  new URL('../../fixtures/released/86be207/history-lab-sheet-average.jsonl', import.meta.url),
-  'utf8',
-);
+const history = readReleased('86be207/history-lab-sheet-average.jsonl');
 const scenario = 'lockstep: 1\nname: short\nspan: 1s\n';
 
 function fileWith(text) {

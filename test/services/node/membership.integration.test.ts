@@ -2,7 +2,7 @@
  * Real processes start with three members on the state that five members of release 0.1.0 left after several lock
  * switches.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -11,13 +11,12 @@ import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
 import { until } from '../../helpers/integration/node/local-cluster.ts';
+import { copyReleasedFolder } from '../../helpers/released-files.ts';
 
 it('the ledger accepts writes again after a restart with fewer members, and the console reports no bug', async () => {
   const volumes = mkdtempSync(join(tmpdir(), 'lockstep-volumes-'));
   onTestFinished(() => rmSync(volumes, { recursive: true, force: true }));
-  cpSync(new URL('../../fixtures/released/86be207/volumes-after-switch', import.meta.url), volumes, {
-    recursive: true,
-  });
+  copyReleasedFolder('86be207/volumes-after-switch', volumes);
   const stored = (name: string) => JSON.parse(readFileSync(join(stateDirIn(volumes, name), 'node.json'), 'utf8'));
   const before = stored('ledger').register;
   expect(before).toMatchObject({ value: 154, generation: 4, highest: { term: { number: 10, node: 5 } } });

@@ -10,6 +10,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type RestoredState, restoreState, type StartContext, StateError } from '../../../services/node/state.ts';
 import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../shared/core/time.ts';
+import { readReleased } from '../../helpers/released-files.ts';
 import { isSince, releases } from '../../helpers/releases.ts';
 
 let folder: string;
@@ -173,9 +174,6 @@ describe('a node that starts', () => {
   });
 });
 
-const released = (path: string): string =>
-  readFileSync(new URL(`../../fixtures/released/${path}`, import.meta.url), 'utf8');
-
 describe('the state file', () => {
   const file = () => join(folder, 'node.json');
 
@@ -183,7 +181,7 @@ describe('the state file', () => {
     const roles = ['member', 'device', 'ledger', ...(isSince(commit, '0.2.0') ? ['member-program'] : [])];
 
     it.each(roles)('for a %s is stored as version 3 with all its content', (role) => {
-      const text = released(`${commit}/state-${role}.json`);
+      const text = readReleased(`${commit}/state-${role}.json`);
       const old = JSON.parse(text);
       const { bootId, began, offset, drift, wander } = old.oscillator;
       const sameHost = { ...start, bootId, now: began + 1_000_000, oscillator: { offset, drift, wander } };
@@ -209,7 +207,7 @@ describe('the state file', () => {
 
   it.each([
     ['only a marker', 4, {}],
-    ['the keys of version 3', 4, JSON.parse(released('86be207/state-ledger.json'))],
+    ['the keys of version 3', 4, JSON.parse(readReleased('86be207/state-ledger.json'))],
     ['counters that version 3 rejects', 12, { incarnation: Number.MAX_SAFE_INTEGER }],
   ])('of a later version with %s stops the node and stays unchanged', (_, version, content) => {
     const text = JSON.stringify({ format: 'lockstep-state', version, ...content });
@@ -229,7 +227,7 @@ describe('the state file', () => {
     { format: 'lockstep-state' },
     { version: 3 },
   ])('with the invalid marker %j is set aside', (marker) => {
-    writeFileSync(file(), JSON.stringify({ ...marker, ...JSON.parse(released('86be207/state-member.json')) }));
+    writeFileSync(file(), JSON.stringify({ ...marker, ...JSON.parse(readReleased('86be207/state-member.json')) }));
     expect(restoreState(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
   });
 

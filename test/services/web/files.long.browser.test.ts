@@ -9,7 +9,8 @@ import { codeViewOf } from '../../helpers/browser/code-view.ts';
 import { startLab } from '../../helpers/browser/lab.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
-import { recordsOf, releasedPath as released } from '../../helpers/interface/records.ts';
+import { recordsOf } from '../../helpers/interface/records.ts';
+import { readReleased, releasedPath } from '../../helpers/released-files.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
 import { isSince, releasesSince } from '../../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
@@ -65,7 +66,7 @@ it('opens the histories of every release, also in UTF-16', async () => {
     ],
   ];
   for (const [i, [name, encoding, algorithms, outcome]] of files.entries()) {
-    const buffer = Buffer.from(`\ufeff${readFileSync(released(name), 'utf8')}`, encoding);
+    const buffer = Buffer.from(`\ufeff${readReleased(name)}`, encoding);
     await page.locator('input[type="file"]').setInputFiles({ name: `old-${i}.jsonl`, mimeType: 'text/plain', buffer });
     await page.getByRole('heading', { name: `old-${i}.jsonl` }).waitFor();
     await page.locator('.running', { hasText: algorithms }).waitFor();
@@ -84,7 +85,7 @@ it('does not show the previous run while a history loads', async () => {
       else postMessage.call(this, message);
     };
   });
-  await page.locator('input[type="file"]').setInputFiles(released('6ff4177/history-saved-by-page.jsonl'));
+  await page.locator('input[type="file"]').setInputFiles(releasedPath('6ff4177/history-saved-by-page.jsonl'));
   await page.getByText('Opening history-saved-by-page.jsonl').waitFor();
   expect(await page.locator('.node, .diagram').count()).toBe(0);
   await page.evaluate('load_()');
@@ -92,27 +93,27 @@ it('does not show the previous run while a history loads', async () => {
 });
 
 it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
-  const page = await open(site.url + readFileSync(released('86be207/share-address.txt'), 'utf8').trim());
+  const page = await open(site.url + readReleased('86be207/share-address.txt').trim());
   const notice = page.locator('.share .soft', { hasText: 'recorded with 0.1.0, run with this version' });
   await notice.waitFor();
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
-  await page.locator('input[type="file"]').setInputFiles(released('86be207/saved-run.json'));
+  await page.locator('input[type="file"]').setInputFiles(releasedPath('86be207/saved-run.json'));
   const link = page.getByRole('link', { name: /Save this run/ });
   await link.waitFor();
   await notice.waitFor();
   const saved = JSON.parse(decodeURIComponent((await link.getAttribute('href')).replace('data:application/json,', '')));
-  const { scenario, edits } = JSON.parse(readFileSync(released('86be207/saved-run.json'), 'utf8'));
+  const { scenario, edits } = JSON.parse(readReleased('86be207/saved-run.json'));
   expect(saved).toMatchObject({ format: 'lockstep-run', version: 2, scenario, edits });
 });
 
 it.each(releasesSince('0.2.0'))('opens a URL of $version with its changes', async ({ version, commit }) => {
-  const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
+  const page = await open(site.url + readReleased(`${commit}/share-address.txt`).trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
   await page.locator('.share .soft', { hasText: new RegExp(`the same run|recorded with ${version}`) }).waitFor();
 });
 
 it('opens the text that the editor of 0.2.0 saved, which still passes', async () => {
-  const stored = JSON.parse(readFileSync(released('6ff4177/editor-local-storage.json'), 'utf8'));
+  const stored = JSON.parse(readReleased('6ff4177/editor-local-storage.json'));
   const page = await open('about:blank');
   await page.addInitScript((items) => Object.assign(localStorage, items), stored);
   await page.goto(`${site.url}#view=code`);
@@ -143,7 +144,7 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   for (const name of ['Remove my work', 'Remove']) await page.getByRole('button', { name, exact: true }).click();
   expect(await read('lockstep.removal')).not.toBeNull();
 
-  await page.goto(site.url + readFileSync(released('87fdd1d8/assignment-address.txt'), 'utf8').trim());
+  await page.goto(site.url + readReleased('87fdd1d8/assignment-address.txt').trim());
   await page.locator('option:checked', { hasText: 'time-lab' }).waitFor({ state: 'attached' });
   await page.getByLabel('Language').selectOption('JavaScript');
   await code.write('// mine');
@@ -166,10 +167,10 @@ it.each(releasesSince('0.3.0'))(
   'opens the URL of an assignment of $version with the text that its editor saved, which still passes',
   async ({ commit }) => {
     const name = isSince(commit, '0.4.0') ? 'time-lab' : 'lock-lab';
-    const stored = JSON.parse(readFileSync(released(`${commit}/editor-local-storage.json`), 'utf8'));
+    const stored = JSON.parse(readReleased(`${commit}/editor-local-storage.json`));
     const page = await open('about:blank');
     await page.addInitScript((items) => Object.assign(localStorage, items), stored);
-    await page.goto(site.url + readFileSync(released(`${commit}/assignment-address.txt`), 'utf8').trim());
+    await page.goto(site.url + readReleased(`${commit}/assignment-address.txt`).trim());
     const code = codeViewOf(page);
     await page.getByLabel('Language').selectOption('JavaScript');
     const draft = stored[`lockstep.code.${stored[`lockstep.code.last.${name}.javascript`]}`];

@@ -1,5 +1,4 @@
 /** The lab record on the site. `test/deploy/lab-record.long.e2e.test.ts` repeats the first test in containers. */
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
@@ -19,7 +18,7 @@ import {
 } from '../../helpers/browser/lab-record.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
-import { releasedPath } from '../../helpers/interface/records.ts';
+import { readReleased, releasedPath } from '../../helpers/released-files.ts';
 import { commitsSince, isSince } from '../../helpers/releases.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
@@ -119,7 +118,6 @@ it('works without storage, and without its cluster it saves the work but no reco
   await home.getByText('Opened cristian.mjs and the numbers of Task 1.').waitFor();
 });
 
-const readReleased = (name) => readFileSync(releasedPath(name), 'utf8');
 /** The releases had other words for a program that has not passed. */
 const shownBy = (commit) =>
   readReleased(`${commit}/lab-record/tasks.jsonl`)

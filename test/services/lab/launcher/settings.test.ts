@@ -6,7 +6,7 @@ import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment, nodeEnvironment } from '../../../../services/lab/launcher/environment.ts';
 import { launcherVariables, readSettings } from '../../../../services/lab/launcher/settings.ts';
-import { releasedPath } from '../../../helpers/interface/records.ts';
+import { releasedPath } from '../../../helpers/released-files.ts';
 import { releasesSince } from '../../../helpers/releases.ts';
 import { lockstep } from '../../../helpers/run-command.ts';
 

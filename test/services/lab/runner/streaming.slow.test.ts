@@ -1,6 +1,6 @@
 /** The commands stream a history. Their output must equal that of the library, which holds the whole history. */
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { version } from '../../../../services/common/package.ts';
 import { withHistoryStream } from '../../../../services/lab/runner/history-stream.ts';
@@ -15,6 +15,7 @@ import { checkReplay, replayOf } from '../../../../shared/simulation/replay/repl
 import { figuresOf } from '../../../../shared/simulation/report/figures.ts';
 import { checkRun, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { readReleased, releasedFiles } from '../../../helpers/released-files.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 import { formatRunReport } from '../../../helpers/run-report.ts';
 
@@ -110,9 +111,8 @@ describe('run', () => {
   });
 });
 
-const released = globSync(join(import.meta.dirname, '../../../fixtures/released/*/history-*.jsonl')).toSorted();
 const histories = [
-  ...released.map((path) => [`${basename(join(path, '..'))}/${basename(path)}`, () => readFileSync(path, 'utf8')]),
+  ...releasedFiles('*/history-*.jsonl').map((name) => [name, () => readReleased(name)]),
   ['a history of version 3', () => historyOf(runScenario(loadScenario(scenarioFile(eventful))))],
 ];
 

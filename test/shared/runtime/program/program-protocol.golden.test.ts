@@ -10,14 +10,15 @@ import {
   parseConversations,
   playConversations,
 } from '../../../helpers/interface/program-protocol.ts';
+import { readReleased } from '../../../helpers/released-files.ts';
 import { commitsSince } from '../../../helpers/releases.ts';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 // Release 0.4.0 added the workload `logical`.
 const conversations = [
-  '../../../golden/program-protocol/1.txt',
-  '../../../fixtures/released/690dceca/program-protocol-1.txt',
-].flatMap((path) => parseConversations(read(path)));
+  read('../../../golden/program-protocol/1.txt'),
+  readReleased('690dceca/program-protocol-1.txt'),
+].flatMap((text) => parseConversations(text));
 const limits = {
   answerMs: 2_000,
   initFactor: 5,
@@ -31,9 +32,7 @@ const limits = {
 const record = { ...describeProtocol(conversations), version: 1, limits };
 
 it('has the record that release 0.2.0 wrote', () => {
-  expect(read('../../../golden/program-protocol/1.txt')).toBe(
-    read('../../../fixtures/released/6ff4177/program-protocol-1.txt'),
-  );
+  expect(read('../../../golden/program-protocol/1.txt')).toBe(readReleased('6ff4177/program-protocol-1.txt'));
 });
 
 it('still sends every recorded input, and accepts every recorded action', () => {
@@ -43,7 +42,7 @@ it('still sends every recorded input, and accepts every recorded action', () => 
 it.each(commitsSince('0.5.0'))(
   "serves the conversation of %s, in which only the program's own message differs from the probe's",
   (commit) => {
-    const recorded = parseConversations(read(`../../../fixtures/released/${commit}/program-protocol-1.txt`));
+    const recorded = parseConversations(readReleased(`${commit}/program-protocol-1.txt`));
     expect(missingFromProtocol({ ...record, ...describeProtocol(recorded) })).toEqual([
       'logical message: message.time',
     ]);

@@ -1,5 +1,4 @@
 /** One sentence serves every tense and number of subjects, and the events of every release. */
-import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { decodeReason } from '../../../../shared/core/reasons.ts';
@@ -8,6 +7,7 @@ import { formatOffset, formatSpan } from '../../../../shared/core/time.ts';
 import { sentenceOf } from '../../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../../shared/runtime/sentences/grammar.ts';
 import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
+import { readReleased, releasedFiles } from '../../../helpers/released-files.ts';
 
 const nameOf = (id: number): string => `p${id}`;
 const style: Style = {
@@ -39,17 +39,14 @@ it.each([
   expect(sentences.map((sentence) => sentence?.text)).toEqual(expected);
 });
 
-it.each(globSync('test/fixtures/released/*/history-*.jsonl'))(
-  'says the events of %s, and knows their reasons',
-  (path) => {
-    const read = readHistory(readFileSync(path, 'utf8'), path);
-    const events = read.ok ? read.file.events : expect.fail(read.error);
-    const texts = events.flatMap((event) => sentenceOf(event, style)?.text ?? []);
-    expect(texts).not.toEqual([]);
-    expect(texts.filter((text) => /undefined|NaN/.test(text))).toEqual([]);
-    const reasons = events.flatMap((event) =>
-      event.kind === 'election.started' || event.kind === 'election.stepped-down' ? decodeReason(event.why) : [],
-    );
-    expect(reasons.filter(({ kind }) => kind === 'other')).toEqual([]);
-  },
-);
+it.each(releasedFiles('*/history-*.jsonl'))('says the events of %s, and knows their reasons', (path) => {
+  const read = readHistory(readReleased(path), path);
+  const events = read.ok ? read.file.events : expect.fail(read.error);
+  const texts = events.flatMap((event) => sentenceOf(event, style)?.text ?? []);
+  expect(texts).not.toEqual([]);
+  expect(texts.filter((text) => /undefined|NaN/.test(text))).toEqual([]);
+  const reasons = events.flatMap((event) =>
+    event.kind === 'election.started' || event.kind === 'election.stepped-down' ? decodeReason(event.why) : [],
+  );
+  expect(reasons.filter(({ kind }) => kind === 'other')).toEqual([]);
+});

@@ -10,6 +10,7 @@ import { z } from 'zod';
 import { dropUnknownFields } from '../../../../shared/runtime/wire/unknown-fields.ts';
 import { negotiateVersion, wireVersions } from '../../../../shared/runtime/wire/version.ts';
 import { decode } from '../../../../shared/runtime/wire/wire.ts';
+import { readReleased } from '../../../helpers/released-files.ts';
 import { currentSchemas, shape } from '../../../helpers/wire-record.ts';
 
 const folder = fileURLToPath(new URL('../../../golden/wire/', import.meta.url));
@@ -24,8 +25,7 @@ const released = [
 ];
 
 describe.each(released)('wire version $version, released with $commit', ({ version, commit, sha256 }) => {
-  const original = () =>
-    readFileSync(new URL(`../../../fixtures/released/${commit}/wire-${version}.txt`, import.meta.url), 'utf8');
+  const original = () => readReleased(`${commit}/wire-${version}.txt`);
   const frozen = `Wire version ${version} is frozen. Restore test/golden/wire/${version}.txt from git. To change a schema, run \`npm run generate\`, which raises the version.`;
 
   it('has the record that the release wrote', () => {

@@ -7,6 +7,7 @@ import { maxMermaidLength } from '../../../../shared/simulation/exports/mermaid.
 import { plotWidth } from '../../../../shared/simulation/exports/svg.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { readReleased } from '../../../helpers/released-files.ts';
 
 function excerptOf(name) {
   const scenario = scenarios.find((one) => one.name === name);
@@ -128,11 +129,7 @@ describe('SVG', () => {
   });
 
   it('draws a paused and an unreachable node of a live cluster from the notes of its console', () => {
-    const url = new URL(
-      '../../../fixtures/released/8d7ef3b7/history-live-paused-and-unreachable.jsonl',
-      import.meta.url,
-    );
-    const [{ run }, ...events] = readFileSync(url, 'utf8')
+    const [{ run }, ...events] = readReleased('8d7ef3b7/history-live-paused-and-unreachable.jsonl')
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line));

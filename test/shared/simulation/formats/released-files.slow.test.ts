@@ -22,31 +22,33 @@ import { parseUrlState } from '../../../../services/web/data/state/url-state.ts'
 import { scenarios as catalogue } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { stableKeyPaths } from '../../../helpers/interface/key-paths.ts';
-import { releasedFiles as found, missingFrom } from '../../../helpers/interface/records.ts';
+import { missingFrom } from '../../../helpers/interface/records.ts';
 import { baseEnvironments } from '../../../helpers/interface/variables.ts';
+import { copyReleasedFolder, readReleased, releasedFiles, releasedPath } from '../../../helpers/released-files.ts';
 import { expectFullyReadable, parseHistory } from '../../../helpers/released-history.ts';
 import { commitsSince, isSince, releases, releasesSince } from '../../../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 
 const scenarios = [...homeScenarios, ...catalogue];
-const folder = join(import.meta.dirname, '../../../fixtures/released');
-const textOf = (name) => readFileSync(join(folder, name), 'utf8');
 const jsonLinesOf = (name) =>
-  textOf(name)
+  readReleased(name)
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line));
 
 describe('a released history', () => {
-  it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectFullyReadable(join(folder, name)));
+  it.each(releasedFiles('*/history-*.jsonl'))('opens completely: %s', (name) =>
+    expectFullyReadable(releasedPath(name)),
+  );
 
   it.each(releases)('has the version that $commit wrote', ({ commit, historyVersions }) => {
-    const versionOf = (name) => (isSince(commit, '0.5.0') ? jsonLinesOf(name)[0] : parseHistory(textOf(name))).version;
-    expect(found(`${commit}/history-*`).map(versionOf)).toEqual(historyVersions);
+    const versionOf = (name) =>
+      (isSince(commit, '0.5.0') ? jsonLinesOf(name)[0] : parseHistory(readReleased(name))).version;
+    expect(releasedFiles(`${commit}/history-*`).map(versionOf)).toEqual(historyVersions);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
-    const path = join(folder, '86be207/history-maekawa-deadlock.jsonl');
+    const path = releasedPath('86be207/history-maekawa-deadlock.jsonl');
     const alone = await lockstep('replay', path, '--transcript');
     expect(alone.out).toMatch(/inconclusive +mutex.votes: .*does not record its configuration \(replay --of/);
     expect(alone.code).toBe(1);
@@ -60,20 +62,20 @@ describe('a released history', () => {
     ['9d941c63/check/failures/lowest-few-messages', 0, 70, 'at-risk'],
     ['9d941c63/check/failures/lowest-split', 1, 46, 'expected-violation'],
   ])('of a program that failed its check has the same verdict: %s', async (name, exitCode, events, verdict) => {
-    const { code, out } = await lockstep('replay', join(folder, name, 'history.jsonl'), '--json');
+    const { code, out } = await lockstep('replay', releasedPath(`${name}/history.jsonl`), '--json');
     const verdicts = expect.arrayContaining([expect.objectContaining({ rule: 'election.agreement', verdict })]);
     expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
-  it.each(commitsSince('0.4.0').flatMap((commit) => found(`${commit}/check/failures/*/history.jsonl`)))(
+  it.each(commitsSince('0.4.0').flatMap((commit) => releasedFiles(`${commit}/check/failures/*/history.jsonl`)))(
     'of a logical clock opens completely: %s',
-    (name) => expectFullyReadable(join(folder, name)),
+    (name) => expectFullyReadable(releasedPath(name)),
   );
 
   it.each(commitsSince('0.10.0'))('of a program that %s warned of ends without agreement', async (commit) => {
-    const [{ failure }] = JSON.parse(textOf(`${commit}/warning/warned.json`)).warnings;
+    const [{ failure }] = JSON.parse(readReleased(`${commit}/warning/warned.json`)).warnings;
     const name = `${commit}/warning/${failure.files.history}`;
-    const { events, verdicts } = JSON.parse((await lockstep('replay', join(folder, name), '--json')).out);
+    const { events, verdicts } = JSON.parse((await lockstep('replay', releasedPath(name), '--json')).out);
     expect(events).toBe(jsonLinesOf(name).length);
     expect(verdicts).toContainEqual(expect.objectContaining({ rule: failure.invariant, isViolated: true }));
   });
@@ -81,7 +83,7 @@ describe('a released history', () => {
   it('is decided by its own run record from version 3 on', async () => {
     const { code, out } = await lockstep(
       'replay',
-      join(folder, '6ff4177/history-maekawa-deadlock.jsonl'),
+      releasedPath('6ff4177/history-maekawa-deadlock.jsonl'),
       '--transcript',
     );
     expect([code, out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
@@ -94,19 +96,20 @@ describe('a released history', () => {
     '6ff4177/history-saved-by-page.jsonl',
     '6ff4177/history-live-program.jsonl',
   ])('passes if it has what the checkers need: %s', async (name) =>
-    expect((await lockstep('replay', join(folder, name))).code).toBe(0),
+    expect((await lockstep('replay', releasedPath(name))).code).toBe(0),
   );
 });
 
-it.each(found('*/scenario-*'))('a released scenario file meets its own expectations: %s', async (name) => {
-  const vectorClock = `'${process.execPath}' '${join(folder, '690dceca/programs/javascript/vector-clock.mjs')}'`;
-  const options = textOf(name).includes('logical: program') ? ['--program', vectorClock] : [];
-  const { code, out } = await lockstep('run', join(folder, name), ...options, '--json');
+it.each(releasedFiles('*/scenario-*'))('a released scenario file meets its own expectations: %s', async (name) => {
+  const programs = copyReleasedFolder('690dceca/programs/javascript', temporaryFolder());
+  const vectorClock = `'${process.execPath}' '${join(programs, 'vector-clock.mjs')}'`;
+  const options = readReleased(name).includes('logical: program') ? ['--program', vectorClock] : [];
+  const { code, out } = await lockstep('run', releasedPath(name), ...options, '--json');
   expect([code, JSON.parse(out).held]).toEqual([0, true]);
 });
 
 describe.each(commitsSince('0.10.0'))('a run of %s with two faults', (commit) => {
-  const recorded = JSON.parse(textOf(`${commit}/run-two-faults.json`));
+  const recorded = JSON.parse(readReleased(`${commit}/run-two-faults.json`));
   /** The wording of the causes may improve, and so may the choice of the probable one. */
   const outcomeOf = ({ rule, verdict, isViolated, atUs, possibleCauses }) => ({
     rule,
@@ -120,7 +123,7 @@ describe.each(commitsSince('0.10.0'))('a run of %s with two faults', (commit) =>
     ['run', 'scenario-version-5-two-faults.yaml', recorded],
     ['replay', 'history-of-scenario-version-5-two-faults.jsonl', { verdicts: recorded.verdicts }],
   ])('has the same keys, verdicts and possible causes in %s', async (command, name, expected) => {
-    const result = JSON.parse((await lockstep(command, join(folder, commit, name), '--json')).out);
+    const result = JSON.parse((await lockstep(command, releasedPath(`${commit}/${name}`), '--json')).out);
     expect(missingFrom(stableKeyPaths(result), stableKeyPaths(expected))).toEqual([]);
     expect(result.verdicts.map(outcomeOf)).toEqual(expected.verdicts.map(outcomeOf));
   });
@@ -128,7 +131,7 @@ describe.each(commitsSince('0.10.0'))('a run of %s with two faults', (commit) =>
 
 describe('a run shared by 0.1.0', () => {
   it('opens from its URL, and shows which version recorded it', async () => {
-    const { shared } = await decodeSharedRun(parseUrlState(textOf('86be207/share-address.txt').trim()).run);
+    const { shared } = await decodeSharedRun(parseUrlState(readReleased('86be207/share-address.txt').trim()).run);
     expect(shared).toEqual({
       scenario: { nodes: 3, spanS: 4 },
       edits: ['2s kill tapmi'],
@@ -142,7 +145,7 @@ describe('a run shared by 0.1.0', () => {
   });
 
   it('opens from its file', () => {
-    const text = textOf('86be207/saved-run.json');
+    const text = readReleased('86be207/saved-run.json');
     const { scenario, edits } = JSON.parse(text);
     const { shared } = readSavedRun(text, 'run.json');
     expect(shared).toEqual({ scenario, edits, recorded: { release: '0.1.0' } });
@@ -183,7 +186,7 @@ describe.each(releasesSince('0.2.0'))('a run shared by $version', ({ version, co
   );
 
   it('opens at the same view and instant, and gives no warning if this version plays it differently', async () => {
-    const state = parseUrlState(textOf(`${commit}/share-address.txt`).trim());
+    const state = parseUrlState(readReleased(`${commit}/share-address.txt`).trim());
     expect(state).toMatchObject({ view: 'lab', atUs: 3_900_000 });
     const { shared } = await decodeSharedRun(state.run);
     expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({
@@ -194,7 +197,7 @@ describe.each(releasesSince('0.2.0'))('a run shared by $version', ({ version, co
 });
 
 it.each(['6ff4177', ...commitsSince('0.5.0')])('a run that %s saved opens from its file', (commit) => {
-  const text = textOf(`${commit}/saved-run.json`);
+  const text = readReleased(`${commit}/saved-run.json`);
   const { scenario, edits, recorded } = JSON.parse(text);
   const { shared } = readSavedRun(text, 'run.json');
   expect(shared).toEqual({ scenario, edits, recorded });
@@ -204,9 +207,11 @@ it.each(['6ff4177', ...commitsSince('0.5.0')])('a run that %s saved opens from i
 it.each(commitsSince('0.7.0'))(
   'a run of version 3 of %s opens from its URL and from its file, with all commands',
   async (commit) => {
-    const text = textOf(`${commit}/saved-run-version-3.json`);
+    const text = readReleased(`${commit}/saved-run-version-3.json`);
     const { scenario, edits, recorded } = JSON.parse(text);
-    const fromUrl = await decodeSharedRun(parseUrlState(textOf(`${commit}/share-address-version-3.txt`).trim()).run);
+    const fromUrl = await decodeSharedRun(
+      parseUrlState(readReleased(`${commit}/share-address-version-3.txt`).trim()).run,
+    );
     for (const { shared } of [fromUrl, readSavedRun(text, 'run.json')]) {
       expect(shared).toEqual({ scenario, edits, recorded });
       expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
@@ -217,7 +222,7 @@ it.each(commitsSince('0.7.0'))(
 describe('an export of 0.2.0', () => {
   const exportAs = async (format) => {
     const path = join(temporaryFolder(), 'exported');
-    await lockstep('export', join(folder, '6ff4177/history-lab-sheet-average.jsonl'), `--${format}`, '--to', path);
+    await lockstep('export', releasedPath('6ff4177/history-lab-sheet-average.jsonl'), `--${format}`, '--to', path);
     return readFileSync(path, 'utf8');
   };
 
@@ -227,19 +232,19 @@ describe('an export of 0.2.0', () => {
     ['shiviz', 'export.shiviz.log'],
     ['tsviz', 'export.tsviz.log'],
   ])('as %s, which other programs read, is written again from its history', async (format, name) => {
-    expect(await exportAs(format)).toBe(textOf(`6ff4177/${name}`));
+    expect(await exportAs(format)).toBe(readReleased(`6ff4177/${name}`));
   });
 
   it('as SVG, whose look may change, is drawn again with the same messages', async () => {
     const messagesIn = (svg) => svg.match(/(?<=<title>)berkeley\.\w+/g);
-    expect(messagesIn(textOf('6ff4177/export.svg'))).toHaveLength(6);
-    expect(messagesIn(await exportAs('svg'))).toEqual(messagesIn(textOf('6ff4177/export.svg')));
+    expect(messagesIn(readReleased('6ff4177/export.svg'))).toHaveLength(6);
+    expect(messagesIn(await exportAs('svg'))).toEqual(messagesIn(readReleased('6ff4177/export.svg')));
   });
 });
 
 describe.each(commitsSince('0.2.0'))('an exercise of %s', (commit) => {
   const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
-  const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
+  const commands = readReleased(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
 
   it.each(commands.map((line, i) => [line, results[i]]))(
     'has the same result and lab sheet lines: %s',
@@ -262,12 +267,12 @@ describe.each(commitsSince('0.2.0'))('an exercise of %s', (commit) => {
       .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
       .match(/"[^"]*"|\S+/g);
 
-  it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
-    const words = commandIn(textOf(name));
+  it.each(releasedFiles(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
+    const words = commandIn(readReleased(name));
     const report = join(temporaryFolder(), 'report.html');
     const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
     // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
-    for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
+    for (const paragraph of readReleased(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
       expect(out).toContain(paragraph);
     // The new report quotes a list, which PowerShell would split.
     expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
@@ -276,7 +281,7 @@ describe.each(commitsSince('0.2.0'))('an exercise of %s', (commit) => {
 
 it('a node accepts the CLUSTER that 0.2.0 wrote', () => {
   const [base] = baseEnvironments(temporaryFolder());
-  const { config } = readConfig({ ...base, ...parseEnv(textOf('6ff4177/cluster.env')) });
+  const { config } = readConfig({ ...base, ...parseEnv(readReleased('6ff4177/cluster.env')) });
   expect(config.cluster.map(({ id, name, role }) => `${id} ${name} ${role}`)).toEqual([
     ...['1 kmc member', '2 mit member', '3 tapmi member'],
     ...['101 mobile device', '102 laptop device', '103 ledger ledger'],
@@ -300,7 +305,7 @@ describe('a built-in scenario that has become longer', () => {
 });
 
 it('a run is shared as version 2 only if 0.6.0 has its scenario', async () => {
-  const known = [...JSON.parse(textOf('d0694a04/surface.json')).scenarios, 'default-cluster'];
+  const known = [...JSON.parse(readReleased('d0694a04/surface.json')).scenarios, 'default-cluster'];
   for (const { name } of scenarios.filter((each) => !known.includes(each.name)))
     expect(await encodeSharedRun({ scenario: name, edits: [] }), name).toMatch(/^3\./);
   expect.hasAssertions();

@@ -13,7 +13,7 @@ import {
 import { readWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-reader.ts';
 import { writeWorkZip } from '../../../../../../services/web/views/exercises/saved-work/zip-writer.ts';
 import { collectWork, storeWork, zipWork } from '../../../../../../services/web/views/exercises/stored-work.ts';
-import { releasedFiles, releasedPath } from '../../../../../helpers/interface/records.ts';
+import { releasedFiles, releasedPath } from '../../../../../helpers/released-files.ts';
 import { commitsSince } from '../../../../../helpers/releases.ts';
 import { browserOn } from '../../../../../helpers/unit/saved-work.ts';
 import { storageOf } from '../../../../../helpers/unit/storage.ts';
