@@ -3,48 +3,18 @@
  * simulator's true history.
  */
 import { afterEach, expect, it } from 'vitest';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../shared/core/random.ts';
-import { recordProcessFault } from '../../../shared/monitor/commands/process-commands.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
-import { compareAnswers } from '../../helpers/swarm/answers.ts';
-import { watchClockAnswers } from '../../helpers/swarm/clock-answers.ts';
-import { compareRounds, connectStore } from '../../helpers/swarm/page.ts';
-import { amount, isReplay, swarm } from '../../helpers/swarm/swarm.ts';
+import { nodeFaults } from '../../helpers/swarm/owner-faults.ts';
+import { amount, swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
 const { observe } = RunChecker.prototype;
 afterEach(() => Object.assign(RunChecker.prototype, { observe }));
 
-/** Each takes the cluster, a node, a duration in seconds, and a function that picks from a list. */
-const nodeFaults = {
-  kill(cluster, id, lasts) {
-    cluster.kill(id);
-    cluster.after(lasts, () => cluster.start(id));
-  },
-  'kill by command'(cluster, id, lasts) {
-    cluster.killByCommand(id);
-    cluster.after(lasts, () => cluster.start(id));
-  },
-  'kill for good': (cluster, id) => cluster.kill(id),
-  stop(cluster, id, lasts) {
-    cluster.stop(id);
-    cluster.after(lasts, () => cluster.start(id));
-  },
-  pause(cluster, id, lasts) {
-    cluster.pause(id);
-    cluster.after(lasts, () => cluster.resume(id));
-  },
-  partition(cluster, id, lasts) {
-    const side = [id, id === 1 ? 2 : 1];
-    cluster.split([side, cluster.nodes.flatMap((node) => (side.includes(node.id) ? [] : [node.id]))]);
-    cluster.after(2 * lasts, () => cluster.heal());
-  },
-  scramble: (cluster) => cluster.request({ verb: 'scramble' }),
-};
 const consoleFaults = {
   disconnect: (cluster, id) => cluster.disconnect(id),
   hold: (cluster, id, lasts) => cluster.hold(id, lasts),
@@ -150,131 +120,4 @@ it('a node that is found running still runs the old lock when the others switch'
 
 it('the console agrees with the true history', { timeout: 0 }, () => {
   swarm(Number(process.env.SEEDS ?? amount(20, 200)), play, 'of-the-day');
-});
-
-const ownerFaults = {
-  ...nodeFaults,
-  'pause by command'(cluster, id, lasts) {
-    recordProcessFault(cluster.monitor, 'pause', cluster.boxes.get(id).node.name, cluster.sim.now() + lasts * 1e6);
-    nodeFaults.pause(cluster, id, lasts);
-  },
-  jump: (cluster, id, lasts) => cluster.step(id, Math.round(lasts * 1e5)),
-  switch(cluster, _id, _lasts, pick) {
-    const choices = [{ election: pick(switchable.election) }, { clock: 'cristian' }, { mutex: pick(lockNames) }];
-    cluster.request({ verb: 'switch', choice: pick(choices) });
-  },
-};
-
-const nodesOf = (members) =>
-  clusterOf(members).map(({ id, name, role, offsetMs, driftPpm }) => ({
-    id,
-    name,
-    role,
-    offset: 1_000 * offsetMs,
-    drift: driftPpm,
-  }));
-
-function playAndCompare(seed, members = 5) {
-  const random = stream(seed, 'answers');
-  const pick = (list) => list[Math.floor(random() * list.length)];
-  const cluster = new WatchedCluster(seed, { nodes: nodesOf(members) });
-  const store = connectStore(cluster);
-  cluster.defersLinkFaults = true;
-  const ids = cluster.nodes.map(({ id }) => id);
-  const story = [];
-  for (const id of ids) cluster.after(0.3 * random(), () => cluster.start(id));
-  cluster.after(0.3 * random(), () => cluster.startConsole());
-  cluster.run(3);
-  for (let left = 1 + Math.floor(4 * random()); left > 0; left -= 1) {
-    const [[name, inject], id] = [pick(Object.entries(ownerFaults)), pick([...ids, ...Array(4).fill(members)])];
-    const lasts = pick([1, 4, 12]) * random();
-    story.push(`${cluster.sim.now() / 1e6} s: ${name}, node ${id}, ${lasts.toFixed(3)} s`);
-    cluster.after(0, () => inject(cluster, id, lasts, pick));
-    cluster.run(pick([1, 4, 9]) * random());
-    if (left === 1 || random() < 0.3)
-      compareAnswers(cluster, store, `at ${cluster.sim.now() / 1e6} s, after:\n${story.join('\n')}\n`);
-  }
-}
-
-// A missed incarnation, a crash while a pause holds the snapshots back, and a history saved during a pause.
-it.each([23, 67, 132, 143, 286, 431])('the answers agree for seed %i', (seed) => playAndCompare(seed));
-
-it('a poll that a paused node reports late was not sent during the pause of its sender', () => playAndCompare(38));
-
-it.each([3, 5, 10, 20])('the Clocks view shows what each round of %i members recorded', (members) => {
-  const cluster = new WatchedCluster(1, { nodes: nodesOf(members), mutex: undefined });
-  const store = connectStore(cluster);
-  for (const { id } of cluster.nodes) cluster.after(0, () => cluster.start(id));
-  cluster.after(0, () => cluster.startConsole());
-  // Either of these two clocks agrees with the rest, but not both.
-  cluster.after(9.3, () => cluster.step(1, 19_000));
-  cluster.after(9.3, () => cluster.step(2, -8_000));
-  expect(compareRounds(cluster.run(14), store, '')).toBeGreaterThan(4);
-});
-
-it('the views, status and the replay of a saved history give the same answers', { timeout: 0 }, () => {
-  // A large cluster is slow to simulate, so only every fourth run can have more than six members.
-  const membersOf = (seed) => 3 + (seed % 4 === 0 ? ((7 * seed) / 4) % 18 : seed % 4);
-  swarm(Number(process.env.SEEDS ?? amount(20, 200)), (seed) => playAndCompare(seed, membersOf(seed)));
-});
-
-const withSign = (pick, sizesUs) => pick([1, -1]) * pick(sizesUs);
-const clockFaults = {
-  'jump beyond the panic limit': (cluster, id, _, pick) =>
-    cluster.step(id, withSign(pick, [1_010e6, 1_500e6, 3_600e6])),
-  'jump within the panic limit': (cluster, id, _, pick) => cluster.step(id, withSign(pick, [15_000, 3e6, 60e6, 990e6])),
-  freeze(cluster, id, lasts) {
-    cluster.injectClockFault(id, { fault: 'freeze' });
-    cluster.after(2 * lasts, () => cluster.injectClockFault(id, { fault: 'thaw' }));
-  },
-  strobe(cluster, id, lasts, pick) {
-    cluster.injectClockFault(id, { fault: 'strobe', by: withSign(pick, [30_000, 200_000, 5e6]) });
-    cluster.after(2 * lasts, () => cluster.injectClockFault(id, { fault: 'steady' }));
-  },
-  'lone leader'(cluster, _id, lasts, pick) {
-    const members = cluster.nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
-    for (const id of members) cluster.kill(id);
-    cluster.after(1, () => cluster.start(pick(members)));
-    cluster.after(8 + lasts, () => cluster.start(pick(members)));
-  },
-};
-
-/** Returns the kinds of answer that the views gave. */
-function playAndAskAboutClocks(seed) {
-  const random = stream(seed, 'clocks');
-  const pick = (list) => list[Math.floor(random() * list.length)];
-  const [members, clock] = [pick([2, 3, 4, 5, 5]), pick(['berkeley', 'berkeley', 'cristian'])];
-  const cluster = new WatchedCluster(seed, { nodes: nodesOf(members), clock, mutex: undefined });
-  const store = connectStore(cluster);
-  const ids = cluster.nodes.map(({ id }) => id);
-  const [story, faultsUs] = [[`${members} members, ${clock}`], []];
-  const { ask, finish } = watchClockAnswers(cluster, store, faultsUs, () => `after:\n${story.join('\n')}\n`);
-  const [updateStore, after] = [cluster.onTick, cluster.after.bind(cluster)];
-  cluster.onTick = () => {
-    updateStore();
-    ask();
-  };
-  // Every fault begins and ends in such an action.
-  cluster.after = (seconds, action) => {
-    faultsUs.push(cluster.sim.now() + Math.round(seconds * 1e6));
-    after(seconds, action);
-  };
-  for (const id of ids) cluster.after(0.3 * random(), () => cluster.start(id));
-  cluster.after(0.3 * random(), () => cluster.startConsole());
-  cluster.run(pick([3, 10, 10]));
-  for (let left = 1 + Math.floor(3 * random()); left > 0; left -= 1) {
-    const [name, inject] = pick(Object.entries(random() < 0.65 ? clockFaults : ownerFaults));
-    const [id, lasts] = [pick([...ids, members, members]), pick([1, 4, 12]) * random()];
-    story.push(`${cluster.sim.now() / 1e6} s: ${name}, node ${id}, ${lasts.toFixed(3)} s`);
-    cluster.after(0, () => inject(cluster, id, lasts, pick));
-    cluster.run(pick([1, 6, 20]) * random());
-  }
-  cluster.run(20);
-  return finish();
-}
-
-it('the page, status and the log say what is true of the clocks', { timeout: 0 }, () => {
-  const answers = swarm(Number(process.env.SEEDS ?? amount(20, 200)), playAndAskAboutClocks);
-  const kinds = ['agree', 'alone', 'apart', 'converging', 'frozen', 'jumping', 'refuses'];
-  if (!isReplay) expect([...new Set(answers.flat())]).toEqual(expect.arrayContaining(kinds));
 });
