@@ -1,44 +1,17 @@
-/** The first start in a clone of the committed HEAD, with conda-forge's builds of Node and the npm that comes with each. */
-import { execFile, spawn } from 'node:child_process';
+/** The first start in a clone, on old and new versions of Node and npm, and with broken downloads. */
+import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readProject } from '../../services/lab/install/inspect.cjs';
 import { describeSystem, listNativeTools, nameOf } from '../../services/lab/install/native-packages.cjs';
 import { selectBuildPackages } from '../../services/lab/install/select-packages.cjs';
-import { shellWith } from '../helpers/endurance/users-shell.ts';
+import { checkout, cloneOn, scratch } from '../helpers/endurance/clone.ts';
 import { startWeakRegistry } from '../helpers/endurance/weak-registry.ts';
 
 vi.setConfig({ testTimeout: 1_200_000, hookTimeout: 600_000 });
-
-const checkout = fileURLToPath(new URL('../..', import.meta.url));
-const scratch = mkdtempSync(join(tmpdir(), 'lockstep-first-start-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
-
-const execute = (program, args, options = {}) =>
-  promisify(execFile)(program, args, { maxBuffer: 64 << 20, ...options });
-
-/** A major version means its newest release. */
-async function getNode(version) {
-  const prefix = join(scratch, `node-${version}`);
-  const options = ['--quiet', '--yes', '--prefix', prefix, '--override-channels', '--channel', 'conda-forge'];
-  if (!existsSync(prefix)) await execute('micromamba', ['create', ...options, `nodejs=${version}`]);
-  return join(prefix, 'bin');
-}
-
-async function cloneOn(version, variables = {}) {
-  const cwd = mkdtempSync(join(scratch, 'clone-'));
-  await execute('git', ['clone', checkout, cwd]);
-  const env = shellWith([await getNode(version)], variables);
-  const run = (program, ...args) => execute(program, args, { cwd, env });
-  expect((await run('node', '--version')).stdout).toContain(`v${version}.`);
-  return { cwd, env, run };
-}
 
 async function servesWebUi(url) {
   const html = await (await fetch(new URL('/', url))).text();
@@ -98,11 +71,7 @@ describe.each(['20.1', '20.12', '22.11', '22', '24.8', '24', '26'])('on Node %s'
     expect(await expectWebUi(clone)).not.toMatch(installing);
   });
 
-  if (['20.12', '22.11', '24.8'].includes(version))
-    it('npm test passes', async () => {
-      const result = await clone.run('npm', 'test', '--', '--reporter=dot').catch((failed) => failed);
-      expect(result.code, result.stderr).toBeUndefined();
-    });
+  if (['20.12', '22.11', '24.8'].includes(version)) it('a sample of npm test passes', () => testSample(clone));
 });
 
 it.each(['10.0.0', '11.3.0', '12'])('npm %s installs the packages, and only once', async (version) => {

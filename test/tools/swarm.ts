@@ -1,14 +1,14 @@
 /**
- * Runs random clusters for a given time (`node test/tools/swarm.ts --budget 5m`), or repeats one seed (`--seed 17`).
- * Other arguments go to vitest. `--budget 0s` runs only the fixed seeds, which are the same on every run. Every test
- * gets an equal share of the time. With `--hours`, the clusters under a nemesis run until their simulated time adds up
- * to that many hours. With `--files`, that many random scenario files run from `--seed` on, and are counted.
+ * Runs the fixed seeds of every swarm, and further seeds for a given time (`--budget 5m`), of which every test gets an
+ * equal share. `--seed 17` repeats one seed, and `--full` chooses the large sizes. Other arguments go to vitest.
+ * With `--hours`, the clusters under a nemesis run until their simulated time adds up to that many hours. With
+ * `--files`, that many random scenario files run from `--seed` on, and are counted.
  */
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 
 const usage =
-  'usage: npm run test:swarm -- [--budget 5m | --seed 17] [--hours 300] [test files, or other options of vitest]\n' +
+  'usage: npm run test:swarm -- [--budget 5m | --seed 17] [--full] [--hours 300] [test files, or other options of vitest]\n' +
   '       npm run test:swarm -- --files 5000 [--seed 1]';
 const millisecondsIn = { s: 1_000, m: 60_000, h: 3_600_000 } as const;
 
@@ -28,7 +28,7 @@ function runVitest(
   env: Readonly<Record<string, string>>,
   stdout: 'inherit' | 'pipe' = 'inherit',
 ) {
-  const all = { ...process.env, ...env };
+  const all = { ...process.env, SWARM_FULL: `${isFull}`, ...env };
   return spawnSync('vitest', args, {
     env: all,
     encoding: 'utf8',
@@ -37,7 +37,8 @@ function runVitest(
   });
 }
 
-const args = process.argv.slice(2);
+const isFull = process.argv.includes('--full');
+const args = process.argv.slice(2).filter((arg) => arg !== '--full');
 const [, seed] = takeOption('--seed', args, /^(\d{1,10})$/) ?? [];
 const [, count = '5', unit = 'm'] = takeOption('--budget', args, /^(\d+)([smh])$/) ?? [];
 const [, hours = '0'] = takeOption('--hours', args, /^(\d{1,5})$/) ?? [];

@@ -6,11 +6,10 @@ import { relative } from 'node:path';
 import { expect } from 'vitest';
 import { firstSeedOfDay } from '../../tools/long/date.ts';
 
-/**
- * The time for each test in milliseconds, the single seed to replay, and the cluster-hours to run. Set by
- * `test/tools/swarm.ts`.
- */
-const { SWARM_SHARE_MS, SWARM_SEED, SWARM_HOURS } = process.env;
+/** Set by `test/tools/swarm.ts`. The share is each test's time for further seeds. */
+const { SWARM_SHARE_MS, SWARM_SEED, SWARM_HOURS, SWARM_FULL } = process.env;
+/** True with `--full`, which chooses large sizes and tight tolerances, however long they take. */
+export const isFull = SWARM_FULL === 'true';
 export const isLong = SWARM_SHARE_MS !== undefined;
 /** False with `--budget 0s`, which runs only the fixed seeds. */
 export const hasBudget = Number(SWARM_SHARE_MS ?? 0) > 0;
@@ -30,34 +29,37 @@ export function swarm<T>(
   furtherSeeds: 'of-the-day' | 'next' | 'none' = 'next',
 ): readonly T[] {
   if (SWARM_SEED !== undefined) return [runSeed(Number(SWARM_SEED))];
-  const began = performance.now();
-  const results: T[] = [];
-  const fits = (): boolean =>
-    ((performance.now() - began) * (results.length + 1)) / results.length < Number(SWARM_SHARE_MS ?? 0);
-  // The fixed seeds may use up the time, and a day must still try a new seed.
-  const minRuns = furtherSeeds === 'of-the-day' && hasBudget ? minSeeds + 1 : minSeeds;
-  for (let run = 1; run <= minRuns || (furtherSeeds !== 'none' && fits()); run += 1) {
-    const seed = run > minSeeds && furtherSeeds === 'of-the-day' ? firstSeedOfDay + run : run;
-    try {
-      results.push(runSeed(seed));
-    } catch (error) {
-      if (error instanceof Error) error.message += `\n\nto run only seed ${seed}: ${replayCommand(seed)}\n`;
-      throw error;
-    }
-  }
+  const beganMs = performance.now();
+  const results = Array.from({ length: minSeeds }, (_, i) => runOrNameSeed(runSeed, i + 1));
+  if (!hasBudget || furtherSeeds === 'none') return results;
+
+  const deadlineMs = performance.now() + Number(SWARM_SHARE_MS);
+  const meanMs = (): number => (performance.now() - beganMs) / results.length;
+  const offset = furtherSeeds === 'of-the-day' ? firstSeedOfDay : 0;
+  const runNext = () => results.push(runOrNameSeed(runSeed, offset + results.length + 1));
+  // One seed may take longer than the share, and a day must still try a new one.
+  if (furtherSeeds === 'of-the-day') runNext();
+  while (performance.now() + meanMs() < deadlineMs) runNext();
   return results;
+}
+
+function runOrNameSeed<T>(runSeed: (seed: number) => T, seed: number): T {
+  try {
+    return runSeed(seed);
+  } catch (error) {
+    if (error instanceof Error) error.message += `\n\nto run only seed ${seed}: ${replayCommand(seed)}\n`;
+    throw error;
+  }
 }
 
 /** True if only one seed runs. Assertions about totals over all seeds do not apply then. */
 export const isReplay = SWARM_SEED !== undefined;
 
-/**
- * Chooses a number of runs, nodes or entries: `many` if each test has more than a second, as with the default budget.
- */
-export const amount = (few: number, many: number): number => (Number(SWARM_SHARE_MS ?? 0) > 1_000 ? many : few);
+/** Chooses a size or a tolerance. */
+export const amount = (usual: number, full: number): number => (isFull ? full : usual);
 
 function replayCommand(seed: number): string {
   const { testPath = '', currentTestName = '' } = expect.getState();
   const name = currentTestName.replaceAll(/[^\w ]/g, '.').replaceAll(' . ', '.+');
-  return `npm run test:swarm -- --seed ${seed} ${relative(process.cwd(), testPath)} -t '${name}'`;
+  return `npm run test:swarm -- ${isFull ? '--full ' : ''}--seed ${seed} ${relative(process.cwd(), testPath)} -t '${name}'`;
 }

@@ -3,13 +3,15 @@ import { basename, join } from 'node:path';
 import { filesUnder } from '../../helpers/architecture/sources.ts';
 import { firstSeedOfDay } from './date.ts';
 
-/** An npm script and its arguments. */
+/** An npm script and its arguments. If it runs test files, it names each, so that `run.ts` can leave some out. */
 export type Command = readonly [script: string, ...args: string[]];
 
 export interface Part {
   readonly name: string;
   readonly description: string;
   readonly commands: readonly Command[];
+  /** For a part without test files: the files and folders that `--since` looks at instead. */
+  readonly sources?: readonly string[];
   /**
    * A part that only `computes` runs at the lowest priority, beside a part that mostly `waits`. The other parts run
    * `alone`, afterwards: they need both cores and real time, or a browser, which drops its connections when Docker
@@ -28,6 +30,7 @@ const programs = 'test/compatibility/released-programs.endurance.test.ts';
 const grades = 'test/compatibility/released-grade.endurance.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
 const firstStart = 'test/deploy/first-start.endurance.test.ts';
+const firstTest = 'test/deploy/first-test.endurance.test.ts';
 const start = 'test/deploy/start.long.e2e.test.ts';
 const upgrade = 'test/compatibility/upgrade.long.e2e.test.ts';
 
@@ -55,9 +58,15 @@ const hours = process.env.HOURS ?? '30';
 export const parts: readonly Part[] = [
   {
     name: 'swarm',
-    description: 'random simulated clusters, with more seeds and larger sizes than in .ci/run',
+    description: 'random simulated clusters, with five minutes of further seeds',
     load: 'computes',
-    commands: [['test:swarm', '--budget', '5m']],
+    commands: [['test:swarm', '--budget', '5m', ...testsIn('swarm', [])]],
+  },
+  {
+    name: 'swarm-full',
+    description: 'the swarms at their large sizes, with tight tolerances',
+    load: 'computes',
+    commands: [['test:swarm', '--full', '--budget', '0s', ...testsIn('swarm', [])]],
   },
   {
     name: 'hours',
@@ -80,6 +89,7 @@ export const parts: readonly Part[] = [
     name: 'mutation',
     description: 'a seeded sample of the mutation list in test/tools/mutation/',
     load: 'computes',
+    sources: ['test/tools/mutation'],
     commands: [['test:mutation', '--sample', '30', '--seed', seed]],
   },
   {
@@ -106,21 +116,29 @@ export const parts: readonly Part[] = [
     description: 'the GitHub workflows, checked by actionlint and zizmor',
     load: 'computes',
     needs: ['micromamba'],
+    sources: ['.github', 'test/tools/long/lint-workflows.sh'],
     commands: [['lint:workflows']],
   },
   {
     name: 'fuzz',
     description: 'a running cluster that receives extreme and malformed messages',
     load: 'waits',
+    sources: ['test/tools/fuzz.ts'],
     commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
   },
   {
     name: 'matrix',
     description: 'every container fault in every phase of a node',
     load: 'waits',
-    commands: [['test:matrix']],
+    commands: [['test:matrix', matrix]],
   },
-  { name: 'two-hosts', description: 'Docker Swarm on two engines', load: 'waits', commands: [['test:two-hosts']] },
+  {
+    name: 'two-hosts',
+    description: 'Docker Swarm on two engines',
+    load: 'waits',
+    sources: ['test/deploy/two-hosts.sh'],
+    commands: [['test:two-hosts']],
+  },
   {
     name: 'owner',
     description: 'random sequences of Docker commands and buttons, on the cluster in containers',
@@ -138,7 +156,7 @@ export const parts: readonly Part[] = [
     description: 'the whole lab on the Kubernetes cluster in KUBERNETES_TEST_CONTEXT',
     load: 'waits',
     needs: ['git-history', 'kubernetes'],
-    commands: [['test:kubernetes']],
+    commands: [['test:kubernetes', ...testsIn('kubernetes', [])]],
   },
   {
     name: 'endurance',
@@ -148,7 +166,16 @@ export const parts: readonly Part[] = [
     commands: [
       [
         'test:endurance',
-        ...testsIn('endurance', [histories, programs, grades, installed, firstStart, ...assignments, ...simulations]),
+        ...testsIn('endurance', [
+          histories,
+          programs,
+          grades,
+          installed,
+          firstStart,
+          firstTest,
+          ...assignments,
+          ...simulations,
+        ]),
       ],
     ],
   },
@@ -174,7 +201,7 @@ export const parts: readonly Part[] = [
     description: 'the package, installed from its tarball and its git URL with npm 11 and 12',
     load: 'alone',
     needs: ['git-history'],
-    commands: [['test:package']],
+    commands: [['test:package', installed]],
   },
   {
     name: 'first-start',
@@ -185,11 +212,18 @@ export const parts: readonly Part[] = [
     commands: [['test:endurance', firstStart]],
   },
   {
+    name: 'first-test',
+    description: 'the whole of npm test in a clone, on three versions of Node',
+    load: 'alone',
+    needs: ['git-history', 'micromamba'],
+    commands: [['test:endurance', firstTest]],
+  },
+  {
     name: 'windows',
     description: 'a fresh clone on Windows or under Wine: the cluster, own programs, the printed commands and npm test',
     load: 'alone',
     needs: ['windows'],
-    commands: [['test:windows']],
+    commands: [['test:windows', ...testsIn('windows', [])]],
   },
   {
     name: 'pages',
@@ -208,6 +242,6 @@ export const parts: readonly Part[] = [
     description: 'the Overview, a lesson, the editor and the clipboard in Firefox and WebKit',
     load: 'alone',
     needs: ['webkit'],
-    commands: [['test:engines']],
+    commands: [['test:engines', ...testsIn('engines', [])]],
   },
 ];

@@ -14,7 +14,7 @@ import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { Coverage, goalOptions } from '../../../helpers/swarm/coverage.ts';
 import { bugsIn, runClusterHours } from '../../../helpers/swarm/hours.ts';
-import { hasBudget, hoursAsked, isLong, isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
+import { hoursAsked, isFull, isLong, isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
 
 /** Shrinks the timeline to the faults that the first bug needs, and returns a message that says how to reproduce it. */
 function describeFailure(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
@@ -95,14 +95,13 @@ it.each(paces)(
   'a swarm of clusters that run $slowdown times slower finds no bug in hours of simulated time',
   ({ slowdown, hours }) => {
     const clusters = Math.ceil((hours * 3_600e6) / randomCluster(1, { slowdown }).span);
-    const spans = swarm(hasBudget ? clusters : 2, (seed) => {
+    const spans = swarm(isFull ? clusters : 2, (seed) => {
       const scenario = randomCluster(seed, { slowdown });
       const bugs = bugsIn(scenario);
       if (bugs.size > 0) expect.fail(describeFailure(scenario, bugs));
       return scenario.span;
     });
-    if (hasBudget && !isReplay)
-      expect(spans.reduce((sum, span) => sum + span, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
+    if (isFull && !isReplay) expect(spans.reduce((sum, span) => sum + span, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
   },
 );
 
