@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parts } from '../tools/long/parts.ts';
 
@@ -13,6 +13,68 @@ it('the parts name only scripts and files that exist', () => {
   const commands = parts.flatMap((part) => part.commands);
   expect(commands.filter(([script]) => !(script in scripts))).toEqual([]);
   expect(commands.flat().filter((arg) => arg.startsWith('test/') && !existsSync(join(root, arg)))).toEqual([]);
+});
+
+it('a part names its test files, or else its sources', () => {
+  for (const { name, commands, sources } of parts) {
+    const namesFiles = commands.every((command) => command.some((arg) => arg.endsWith('.test.ts')));
+    expect(sources?.every((path) => existsSync(join(root, path))) ?? namesFiles, name).toBe(true);
+  }
+});
+
+describe('test:long in a small repository', () => {
+  const [first, second] = parts.find(({ name }) => name === 'simulations').commands[0].slice(1);
+
+  function createRepository(endurance, files) {
+    const cwd = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+    const write = (path, text) => {
+      mkdirSync(dirname(join(cwd, path)), { recursive: true });
+      writeFileSync(join(cwd, path), text);
+    };
+    write('package.json', JSON.stringify({ scripts: { 'test:endurance': endurance, 'test:fuzz': 'echo' } }));
+    write('.gitignore', 'node_modules');
+    for (const [path, text] of Object.entries(files)) write(path, text);
+    for (const line of ['init', 'add .', '-c user.name=a -c user.email=a@b commit --no-gpg-sign -m first'])
+      execFileSync('git', line.split(' '), { cwd, stdio: 'pipe' });
+    const run = (...args) => {
+      const words = [join(root, 'test/tools/long/run.ts'), 'simulations', 'fuzz', ...args];
+      const { status, stdout } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
+      const commands = stdout.match(/^=== npm run .*/gm)?.join() ?? '';
+      return { status, ran: [first, second, 'test:fuzz'].filter((word) => commands.includes(word)) };
+    };
+    return { write, run };
+  }
+
+  it('--since runs the files that have changed, or whose helpers or fixtures have', () => {
+    const { write, run } = createRepository('echo', {
+      [first]: "fork('test/helpers/a.ts');",
+      [second]: '',
+      'test/helpers/a.ts': "import './b.ts';",
+      'test/helpers/b.ts': "import './a.ts'; list('../fixtures/'); import '../../shared/c.ts';",
+    });
+    write('shared/c.ts', '');
+    expect(run('--since', 'HEAD')).toEqual({ status: 0, ran: [] });
+    write('test/fixtures/new.json', '');
+    expect(run('--since', 'HEAD').ran).toEqual([first]);
+    for (const path of [second, 'test/tools/fuzz.ts']) write(path, 'changed');
+    expect(run('--since', 'HEAD').ran).toEqual([first, second, 'test:fuzz']);
+    expect(run('--since', 'no-commit')).toEqual({ status: 2, ran: [] });
+  });
+
+  it('--continue leaves out what has passed, but not after a change or an error outside the tests', () => {
+    const reporter = 'test/tools/long/pass-reporter.ts';
+    const { write, run } = createRepository(`node "${join(root, 'node_modules/vitest/vitest.mjs')}" run --globals`, {
+      [reporter]: read(reporter),
+      [first]: "it('passes', () => {});",
+      [second]: "it('fails', () => expect.fail());",
+    });
+    expect(run().status).toBe(1);
+    expect(run('--continue')).toEqual({ status: 1, ran: [second] });
+    write(second, "it('passes', () => new Promise((end) => { Promise.reject(new Error()); setTimeout(end); }));");
+    expect(run('--continue')).toEqual({ status: 1, ran: [first, second, 'test:fuzz'] });
+    expect(run('--continue')).toEqual({ status: 1, ran: [first, second] });
+  });
 });
 
 describe('test:long', () => {
