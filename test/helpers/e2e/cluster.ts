@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { variables } from '../../../services/common/config/variables.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { until } from '../until.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const run = promisify(execFile);
@@ -103,7 +104,7 @@ const readGrafanaLog = (here: Cluster): Promise<string> =>
 export const loggedErrors = async (here: Cluster): Promise<string[]> =>
   [await here.compose('logs', '--no-color'), await readGrafanaLog(here)].flatMap(errorsIn);
 
-/** Polls until the answer satisfies the condition. At the deadline, throws an error that includes the last answer. */
+/** Like `untilAnswer`, but it also tries again after an error, because a container may still be starting. */
 export async function eventually<T>(
   what: string,
   withinMs: number,
@@ -111,20 +112,18 @@ export async function eventually<T>(
   satisfies: (answer: T) => boolean,
   everyMs = 100,
 ): Promise<T> {
-  const deadline = performance.now() + withinMs;
-  let last: unknown = 'nothing';
-  for (;;) {
+  let last: unknown;
+  const met = async (): Promise<boolean> => {
     try {
-      const answer = await ask();
-      if (satisfies(answer)) return answer;
-      last = answer;
+      last = await ask();
+      return Boolean(satisfies(last as T));
     } catch (error) {
       last = error instanceof Error ? error.message : error;
+      return false;
     }
-    if (performance.now() > deadline)
-      throw new Error(`not within ${withinMs} ms: ${what}; last seen: ${JSON.stringify(last)}`);
-    await pause(everyMs);
-  }
+  };
+  await until(() => `${what}; last seen: ${JSON.stringify(last)}`, met, withinMs, everyMs);
+  return last as T;
 }
 
 export interface Watch {

@@ -16,6 +16,7 @@ import { type Launcher, launch, type UnexpectedExit } from '../../../services/la
 import { loopback } from '../../../services/lab/launcher/ports.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { until } from '../until.ts';
 import { Intruder } from './intruder.ts';
 
 export interface FuzzOptions {
@@ -70,7 +71,7 @@ export async function fuzzCluster({ members, phase, seed, log = () => undefined 
     const key = readFileSync(keyFileIn(launcher.workspace.folder));
     const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
     const state = (): Promise<StateView> => fetchState(endpoint);
-    await until(async () => isWriting(await state()), recoveryMs);
+    await comesTrue(async () => isWriting(await state()), recoveryMs);
 
     const keylessClients = connectWithoutKey(cluster);
     await launcher.control('kill', device);
@@ -94,17 +95,19 @@ export async function fuzzCluster({ members, phase, seed, log = () => undefined 
     const attemptCount = keylessClients.stop();
 
     for (const name of [member, device]) await launcher.control('restart', name);
-    const agreed = await until(async () => agreeOnLeader(await state()), recoveryMs);
+    const agreed = await comesTrue(async () => agreeOnLeader(await state()), recoveryMs);
     // Members forward algorithm switches, so the intruder can invent one. The operator must be able to switch back.
-    const switchedBack = await until(async () => {
+    const switchedBack = await comesTrue(async () => {
       const { ok, error } = await sendCommand(endpoint, { id: randomUUID(), verb: 'switch', args: defaultSetup });
       return ok || error === 'the cluster already runs these algorithms';
     }, recoveryMs);
     const before = (await state()).ledger?.value ?? 0;
     const makesProgress =
-      agreed && switchedBack && (await until(async () => ((await state()).ledger?.value ?? 0) > before, recoveryMs));
+      agreed &&
+      switchedBack &&
+      (await comesTrue(async () => ((await state()).ledger?.value ?? 0) > before, recoveryMs));
     // On a busy machine, a node may have just been suspected.
-    await until(async () => agreeOnLeader(await state()), recoveryMs);
+    await comesTrue(async () => agreeOnLeader(await state()), recoveryMs);
     const leaders = (await state()).nodes.filter(({ role }) => role === 'member').map(({ leader }) => leader);
     return {
       sent: asDevice.sent + asMember.sent,
@@ -126,7 +129,7 @@ async function runPhase(intruder: Intruder, phase: FuzzOptions['phase'], fractio
   const goal = intruder.sent + phase.frames * fraction;
   while (intruder.sent < goal) {
     const before = intruder.sent;
-    if (!(await until(async () => intruder.sent > before, recoveryMs)))
+    if (!(await comesTrue(async () => intruder.sent > before, recoveryMs)))
       throw new Error(`no node accepts the intruder after ${before} frames`);
   }
 }
@@ -136,11 +139,8 @@ const agreeOnLeader = ({ leader, nodes }: StateView): boolean =>
 
 const isWriting = (state: StateView): boolean => agreeOnLeader(state) && (state.ledger?.value ?? 0) > 0;
 
-async function until(holds: () => Promise<boolean>, withinMs: number): Promise<boolean> {
-  for (const deadline = performance.now() + withinMs; performance.now() < deadline; await sleep(200))
-    if (await holds().catch(() => false)) return true;
-  return false;
-}
+const comesTrue = (holds: () => Promise<boolean>, withinMs: number): Promise<boolean> =>
+  until('the condition', () => holds().catch(() => false), withinMs, 200).catch(() => false);
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -8,24 +8,22 @@ import { consoleEnvironment } from '../../../services/lab/launcher/environment.t
 import { launch } from '../../../services/lab/launcher/launcher.ts';
 import { choosePorts } from '../../../services/lab/launcher/ports.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { untilAnswer } from '../../helpers/until.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
 const nodes = clusterOf(5);
 const work = { MODE: 'classic', LOG_LEVEL: 'warn', MUTEX_THINK_MS: '40', MUTEX_HOLD_MS: '0:5', HEARTBEAT_MS: '1000' };
 
-async function until(
+function until(
   consoleUrl: string,
   matches: (state: StateView) => boolean,
   onState: (state: StateView) => void = () => undefined,
 ): Promise<StateView> {
-  const deadline = performance.now() + 60_000;
-  for (;;) {
-    const state = await fetchState({ consoleUrl }).catch(() => undefined);
-    if (state !== undefined) onState(state);
-    if (state !== undefined && matches(state)) return state;
-    if (performance.now() > deadline) throw new Error(`condition not met within a minute: ${JSON.stringify(state)}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+  const ask = () => fetchState({ consoleUrl }).catch(() => undefined);
+  return untilAnswer('the expected state', ask, (state) => {
+    onState(state);
+    return matches(state);
+  });
 }
 
 const checkedEntries = ({ verdicts }: StateView): number =>

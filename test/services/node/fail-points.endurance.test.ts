@@ -8,6 +8,7 @@ import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { untilAnswer } from '../../helpers/until.ts';
 
 const preloaded = {
   NODE_OPTIONS: `--import=${fileURLToPath(new URL('../../helpers/endurance/fail-point.ts', import.meta.url))}`,
@@ -19,19 +20,12 @@ it('no invariant is violated if the ledger or a candidate is killed before or af
   const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, mode: 'safe', env: work });
   onTestFinished(() => launcher.stop());
   const { consoleUrl } = launcher;
-  const until = async (what: string, matches: (state: StateView) => boolean): Promise<StateView> => {
-    const deadline = performance.now() + 60_000;
-    for (;;) {
-      const state = await fetchState({ consoleUrl }).catch(() => undefined);
-      if (state !== undefined)
-        expect(
-          state.verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : [])),
-        ).toEqual([]);
-      if (state !== undefined && matches(state)) return state;
-      if (performance.now() > deadline) throw new Error(`not within a minute: ${what}: ${JSON.stringify(state)}`);
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-  };
+  const ask = () => fetchState({ consoleUrl }).catch(() => undefined);
+  const until = (what: string, matches: (state: StateView) => boolean): Promise<StateView> =>
+    untilAnswer(what, ask, (state) => {
+      expect(state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+      return matches(state);
+    });
   const expectProgress = async (what: string): Promise<void> => {
     const isHealthy = ({ nodes: seen, leader }: StateView): boolean => leader === 'tapmi' && seen.every(({ up }) => up);
     const { mutex } = await until(`${what}: all are there`, isHealthy);

@@ -7,9 +7,9 @@ import { authenticate, connect, identityOf, type TestClient } from '../../helper
 import {
   createLocalCluster,
   type LocalCluster,
-  until,
   waitUntilSynchronised,
 } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 // The test acts as node 1. Node 2 receives the invalid input, and node 3 is the leader.
 const victim = 2;

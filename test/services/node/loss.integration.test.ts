@@ -9,8 +9,8 @@ import {
   createLocalCluster,
   type LocalCluster,
   type State,
-  until,
 } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

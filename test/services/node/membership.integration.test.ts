@@ -10,8 +10,8 @@ import { fetchHistory, fetchState } from '../../../services/lab/client/console-c
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
 import { launch } from '../../../services/lab/launcher/launcher.ts';
-import { until } from '../../helpers/integration/node/local-cluster.ts';
 import { copyReleasedFolder } from '../../helpers/released-files.ts';
+import { until } from '../../helpers/until.ts';
 
 it('the ledger accepts writes again after a restart with fewer members, and the console reports no bug', async () => {
   const volumes = mkdtempSync(join(tmpdir(), 'lockstep-volumes-'));

@@ -9,7 +9,8 @@ import { consoleId, parseCluster } from '../../../services/common/cluster.ts';
 import { requestAddresses } from '../../../services/common/net/addresses.ts';
 import { createNodeDialler } from '../../../services/console/node-dialler.ts';
 import { identityOf } from '../../helpers/integration/node/clients.ts';
-import { createLocalCluster, type LocalCluster, until } from '../../helpers/integration/node/local-cluster.ts';
+import { createLocalCluster, type LocalCluster } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 /** CLUSTER with the hosts n1, n2 and n3. */

@@ -11,6 +11,7 @@ import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { type TestCluster, up, withSharedCluster } from '../../helpers/integration/lab/command-line.ts';
 import { prepareHistory } from '../../helpers/prepare-history.ts';
+import { until } from '../../helpers/until.ts';
 
 type Entered = Extract<HistoryEvent, { kind: 'mutex.entered' }>;
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';
@@ -43,26 +44,18 @@ class HistoryCollector {
     this.#cluster = cluster;
   }
 
-  async until(
-    matches: (events: readonly HistoryEvent[]) => boolean,
-    withinMs = 60_000,
-  ): Promise<readonly HistoryEvent[]> {
-    const deadline = performance.now() + withinMs;
-    for (;;) {
+  until(matches: (events: readonly HistoryEvent[]) => boolean, withinMs = 60_000): Promise<readonly HistoryEvent[]> {
+    const met = async () => {
       this.#events.push(...(await fetchHistory(this.#cluster, this.#events.at(-1)?.seq ?? 0)));
       // A full console may drop events before they are read. Events before such a gap are discarded, because their
       // critical sections may lack an exit.
       const gap = this.#events.findLastIndex(({ seq }, i, all) => i > 0 && seq !== (all[i - 1]?.seq ?? 0) + 1);
       if (gap > 0) this.#events.splice(0, gap);
-      if (matches(this.#events)) return this.#events;
-      if (performance.now() > deadline) {
-        const counts = ['mutex.requested', 'mutex.entered', 'mutex.exited', 'ledger.refused', 'election.elected'].map(
-          (kind) => `${kind} ${this.#events.filter((e) => e.kind === kind).length}`,
-        );
-        throw new Error(`condition not met within ${withinMs} ms: ${counts.join(', ')}`);
-      }
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
+      return matches(this.#events) && this.#events;
+    };
+    const kinds = ['mutex.requested', 'mutex.entered', 'mutex.exited', 'ledger.refused', 'election.elected'];
+    const count = (kind: string): string => `${kind} ${this.#events.filter((e) => e.kind === kind).length}`;
+    return until(() => `the expected events; seen: ${kinds.map(count).join(', ')}`, met, withinMs, 50);
   }
 }
 

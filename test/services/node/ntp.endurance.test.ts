@@ -12,9 +12,9 @@ import {
   createLocalCluster,
   type Env,
   type LocalCluster,
-  until,
   waitUntilSynchronised,
 } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 const sockets: Socket[] = [];

@@ -4,12 +4,8 @@ import { hasSignals } from '../../../services/common/platform.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { electionMessages } from '../../helpers/integration/history-checks.ts';
 import { type Watcher, watch } from '../../helpers/integration/node/clients.ts';
-import {
-  createLocalCluster,
-  type LocalCluster,
-  type State,
-  until,
-} from '../../helpers/integration/node/local-cluster.ts';
+import { createLocalCluster, type LocalCluster, type State } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

@@ -6,12 +6,8 @@ import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { privateFolder } from '../../../services/lab/client/run-file.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
-import {
-  createLocalCluster,
-  type Env,
-  type LocalCluster,
-  until,
-} from '../../helpers/integration/node/local-cluster.ts';
+import { createLocalCluster, type Env, type LocalCluster } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 const root = join(import.meta.dirname, '../../..');
 

@@ -6,12 +6,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { connect, authenticate as dial, identityOf, watch } from '../../helpers/integration/node/clients.ts';
-import {
-  type Child,
-  createLocalCluster,
-  type LocalCluster,
-  until,
-} from '../../helpers/integration/node/local-cluster.ts';
+import { type Child, createLocalCluster, type LocalCluster } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 let node: Child;

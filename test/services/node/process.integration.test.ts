@@ -5,12 +5,8 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { compareTerms } from '../../../shared/core/protocol.ts';
 import { termOf } from '../../helpers/integration/history-checks.ts';
-import {
-  createLocalCluster,
-  type LocalCluster,
-  type State,
-  until,
-} from '../../helpers/integration/node/local-cluster.ts';
+import { createLocalCluster, type LocalCluster, type State } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

@@ -6,7 +6,8 @@ import dns from 'node:dns';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
-import { createLocalCluster, type LocalCluster, until } from '../../helpers/integration/node/local-cluster.ts';
+import { createLocalCluster, type LocalCluster } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 afterEach(async () => {

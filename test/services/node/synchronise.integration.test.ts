@@ -8,9 +8,9 @@ import { watch } from '../../helpers/integration/node/clients.ts';
 import {
   createLocalCluster,
   type LocalCluster,
-  until,
   waitUntilSynchronised,
 } from '../../helpers/integration/node/local-cluster.ts';
+import { until } from '../../helpers/until.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

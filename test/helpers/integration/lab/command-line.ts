@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ConsoleTimeout, fetchState, sendCommand } from '../../../../services/lab/client/console-client.ts';
 import { privateFolder } from '../../../../services/lab/client/run-file.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { untilAnswer } from '../../until.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const script = fileURLToPath(new URL('../../../../services/lab/lockstep.cjs', import.meta.url));
@@ -113,27 +114,13 @@ async function startCluster(
     lockstep: (...command) => runLockstep(command, { CONSOLE_PORT: new URL(started.consoleUrl).port }),
     send: async (verb, ...args) =>
       expect(await sendCommand(started, { id: randomUUID(), verb, args })).toEqual({ ok: true }),
-    async until(matches, withinMs = 60_000) {
-      const deadline = performance.now() + withinMs;
-      for (;;) {
-        // On a busy machine, a request to the console may time out.
-        const seen = await state().catch((error: unknown) =>
-          error instanceof ConsoleTimeout ? undefined : Promise.reject(error),
-        );
-        if (seen !== undefined && matches(seen)) return seen;
-        if (performance.now() > deadline)
-          throw new Error(`condition not met within ${withinMs} ms: ${JSON.stringify(seen)}`);
-        await new Promise((resolve) => setTimeout(resolve, 20));
-      }
+    until(matches, withinMs) {
+      // On a busy machine, a request to the console may time out.
+      const ask = () =>
+        state().catch((error: unknown) => (error instanceof ConsoleTimeout ? undefined : Promise.reject(error)));
+      return untilAnswer('the expected state', ask, matches, withinMs, 20);
     },
   };
 }
 
-export function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch {
-    return false;
-  }
-}
+export { isAlive } from '../../../../services/lab/client/run-file.ts';

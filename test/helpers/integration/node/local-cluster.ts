@@ -12,6 +12,7 @@ import pino from 'pino';
 import { readConfig } from '../../../../services/common/config/node-config.ts';
 import { privateFolder } from '../../../../services/lab/client/run-file.ts';
 import { type RunningNode, startNode } from '../../../../services/node/node.ts';
+import { until } from '../../until.ts';
 
 export const key = Buffer.alloc(32, 42);
 
@@ -159,21 +160,6 @@ export interface State {
   };
   readonly peers: readonly { readonly id: number; readonly up: boolean }[];
   readonly messages: Readonly<Record<string, Readonly<Record<string, number>>>>;
-}
-
-/** Polls `met` until it returns neither undefined nor false, and returns that result. */
-export async function until<T>(
-  what: string,
-  met: () => Promise<T | undefined | false> | T | undefined | false,
-  withinMs = 45_000,
-): Promise<T> {
-  const deadline = performance.now() + withinMs;
-  for (;;) {
-    const result = await met();
-    if (result !== undefined && result !== false) return result;
-    if (performance.now() > deadline) throw new Error(`not within ${withinMs} ms: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
 }
 
 export const waitUntilSynchronised = (cluster: LocalCluster, id: number): Promise<State> =>

@@ -13,9 +13,10 @@ import { createStore } from '../../../../services/web/data/state/store.ts';
 import { ppm } from '../../../../shared/core/time.ts';
 import { Monitor } from '../../../../shared/monitor/monitor.ts';
 import { startTestConsole } from '../../../helpers/integration/console/test-console.ts';
-import { createLocalCluster, key, type LocalCluster, until } from '../../../helpers/integration/node/local-cluster.ts';
+import { createLocalCluster, key, type LocalCluster } from '../../../helpers/integration/node/local-cluster.ts';
 import { startTcpProxy, type TcpProxy } from '../../../helpers/integration/tcp-proxy.ts';
 import { startNodes } from '../../../helpers/unit/fake-nodes.ts';
+import { until } from '../../../helpers/until.ts';
 
 const PING_MS = '40';
 const cleanUps: (() => unknown)[] = [];
