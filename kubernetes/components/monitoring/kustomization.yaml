@@ -1,5 +1,5 @@
 # Adds Prometheus and Grafana. As under Compose, their configuration, rules and dashboards are copied from the folder grafana/ of Lockstep's image.
-# test/deploy/kubernetes.test.ts keeps their images, arguments and variables equal to those in docker-compose.yml.
+# test/deploy/kubernetes.slow.test.ts keeps their images, arguments and variables equal to those in docker-compose.yml.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [prometheus.yaml, grafana.yaml, network.yaml]
