@@ -1,6 +1,6 @@
 /**
- * Measures the clocks of the default cluster in the simulator: their spread without faults, and the time that they take
- * to come together after a jump. The argument is the checkout to measure; by default it is this one.
+ * Measures the clocks of the default cluster in the simulator: their spread without faults and after restarts, and the time
+ * that they take to come together after a jump. The argument is the checkout to measure; by default it is this one.
  *
  *     npm run bench:clocks -- [CHECKOUT]
  */
@@ -28,6 +28,7 @@ const nodes = defaultNodes
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 const samplesPerSecond = 10;
 const togetherUs = 5_000;
+const restarts = ['20s kill master', '30s kill mit', '40s restart mit', '56s restart master'];
 
 /** The spread of all clocks in microseconds, at equal intervals from the start of the run. */
 function sampleSpreads(clock: string, seed: number, seconds: number, timeline: readonly string[]): readonly number[] {
@@ -55,9 +56,11 @@ function measureRecovery(clock: string, seed: number, fault: string): number {
 }
 
 for (const clock of ['berkeley', 'cristian']) {
-  const calm = seeds.flatMap((seed) => sampleSpreads(clock, seed, 180, []).slice(60 * samplesPerSecond));
-  const mean = calm.reduce((sum, spread) => sum + spread, 0) / calm.length;
-  console.log(`${clock}, no fault: mean spread ${mean.toFixed(0)} µs`);
+  for (const [name, timeline] of Object.entries({ 'no fault': [], 'after restarts': restarts })) {
+    const spreads = seeds.flatMap((seed) => sampleSpreads(clock, seed, 180, timeline).slice(60 * samplesPerSecond));
+    const mean = spreads.reduce((sum, spread) => sum + spread, 0) / spreads.length;
+    console.log(`${clock}, ${name}: mean spread ${mean.toFixed(0)} µs`);
+  }
   for (const fault of ['step kmc 500ms', 'step master 500ms', 'step master -500ms', 'leap master']) {
     const worst = Math.max(...seeds.map((seed) => measureRecovery(clock, seed, fault)));
     console.log(`${clock}, ${fault}: ${Number.isFinite(worst) ? `at most ${worst.toFixed(1)} s` : 'apart at the end'}`);

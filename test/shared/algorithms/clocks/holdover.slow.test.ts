@@ -182,3 +182,12 @@ it('a Berkeley group whose clocks jumped apart refuses one round, and then conve
   expect(run.peakSpread(45, 60)).toBeLessThan(3_000);
   expect(bugs(run)).toEqual([]);
 });
+
+it.each([1, 2, 3])('does not keep a rate that a leader had only seconds to measure, with seed %i', (seed) => {
+  const { lines } = simulate(
+    { clock: 'berkeley', span: '70s', timeline: ['6s kill master', '10s restart master'] },
+    seed,
+  );
+  const { driftPpm, frequencyPpm } = lines.get('master');
+  expect(Math.abs(driftPpm + frequencyPpm - (80 - 60 + 100 - 95 + 15) / 5)).toBeLessThan(5);
+});

@@ -4,15 +4,9 @@ import { growthOf, matchingFrequency } from '../../estimation/remote-target.ts';
 import type { SteadyBound } from '../../sync-state.ts';
 import type { Rates } from '../method.ts';
 import type { Config, PeerReading, SteadyReading, Voter } from '../types.ts';
-import type { GroupClock } from './holdover.ts';
 
-export function planRates(
-  config: Config,
-  readings: readonly PeerReading[],
-  voters: readonly Voter[],
-  held: GroupClock | undefined,
-): Rates {
-  const common = commonRate(config, readings, voters, held);
+export function planRates(config: Config, readings: readonly PeerReading[], voters: readonly Voter[]): Rates {
+  const common = commonRate(config, readings, voters);
   return {
     common,
     forPeer({ rate, steady }, limit) {
@@ -29,18 +23,13 @@ export function planRates(
 /**
  * The group's rate relative to the coordinator's raw clock: the mean rate of the averaged clocks, including the
  * coordinator's. Any common rate would work. But it shares the limit `policy.leader` with the coordinator's slews, so
- * it may use only half of that limit. During holdover, which is the time just after a change of leader, the group keeps
- * its previous rate.
+ * it may use only half of that limit. After a change of leader, the readings begin at the rates that the previous
+ * coordinator measured (holdover), so the mean needs no holdover of its own.
  */
-function commonRate(
-  { policy }: Config,
-  readings: readonly PeerReading[],
-  voters: readonly Voter[],
-  held: GroupClock | undefined,
-): Ppm {
+function commonRate({ policy }: Config, readings: readonly PeerReading[], voters: readonly Voter[]): Ppm {
   const rates = readings.filter(({ of }) => voters.some((voter) => voter.of === of)).map(({ rate }) => rate);
   const mean = rates.reduce((sum, rate) => sum + rate, 0) / (rates.length + 1);
-  return ppm(Math.min(Math.max(held?.group.rate ?? mean, -policy.leader / 2), policy.leader / 2));
+  return ppm(Math.min(Math.max(mean, -policy.leader / 2), policy.leader / 2));
 }
 
 /**

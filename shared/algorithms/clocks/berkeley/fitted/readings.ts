@@ -68,7 +68,7 @@ export function readPeers(config: Config, discipline: DisciplineDescriptor, stat
     readings,
     isAdopting,
     ownOffset: (peerOffsets) => (isAdopting ? groupOffset(config, peerOffsets) : none),
-    planRates: (voters) => planRates(config, readings, voters, held),
+    planRates: (voters) => planRates(config, readings, voters),
     events: fits.map(({ reading, line, newExchanges }) => fittedEvent(reading.of, line, newExchanges)),
     followed: storeFits(state.followed, fits),
   };
