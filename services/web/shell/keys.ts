@@ -2,12 +2,12 @@
 
 import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from '../components/input/actions.ts';
 import { selectMessage } from '../components/input/message-selection.ts';
+import { shortcutTargetOf } from '../components/input/shortcut-target.ts';
 import { speeds } from '../data/playback/playback.ts';
 import { clocks, lessonName, openView, showsExplanations, store, toggleLecture, view } from '../data/state/model.ts';
 import { views } from '../data/state/url-state.ts';
 import { isLessonListOpen } from '../lessons/progress.ts';
 
-const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 /** Elements that handle the space bar themselves. */
 const pressable = 'button, a, summary, [role="button"]';
 
@@ -59,9 +59,8 @@ const handlers: Readonly<Record<string, () => unknown>> = {
 
 export function listenToKeys(openHelp: () => void): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    // A button of a dialog that has just closed keeps the focus for one more frame.
-    const target = event.target instanceof Element && event.target.checkVisibility() ? event.target : document.body;
-    if (event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
+    const target = shortcutTargetOf(event);
+    if (target === undefined) return;
     if (event.key === ' ' && target.closest(pressable) !== null) return;
     if (event.key.length > 1 && target.closest(scrollable) !== null) return;
     // An exercise is a page to scroll, and has no playback.

@@ -1,6 +1,7 @@
 /** Writes the calculations that the lessons and the Clocks view show. All values are given in microseconds. */
 
 import { median } from '../../../shared/core/maths.ts';
+import { describeDuration } from '../../../shared/core/text/duration.ts';
 
 export { averageNameOf } from '../../../shared/runtime/sentences/round.ts';
 
@@ -12,6 +13,9 @@ function calculate(name: string, terms: readonly number[]): number {
   const kept = name === 'mean' ? terms : terms.toSorted((a, b) => a - b).slice(1, -1);
   return sumOf(kept) / kept.length;
 }
+
+/** A sum needs one unit, but the user has given a large jump in minutes. */
+export const noteMinutes = (us: number): string => (Math.abs(us) < 120e6 ? '' : ` (${describeDuration(us)})`);
 
 /** Formats microseconds in `unit`, rounded to `unitUs`. */
 export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {

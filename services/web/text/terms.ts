@@ -13,7 +13,7 @@ export const definitions = {
     'The node with the counter that critical sections write to. It is the shared resource that the lock protects.',
   'true time': 'The reference time. This page knows it, but the algorithms cannot read it.',
   error: 'A clock minus true time. Positive: this clock is ahead.',
-  offset: 'This clock minus the leader’s clock, as this node estimates it. Positive: this clock is ahead.',
+  offset: 'This clock minus the leader’s clock. Positive: this clock is ahead. The node itself can only estimate it.',
   'true offset': 'The actual value of the offset. No node knows it. Positive: this clock is ahead.',
   'error bound': 'The bound is the most by which the estimated offset may differ from the true offset.',
   spread: 'The largest difference between two members’ clocks.',

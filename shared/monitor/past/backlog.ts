@@ -8,6 +8,7 @@ import type { HistoryEvent } from '../../runtime/history.ts';
 import { LargeCorrections } from '../frames/large-corrections.ts';
 import type { BacklogView, ConsoleEvent } from '../frames/live-frames.ts';
 import { isIncident, isReaction } from '../frames/rare-events.ts';
+import { Restarts } from '../frames/restarts.ts';
 import type { NodeRecord } from '../node-record.ts';
 import type { Snapshot } from '../snapshot.ts';
 import { forViewers, isShown } from '../viewer-data.ts';
@@ -27,6 +28,7 @@ export class Backlog {
   readonly #reactions = new NewestEvents(rareSpanUs, maxReactions);
   readonly #frequent = new NewestEvents(frequentSpanUs, maxFrequentEvents);
   readonly #corrections = new LargeCorrections(maxCorrectionEvents);
+  readonly #restarts = new Restarts();
   readonly #bars = new ObservedBars();
   /** The events that the verdicts cite as evidence; `undefined` for one that viewers do not get. */
   #cited = new Map<string, ConsoleEvent | undefined>();
@@ -63,7 +65,7 @@ export class Backlog {
     const event = { ...forViewers(entry), seq };
     this.#bars.addEvent(event);
     this.#corrections.add(event);
-    if (isIncident(event)) this.#incidents.add(event);
+    if (this.#restarts.add(event) || isIncident(event)) this.#incidents.add(event);
     else if (isReaction(event)) this.#reactions.add(event);
     else this.#frequent.add(event);
   }

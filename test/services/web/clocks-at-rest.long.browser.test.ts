@@ -13,11 +13,11 @@ async function visitClocks(overrides) {
 
 it.each([
   ['berkeley', 'round', /^Round 1: /],
-  ['cristian', 'adjustment', /estimated its own offset as [+−]\d{3}/],
+  ['cristian', 'adjustment', /seemed \d{3}.* (ahead of|behind) master/],
 ])('with %s, shows the drift, the last large %s after one click, and a fault at once', async (clock, name, title) => {
   const page = await visitClocks({ clock });
   expect(await page.getByRole('row', { name: 'sols' }).textContent()).toMatch(
-    /^sols [+−]?0[.\d]*\sms.*loses 5\.7\sms a\sminute −95\sppm\+[5-7]\.\d\sms/,
+    /^sols [+−]?0[.\d]*\sms loses 5\.7\sms a\sminute −95\sppm\+[5-7]\.\d\sms/,
   );
   expect(await page.locator('.picture-clocks .name').allTextContents()).toEqual(
     'tapmi kmc mobile master mit laptop sols'.split(' '),

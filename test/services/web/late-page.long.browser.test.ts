@@ -71,8 +71,7 @@ it('shows a node as down after a click on its crash, although the messages of th
   const { page, show, end } = await visitSimulated({ timeline: [{ at: 5e6, verb: 'kill', node: 'master' }] }, 90);
   onTestFinished(end);
   await show('History');
-  await page.getByRole('row', { name: 'master crashed' }).getByRole('button').click();
-  await show('Overview');
+  await page.getByRole('row', { name: 'master crashed' }).click();
   await page.getByRole('heading', { name: 'There is no leader' }).waitFor();
   await page.locator('.member.is-down', { hasText: 'master' }).waitFor();
   await show('Lock');

@@ -1,6 +1,7 @@
 /** The Overview of a cluster that has run for longer than the console retains its history, and its choice of a member. */
 import { expect, it } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
 import { expectOneScreen, heading, press, visit } from '../../helpers/browser/overview.ts';
 
 it('shows the start and the election to a viewer who comes eleven minutes late, and says why the buttons are off', async () => {
@@ -57,4 +58,34 @@ it('kills and restarts any member with the one button, which then returns to the
   await press(page, 'Restart tapmi');
   await page.getByRole('button', { name: 'Kill the leader' }).waitFor();
   await expect.poll(down).toEqual(['kmc', 'mit']);
+});
+
+it('chooses no member for a digit that is pressed in a dialog', async () => {
+  const { page } = await visit({});
+  await press(page, 'Help');
+  await page.getByRole('dialog').waitFor();
+  await page.keyboard.press('2');
+  await page.getByRole('dialog').evaluate((dialog) => dialog.close());
+  // A second press would let a chosen member go.
+  await page.keyboard.press('2');
+  await page.getByRole('button', { name: 'Kill mit' }).waitFor();
+});
+
+it('says that a restarted member held no election, and links its rows of History to their pictures', async () => {
+  const timeline = [
+    { at: 5e6, verb: 'kill', node: 'mit' },
+    { at: 8e6, verb: 'restart', node: 'mit' },
+  ];
+  const { page } = await visit({ timeline }, 15);
+  const rejoin = 'mit found a higher leader, master, and held no election';
+  await page.getByText(rejoin).waitFor();
+  await expectOneScreen(page);
+  await showView(page, 'History');
+  await page.getByRole('row', { name: rejoin }).waitFor();
+  expect(await page.locator('.rows').textContent()).not.toContain('running again');
+  await page.getByRole('row', { name: rejoin }).click({ position: { x: 20, y: 10 } });
+  await page.locator('.picture-leaders').getByText(rejoin).waitFor();
+  await page.goBack();
+  await page.getByRole('row', { name: 'mit stepped its clock' }).first().click();
+  await heading(page, /master adjusted mit to the mean/);
 });

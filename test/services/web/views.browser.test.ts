@@ -37,7 +37,7 @@ it('marks the selected row, and explains its event', async () => {
   expect(await page.locator('.rows').textContent()).not.toMatch(/mutex\.|sampled|arrived/);
   await page.getByLabel('Show', { exact: true }).selectOption('all events and messages');
   await page.getByLabel('Filter').fill('mutex.requested');
-  await page.locator('.rows td button').first().click();
+  await page.getByRole('button', { name: 'Details' }).first().click();
   await page.locator('.line.paused').waitFor();
   await page.locator('.rows .chosen', { hasText: 'mutex.requested' }).waitFor();
   await page

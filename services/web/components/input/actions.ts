@@ -2,23 +2,31 @@
 
 import { showNotice } from '../../data/control/notices.ts';
 import { replayOf } from '../../data/playback/replay.ts';
+import { stopsAround } from '../../data/playback/stops.ts';
 import { xOf, zoomViewport } from '../../data/playback/viewport.ts';
 import { requestRepaint } from '../../data/state/animation.ts';
 import { fitDiagram, releaseScale } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';
-import { diagram, openView, store } from '../../data/state/model.ts';
+import { diagram, openView, store, view } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { shownBetween } from '../spacetime/scene.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();
 
-/** Moves the playhead to the previous or next event. It skips the messages that the filter hides. */
+/**
+ * Moves the playhead to the previous or next event. Beside a diagram to scale, that is any event or message which its
+ * filter shows. Other views stop only where their pictures change.
+ */
 export function stepToEvent(to: 'before' | 'after'): void {
+  const atUs = playback.at(now());
+  const stops = document.querySelector('main .strip') ? undefined : stopsAround(store, view.peek(), atUs);
   const source = { messages: store.messages, families: shownFamilies.peek() };
-  const [before, after] = store.events.around(playback.at(now()), {
-    between: (fromUs, toUs) => shownBetween(source, fromUs, toUs),
-  });
+  const [before, after] =
+    stops ??
+    store.events.around(atUs, {
+      between: (fromUs, toUs) => shownBetween(source, fromUs, toUs),
+    });
   const instant = to === 'before' ? before : after;
   if (instant !== undefined && instant <= playback.live(now())) playback.seek(instant);
 }

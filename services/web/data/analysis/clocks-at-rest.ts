@@ -1,6 +1,6 @@
 /**
  * The clocks are at rest when they have agreed for a minute without a new fault. What there is to see then is their
- * drift, and what cancels it. Times are in microseconds.
+ * drift, and what keeps them together. Times are in microseconds.
  */
 
 import { notedState } from '../../../../shared/core/node-state.ts';
@@ -105,7 +105,7 @@ export function presentOffsetsOf(state: Pick<KnownState, 'nodes'>): PresentOffse
  * Whether the rate corrections remove most of the differences between the drifts; `undefined` if they are not known.
  * The devices count only if no two members run, because they correct their rates whatever a student's program does.
  */
-export function cancelsDrift({ nodes }: Pick<KnownState, 'nodes'>): boolean | undefined {
+export function haveCommonRate({ nodes }: Pick<KnownState, 'nodes'>): boolean | undefined {
   const known = nodes.flatMap(({ role, clock: { driftPpm, frequencyPpm } }) =>
     role === 'ledger' || driftPpm === null || frequencyPpm === undefined ? [] : { role, driftPpm, frequencyPpm },
   );

@@ -16,7 +16,7 @@ import { PartView } from '../part-view/part-view.tsx';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
 import { CorrectionPicture } from './correction-picture.tsx';
-import { findLargeCorrection, recentUs } from './corrections.ts';
+import { algorithmAt, findLargeCorrection, isInLastConvergence, recentUs } from './corrections.ts';
 import { DriftPicture } from './drift-picture.tsx';
 import { correctionNameOf } from './drift-sentences.ts';
 import './clocks.css';
@@ -87,19 +87,21 @@ function Pictures({ state }: { readonly state: KnownState }) {
   useLayoutEffect(() => {
     if (rest === undefined) chosen.value = undefined;
   }, [rest === undefined, store.highlights.convergences.at(atUs)?.fromUs, state.faults.at(-1)?.id]);
-  // Slow motion is for following the single corrections.
+  // Slow motion is for following the single corrections. A link or a step puts the playhead on one.
   const isSlow = store.playback.speed.value < 1;
-  const subject = chosen.value ?? (rest === undefined || isSlow ? 'last' : 'drift');
+  const atPlayhead = store.playback.motion.value === 'still' ? algorithmAt(store, atUs) : undefined;
+  const subject = chosen.value ?? (rest === undefined || isSlow || atPlayhead ? 'last' : 'drift');
 
   const [first, second] = algorithmsOf(state, atUs);
   const chosenAlgorithm = useSignal<string | undefined>(undefined);
   const [algorithm, other] =
-    subject !== 'drift' && chosenAlgorithm.value === second ? [second, first] : [first, second];
+    subject !== 'drift' && (chosenAlgorithm.value ?? atPlayhead) === second ? [second, first] : [first, second];
   const largeEvents = store.rare.corrections.events;
   const large = useMemo(
     () => findLargeCorrection(store, algorithm, atUs),
     [algorithm, largeEvents.findLast(({ trueUs }) => trueUs <= atUs)],
   );
+  const showsConvergence = subject === 'large' && large !== undefined && isInLastConvergence(store, large, atUs);
 
   const show = (next: Subject, ofAlgorithm: string): void => {
     chosen.value = next;
@@ -121,7 +123,7 @@ function Pictures({ state }: { readonly state: KnownState }) {
   );
   return (
     <>
-      <ClockPicture rest={subject === 'large' ? undefined : rest} />
+      <ClockPicture rest={showsConvergence ? undefined : rest} showsMinute={subject === 'large' && !showsConvergence} />
       {rest && subject === 'drift' ? (
         <DriftPicture state={state} rest={rest} algorithm={algorithm}>
           {links}

@@ -4,7 +4,7 @@ import { judgeClocks, maxInSyncUs } from '../../../../shared/runtime/clock-agree
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
-import { cancelsDrift } from '../../data/analysis/clocks-at-rest.ts';
+import { haveCommonRate } from '../../data/analysis/clocks-at-rest.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
@@ -22,8 +22,8 @@ function describeContext(correction: Correction, state: KnownState, apartUs: num
   if (then.nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2))
     return 'A clock was still slewing, and the adjustment counts that slew as done.';
   if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
-  return cancelsDrift(then)
-    ? 'Rate corrections cancel the drift, so there is almost nothing to adjust.'
+  return haveCommonRate(then)
+    ? 'Rate corrections keep the clocks together, so there is almost nothing to adjust.'
     : 'The clocks are in sync, so there is almost nothing to correct.';
 }
 

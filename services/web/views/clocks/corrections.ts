@@ -16,9 +16,11 @@ export type Correction = { readonly sizeUs: number } & (
       readonly kind: 'adjustment';
       readonly event: Adjustment;
       readonly samples: readonly Sample[];
-      /** What the last sample alone gave as Cristian's adjustment. */
-      readonly singleUs: number | undefined;
+      /** What single samples gave as Cristian's adjustment. */
+      readonly comparison: ConsoleEventOf<'cristian.compared'> | undefined;
     }
+  /** A time server that has just started takes the time of the other members. */
+  | { readonly kind: 'adoption'; readonly event: Adjustment }
   | { readonly kind: 'refusal'; readonly event: Refusal }
 );
 
@@ -33,6 +35,12 @@ const eventKinds: Readonly<Record<string, readonly ConsoleEvent['kind'][]>> = {
   marzullo: ['marzullo.sampled', 'marzullo.selected', 'marzullo.refused'],
   program: ['program.adjusted'],
 };
+
+/** The algorithm that has an event at exactly this instant. */
+export function algorithmAt({ events }: Pick<Store, 'events'>, atUs: number): string | undefined {
+  const kinds = events.between(atUs, atUs).map(({ kind }) => kind);
+  return Object.keys(eventKinds).find((name) => eventKinds[name]?.some((kind) => kinds.includes(kind)));
+}
 
 function countSamples(event: Adjustment): number {
   if (event.kind === 'marzullo.selected') return event.truechimers.length + event.falsetickers.length;
@@ -87,10 +95,12 @@ function correctionsIn(all: readonly ConsoleEvent[], algorithm: string): readonl
         const first = own.length - countSamples(event);
         // A client records the comparison directly after its adjustment.
         const next = events[i + 1];
-        const singleUs = next?.kind === 'cristian.compared' && next.node === event.node ? next.single : undefined;
-        return first < 0
-          ? []
-          : [{ kind: 'adjustment', event, samples: own.slice(first), singleUs, sizeUs: Math.abs(event.by) }];
+        const comparison = next?.kind === 'cristian.compared' && next.node === event.node ? next : undefined;
+        const sizeUs = Math.abs(event.by);
+        // A server records neither samples nor a comparison. Its small adjustments would hide the clients' exchanges.
+        if (event.kind === 'cristian.read' && !comparison && own.at(-1)?.incarnation !== event.incarnation)
+          return sizeUs > maxInSyncUs ? [{ kind: 'adoption', event, sizeUs }] : [];
+        return first < 0 ? [] : [{ kind: 'adjustment', event, samples: own.slice(first), comparison, sizeUs }];
       }
       default:
         return [];
@@ -146,9 +156,10 @@ export function findCorrection(
   );
 }
 
-/** Whether every adjustment of a round rounds to zero in its arithmetic. */
+/** Whether every offset and adjustment of a round rounds to zero in its arithmetic. */
 export const isZeroRound = (correction: Correction | undefined): boolean =>
-  correction?.kind === 'round' && correction.sizeUs < 5;
+  correction?.kind === 'round' &&
+  [correction.event.average, ...correction.clocks.map(({ us }) => us)].every((us) => Math.abs(us) < 5);
 
 /** The last correction that moved a clock far, however old it is. */
 export function findLargeCorrection(
@@ -162,6 +173,16 @@ export function findLargeCorrection(
       .filter(isLarge)
       .sort((a, b) => a.event.trueUs - b.event.trueUs),
   );
+}
+
+/** A restarted clock that is only a little off gets a large correction, but begins no new picture of the clocks. */
+export function isInLastConvergence(
+  store: Pick<Store, 'events' | 'highlights'>,
+  { event }: Correction,
+  atUs: number,
+): boolean {
+  const togetherUs = store.highlights.convergences.at(atUs)?.togetherUs ?? atUs;
+  return event.trueUs >= lastApartUs(store, atUs) && event.trueUs <= togetherUs + maxSnapshotLagUs;
 }
 
 /** Several periods of every algorithm. */

@@ -2,7 +2,6 @@
 
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { toOffset } from '../../../../shared/core/offset.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Crown } from '../../components/widgets/icons.tsx';
@@ -90,16 +89,13 @@ function Numbers({
         {node === undefined || node.up ? 'not known' : node.state} <small />
       </td>
     );
-  const { offsetUs } = node.clock;
   // Both lines of a cell must follow from the same rounded number.
   const driftPpm = Math.round(node.clock.driftPpm);
   const frequencyPpm = node.clock.frequencyPpm && Math.round(node.clock.frequencyPpm);
-  const estimate = node.leader === leader?.name && offsetUs !== null && `estimated ${formatSigned(toOffset(offsetUs))}`;
   return (
     <>
       <td>
-        <strong>{formatSigned(offsetsUs.get(node.id))}</strong>{' '}
-        <small>{node === leader ? 'the leader' : estimate}</small>
+        <strong>{formatSigned(offsetsUs.get(node.id))}</strong> <small>{node === leader && 'the leader'}</small>
       </td>
       <td>
         {describeDrift(driftPpm)} <small>{driftPpm !== 0 && formatPpm(driftPpm)}</small>

@@ -1,9 +1,9 @@
 /** The words for clocks at rest: how fast they would drift away, and what keeps them together. */
 
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
-import { cancelsDrift } from '../../data/analysis/clocks-at-rest.ts';
+import { haveCommonRate } from '../../data/analysis/clocks-at-rest.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
-import { formatPerMinute, formatTimeSpan } from '../../text/format.ts';
+import { formatPerMinute, formatPpm, formatTimeSpan } from '../../text/format.ts';
 import { type Correction, recentUs } from './corrections.ts';
 
 /** What one correction of an algorithm is called. */
@@ -29,6 +29,30 @@ export function describeFastestDrift({ nodes }: Pick<KnownState, 'nodes'>): stri
   return `Without corrections, ${name} would ${driftPpm > 0 ? 'gain' : 'lose'} ${formatTimeSpan(3_600 * driftPpm)} in an hour`;
 }
 
+/** Says what the common rate of the clocks is compared with. */
+function describeReference(state: Pick<KnownState, 'nodes'>, algorithm: string): string {
+  const [leader, rival] = leadersOf(state);
+  if (leader === undefined || rival !== undefined) return '';
+  if (algorithm === 'cristian')
+    return Math.round(leader.clock.frequencyPpm ?? 0) === 0
+      ? `All follow the rate of ${leader.name}.`
+      : `${leader.name} keeps the rate that they had before it became the time server.`;
+  const drifts = state.nodes.flatMap(({ role, clock }) => (role === 'member' ? (clock.driftPpm ?? []) : []));
+  const meanPpm = drifts.reduce((sum, ppm) => sum + ppm, 0) / drifts.length;
+  return algorithm === 'berkeley' ? `The mean drift of the ${drifts.length} members is ${formatPpm(meanPpm)}.` : '';
+}
+
+/** The rates are the sums of the table's rounded numbers. */
+function describeCommonRate(state: Pick<KnownState, 'nodes'>, algorithm: string): string {
+  const rates = state.nodes.flatMap(({ role, clock: { driftPpm, frequencyPpm } }) =>
+    role === 'ledger' || driftPpm === null || frequencyPpm === undefined
+      ? []
+      : Math.round(driftPpm) + Math.round(frequencyPpm),
+  );
+  const range = [...new Set([Math.min(...rates), Math.max(...rates)])].map(formatPpm).join(' to ');
+  return `The nodes have learned their rates: drift plus rate correction is ${range}. ${describeReference(state, algorithm)}`.trimEnd();
+}
+
 /** Says how much the `recent` corrections moved the clocks, and then why, if the rates show that. */
 export function explainRest(
   state: Pick<KnownState, 'nodes'>,
@@ -37,20 +61,20 @@ export function explainRest(
 ): readonly string[] {
   const name = correctionNameOf(algorithm);
   const span = `In the last ${formatTimeSpan(recentUs)}`;
-  const isCancelled = cancelsDrift(state);
+  const isCommon = haveCommonRate(state);
   if (recent.length === 0) {
-    if (isCancelled === undefined) return [`The ${name}s of this time are not known.`];
+    if (isCommon === undefined) return [`The ${name}s of this time are not known.`];
     const fact =
       leadersOf(state).length === 0 ? `There is no leader, and so no ${name}.` : `${span}, there was no ${name}.`;
-    return isCancelled ? [fact, 'Each clock keeps its last rate correction, so they move apart only slowly.'] : [fact];
+    return isCommon ? [fact, 'Each clock keeps its last rate correction, so they move apart only slowly.'] : [fact];
   }
   const largestUs = 10 * Math.max(1, Math.ceil(Math.max(...recent.map(({ sizeUs }) => sizeUs)) / 10));
   const fact = `${span}, no ${name} moved a clock by more than ${formatTimeSpan(largestUs)}.`;
-  if (isCancelled === undefined || state.nodes.every(({ clock }) => !clock.driftPpm)) return [fact];
+  if (isCommon === undefined || state.nodes.every(({ clock }) => !clock.driftPpm)) return [fact];
   return [
     fact,
-    isCancelled
-      ? 'That is enough, because the nodes have learned their rates: drift plus rate correction is about the same for each clock.'
+    isCommon
+      ? describeCommonRate(state, algorithm)
       : `The clocks run at different rates. So each ${name} must undo the drift since the last one, and that one’s measuring error.`,
   ];
 }

@@ -1,35 +1,21 @@
 /** Turns a correction into a title, a picture and its arithmetic, in the form of the lessons. */
 
 import { toOffset } from '../../../../shared/core/offset.ts';
-import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
-import type { ConsoleEventOf, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { ConsoleEventOf } from '../../../../shared/monitor/frames/live-frames.ts';
 import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
 import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
-import { markAt, type OffsetRow, type OffsetScale, type Picture } from '../../lessons/pictures.ts';
-import { averageNameOf, formatterFor } from '../../text/arithmetic.ts';
+import type { OffsetRow, OffsetScale } from '../../lessons/pictures.ts';
+import { averageNameOf, formatterFor, noteMinutes } from '../../text/arithmetic.ts';
 import { type Correction, isLarge, type Sample } from './corrections.ts';
-
-export interface Explanation {
-  /** The subject, such as `Round 7`, and what happened. */
-  readonly subject: string;
-  readonly outcome: string;
-  readonly picture: Picture;
-  readonly working: readonly string[];
-  readonly key: string;
-}
-
-export type Clock = NodeView & { readonly hue: number };
+import { explainExchange } from './exchange.ts';
+import type { Clock, Explanation } from './explanation.ts';
 
 /** Clocks that are microseconds apart must look as if they agree. */
 const minRangeUs = 5_000;
-const maxRoundingUs = 20;
 /** A round that moves a clock this far is computed in seconds. */
 const minSecondsUs = 10e6;
-
-/** A sum needs one unit, but the user has given a large jump in minutes. */
-const noteMinutes = (us: number): string => (Math.abs(us) < 120e6 ? '' : ` (${describeDuration(us)})`);
 
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 
@@ -122,56 +108,6 @@ function explainRound(
   };
 }
 
-function explainExchange(
-  event: ConsoleEventOf<'cristian.read'>,
-  sample: ConsoleEventOf<'cristian.sampled'>,
-  singleUs: number | undefined,
-  client: Clock,
-  server: Clock,
-): Explanation {
-  const { round, number, operand, ms, signed } = formatterFor(10);
-  const roundTripUs = 2 * round(sample.roundTrip / 2);
-  // Readings count from a whole second, because those of a real cluster have too many digits.
-  const originUs = Math.floor(Math.min(Number(sample.clockUs) - roundTripUs, sample.server) / 1e6) * 1e6;
-  const t1 = round(Number(sample.clockUs) - originUs);
-  const t = round(sample.server - originUs);
-  const t0 = t1 - roundTripUs;
-  const estimateUs = t + roundTripUs / 2;
-  const arrow = (from: Clock, to: Clock, sentUs: number, label: string) =>
-    ({ from: from.id, to: to.id, sentUs, endUs: sentUs + 1, label, outcome: 'received' }) as const;
-  const offsetUs = t1 - estimateUs;
-  // The client adjusts its target clock, which already includes the rest of its slew.
-  const slewUs = singleUs === undefined ? 0 : -offsetUs - round(singleUs);
-  const isSlewing = Math.abs(slewUs) > maxRoundingUs;
-  const aloneUs = isSlewing ? -offsetUs - slewUs : -offsetUs;
-  const alone = isSlewing
-    ? `adjustment = −offset − unfinished slew = ${number(-offsetUs)} − ${operand(slewUs)} = ${signed(aloneUs)}`
-    : `adjustment = −offset = ${signed(aloneUs)}`;
-  const combined = `${singleUs === undefined ? '' : 'Using its earlier exchanges too, '}${client.name} adjusted by ${signed(event.by)}`;
-  return {
-    subject: 'An exchange',
-    outcome: `${client.name} read the clock of ${server.name}, and estimated its own offset as ${signed(offsetUs)}${noteMinutes(offsetUs)}`,
-    picture: {
-      kind: 'diagram',
-      lanes: [server, client].map(({ id, name, hue }) => ({ id, label: name, hue })),
-      arrows: [arrow(client, server, 0, 'REQUEST'), arrow(server, client, 1, 'REPLY')],
-      marks: [
-        markAt(client.id, 0, `T0 = ${ms(t0)}`),
-        markAt(server.id, 1, `Ts = ${ms(t)}`),
-        markAt(client.id, 2, `T1 = ${ms(t1)}`),
-      ],
-      bars: [],
-    },
-    working: [
-      `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
-      `Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(estimateUs)}`,
-      `offset = T1 − (Ts + RTT / 2) = ${number(t1)} − ${number(estimateUs)} = ${signed(offsetUs)}`,
-      ...(Math.abs(event.by - aloneUs) <= maxRoundingUs ? [alone] : isSlewing ? [alone, combined] : [combined]),
-    ],
-    key: `One exchange gives the offset to within RTT / 2 = ${ms(roundTripUs / 2)}.`,
-  };
-}
-
 function explainSelection(
   event: ConsoleEventOf<'marzullo.selected'>,
   samples: readonly Sample[],
@@ -240,15 +176,14 @@ export function explainCorrection(
       clocks,
     );
   }
-  const { event, samples, singleUs } = correction;
+  const moved = `${node.name} moved its clock by ${formatterFor(10).signed(correction.event.by)}`;
+  if (correction.kind === 'adoption')
+    return explainOffsets('A new time server', `${moved}, to the time of the other members`, clocks);
+  const { event, samples, comparison } = correction;
   if (event.kind === 'marzullo.selected') return explainSelection(event, samples, node, clocks);
-  const sample = samples.at(-1);
-  const server = clocks.find(({ id }) => id === sample?.of);
-  if (event.kind === 'cristian.read' && sample?.kind === 'cristian.sampled' && server !== undefined)
-    return explainExchange(event, sample, singleUs, node, server);
-  return explainOffsets(
-    'An adjustment',
-    `${node.name} moved its clock by ${formatterFor(10).signed(event.by)}`,
-    clocks,
-  );
+  const exchanges = samples.filter((sample) => sample.kind === 'cristian.sampled');
+  const server = clocks.find(({ id }) => id === exchanges.at(-1)?.of);
+  const exchange =
+    event.kind === 'cristian.read' && server && explainExchange(event, exchanges, comparison, node, server);
+  return exchange || explainOffsets('An adjustment', moved, clocks);
 }

@@ -6,6 +6,7 @@ import { replaySlowly } from '../../components/input/actions.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { Term } from '../../components/widgets/term.tsx';
 import { findLeaderProblem } from '../../data/analysis/conditions.ts';
+import { describeLastRejoin } from '../../data/analysis/rejoins.ts';
 import { killCommand } from '../../data/control/commands.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
@@ -22,6 +23,7 @@ const maxElections = 10;
 
 export function Elections() {
   const state = store.shown.value;
+  const rejoin = describeLastRejoin(store, useCoarseInstant(), nameOf);
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -39,7 +41,7 @@ export function Elections() {
       <Picture
         name="leaders"
         title={state ? describeLeadership(state) : 'The leaders'}
-        sentence="A bar shows who led."
+        sentence={rejoin ? `After the restart, ${rejoin}.` : 'A bar shows who led.'}
         button={
           state && (
             <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">

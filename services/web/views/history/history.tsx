@@ -1,4 +1,4 @@
-/** The History view: a table of the events up to the playhead, with filters and a menu to save them. */
+/** The History view: a table of events, each a link to its picture, with filters and a menu to save them. */
 
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
@@ -7,13 +7,16 @@ import { selectMessage } from '../../components/input/message-selection.ts';
 import { explainWithCause } from '../../components/panels/recent-events.tsx';
 import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
 import { explainEvent } from '../../data/analysis/explanations.ts';
+import { describeRejoin, isRejoin } from '../../data/analysis/rejoins.ts';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import type { Message } from '../../data/history/messages.ts';
+import { isImplied } from '../../data/history/rare-events.ts';
 import { type Row, rowsOf } from '../../data/history/rows.ts';
 import { everyInterval } from '../../data/state/animation.ts';
-import { allNodes, nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { allNodes, nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { toLogSentence, toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { pictureLinkOf } from './picture-link.ts';
 import { SaveHistory } from './save-history.tsx';
 
 const rowHeights = { phone: 44, desktop: 26 };
@@ -35,7 +38,9 @@ type Scope = keyof typeof scopes;
 
 const formatters = {
   event: (event: ConsoleEvent): string =>
-    `${(toLogSentence(event, nameOf) ?? toWebSentence(event, nameOf))?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? ''}${remarks[event.kind] ?? ''}`,
+    isRejoin(store, event)
+      ? describeRejoin([event.node], event.leader, nameOf)
+      : `${(toLogSentence(event, nameOf) ?? toWebSentence(event, nameOf))?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? ''}${remarks[event.kind] ?? ''}`,
   message: ({ kind, to, delayUs, outcome }: Message): string =>
     `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome} (${kind})${remarks[kind] ?? ''}`,
 };
@@ -52,20 +57,27 @@ export function History() {
   const scrolled = useSignal({ top: 0, height: 600 });
   const host = useRef<HTMLElement>(null);
 
+  // After a link has moved the playhead, the later rows must still be there.
+  const endsAtPlayhead = (): boolean => scope.peek() !== 'main';
+  const isFrozen = (): boolean => endsAtPlayhead() && store.playback.motion.peek() === 'still';
+
   function refreshRows(): void {
+    const main = scope.peek() === 'main' ? store.rare.main.between(-1, Number.POSITIVE_INFINITY) : [];
     const query = text.peek().toLowerCase();
     const matchesFilter = (row: Row): boolean =>
+      !(row.event && isImplied(row.event, main)) &&
       (node.peek() === '' || `${row.node}` === node.peek()) &&
       (query === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(query));
     const events = scope.peek() === 'main' ? store.rare.main : store.events.all;
     const messages = scope.peek() === 'everything' ? store.messages.all : undefined;
+    const endUs = endsAtPlayhead() ? store.playback.at(performance.now()) : store.playback.live(performance.now());
     // In live mode, the time below the table advances only with the displayed state.
-    const atUs = store.playback.motion.peek() === 'live' ? store.shownUs() : store.playback.at(performance.now());
+    const atUs = store.playback.motion.peek() === 'live' ? store.shownUs() : endUs;
     rows.value = rowsOf(events, messages, atUs, formatters, matchesFilter);
   }
   useEffect(() => {
     store.wantsMessages.value = true;
-    return everyInterval(refreshMs, () => store.playback.motion.peek() !== 'still' && refreshRows());
+    return everyInterval(refreshMs, () => isFrozen() || refreshRows());
   }, []);
   const hasState = useComputed(() => store.known.value !== undefined).value;
   // Update at once if the playhead or a filter changes.
@@ -84,11 +96,17 @@ export function History() {
     // Select the message too, so that the space-time diagram shows its causal past and future.
     void selectMessage(row.message);
   };
+  const showPicture = (row: Row): void => {
+    const { view, atUs } = pictureLinkOf(store, row);
+    selectRow(row);
+    store.playback.seek(atUs);
+    openView(view);
+  };
   return (
     <section class="panel history" aria-labelledby="history-title">
       <div class="panel-head">
         <h2 id="history-title">
-          History <span class="soft">up to the playhead, newest first</span>
+          History <span class="soft">{endsAtPlayhead() && 'up to the playhead, '}newest first</span>
         </h2>
         <input
           type="search"
@@ -130,6 +148,9 @@ export function History() {
               <th scope="col">node</th>
               <th scope="col">kind</th>
               <th scope="col">description</th>
+              <th scope="col" class="fields">
+                data
+              </th>
             </tr>
           </thead>
           <tbody>
@@ -139,14 +160,19 @@ export function History() {
                 key={keyOf(row)}
                 class={selectedRow.value !== undefined && keyOf(row) === keyOf(selectedRow.value) ? 'chosen' : ''}
               >
-                <td>
-                  <button type="button" onClick={() => selectRow(row)} title="Move the playhead here">
-                    {formatTimeOfDay(wallUs + row.atUs, utcOffsetMinutes())}
-                  </button>
-                </td>
+                <td>{formatTimeOfDay(wallUs + row.atUs, utcOffsetMinutes())}</td>
                 <td class={`hue-${hueOf(row.node)}`}>{nameOf(row.node)}</td>
                 <td>{row.kind}</td>
-                <td>{row.text}</td>
+                <td>
+                  <button type="button" class="to-picture" title={row.text} onClick={() => showPicture(row)}>
+                    {row.text || 'Show the picture'}
+                  </button>
+                </td>
+                <td class="fields">
+                  <button type="button" onClick={() => selectRow(row)}>
+                    Details
+                  </button>
+                </td>
               </tr>
             ))}
             <tr class="spacer" style={{ height: `${(rows.value.length - last) * rowHeight}px` }} />

@@ -1,6 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { shortcutTargetOf } from '../../components/input/shortcut-target.ts';
 import { clocks, store } from '../../data/state/model.ts';
 
 const findMember = (id: number | undefined): NodeView | undefined =>
@@ -17,9 +18,11 @@ export function useChosenMember(): readonly [NodeView | undefined, (id: number |
     chosen.value = chosen.peek()?.id === id ? undefined : findMember(id);
   };
   useEffect(() => {
-    const handleKey = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): void => {
+    const handleKey = (event: KeyboardEvent): void => {
+      if (shortcutTargetOf(event) === undefined) return;
+      const { key } = event;
       if (key === 'Escape') toggle(undefined);
-      else if (/^[1-9]$/.test(key) && !(ctrlKey || metaKey || altKey)) toggle(clocks.peek()[Number(key) - 1]?.id);
+      else if (/^[1-9]$/.test(key)) toggle(clocks.peek()[Number(key) - 1]?.id);
     };
     addEventListener('keydown', handleKey);
     return () => removeEventListener('keydown', handleKey);

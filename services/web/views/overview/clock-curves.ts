@@ -18,6 +18,8 @@ const sampleIntervalUs = 500_000;
 export interface ClockCurves {
   /** `position` goes from 0 to 1 across the picture. */
   readonly samples: readonly (ClockSample & { readonly position: number })[];
+  /** The first error of each clock while they came together. It is `null` for a clock that did not run then. */
+  readonly firstErrorsUs: ClockSample['errorsUs'];
   /** Returns `undefined` for a time that the axis leaves out. */
   readonly positionOf: (atUs: number) => number | undefined;
   /** Where the axis leaves out time, if it does. */
@@ -74,14 +76,14 @@ export function clockCurvesOf(
   const samples = [...first, ...held, ...samplesBetween(hasGap ? resumeUs : last.atUs + 1, now.atUs - 1), now];
   return {
     samples: samples.map((sample) => ({ ...sample, position: positionOf(sample.atUs) ?? 0 })),
+    firstErrorsUs: firstErrorsOf(togetherUs === undefined && !hasGap ? samples : [...recorded, last]),
     positionOf,
     gap: hasGap ? { position: firstShare, lengthUs: resumeUs - splitUs } : undefined,
     togetherUs: peakUs > maxInSyncUs ? togetherUs : undefined,
   };
 }
 
-/** The first error that is known of each clock. */
-export const firstErrorsOf = (samples: readonly ClockSample[]): ClockSample['errorsUs'] =>
+const firstErrorsOf = (samples: readonly ClockSample[]): ClockSample['errorsUs'] =>
   (samples[0]?.errorsUs ?? []).map((_, i) => samples.find(({ errorsUs }) => errorsUs[i] != null)?.errorsUs[i] ?? null);
 
 /** Moves sorted positions apart until neighbours are `distance` apart, and keeps them between `min` and `max`. */

@@ -12,13 +12,18 @@ import {
 import { describeAgreement, outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { findShownRepair } from '../../components/operate/shown-repair.ts';
 import { useSize } from '../../components/widgets/use-size.ts';
-import { cancelsDrift, isUndisturbed, type LastMinute, presentOffsetsOf } from '../../data/analysis/clocks-at-rest.ts';
+import {
+  haveCommonRate,
+  isUndisturbed,
+  type LastMinute,
+  presentOffsetsOf,
+} from '../../data/analysis/clocks-at-rest.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
-import { type ClockCurves, clockCurvesOf, firstErrorsOf, recentSamples } from './clock-curves.ts';
+import { type ClockCurves, clockCurvesOf, recentSamples } from './clock-curves.ts';
 import { ConvergenceChart } from './convergence-chart.tsx';
 import { KeyItem } from './key.tsx';
 import { MinuteChart } from './minute-chart.tsx';
@@ -26,8 +31,8 @@ import { CommandButton, formatAge, lastHighlightAt, Picture, useCoarseInstant } 
 import { useLastMinute } from './use-last-minute.ts';
 
 /** The difference of the chart's rounded labels. */
-function labelledSpreadOf({ samples }: ClockCurves): number {
-  return spreadOf(firstErrorsOf(samples).map((us) => us && Math.round(us / 1_000) * 1_000));
+function labelledSpreadOf({ firstErrorsUs }: ClockCurves): number {
+  return spreadOf(firstErrorsUs.map((us) => us && Math.round(us / 1_000) * 1_000));
 }
 
 function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: number): string {
@@ -100,14 +105,16 @@ interface Props {
   readonly isInOverview?: boolean;
   /** The last minute of clocks at rest, to be drawn in place of the last time that they came together. */
   readonly rest?: LastMinute | undefined;
+  /** Draws the last minute also if the clocks are not at rest. */
+  readonly showsMinute?: boolean;
 }
 
-export function ClockPicture({ isInOverview = false, rest }: Props) {
+export function ClockPicture({ isInOverview = false, rest, showsMinute = false }: Props) {
   const atUs = useCoarseInstant();
   const [box, size] = useSize<HTMLDivElement>();
   const state = store.known.value ?? noState;
   const isPartial = store.partial.value !== undefined;
-  const convergence = rest ? undefined : lastHighlightAt(store.highlights.convergences, atUs);
+  const convergence = rest || showsMinute ? undefined : lastHighlightAt(store.highlights.convergences, atUs);
   const minute = useLastMinute(rest === undefined && convergence === undefined) ?? rest;
   const now = {
     atUs: Math.max(store.shownUs(), convergence?.fromUs ?? 0),
@@ -126,7 +133,7 @@ export function ClockPicture({ isInOverview = false, rest }: Props) {
     if (!isKnown && convergence === undefined) return 'A new page gets the clocks of only the last minute.';
     if (convergence === undefined || curves === undefined) return '';
     const past = describePast(convergence, curves, atUs);
-    return isQuiet && cancelsDrift(state) ? `${past} Now rate corrections cancel their drift.` : past;
+    return isQuiet && haveCommonRate(state) ? `${past} Now rate corrections keep them together.` : past;
   }
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'

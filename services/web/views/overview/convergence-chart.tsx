@@ -23,7 +23,7 @@ interface ChartProps {
 
 export function ConvergenceChart({
   convergence,
-  curves: { samples, positionOf, gap, togetherUs },
+  curves: { samples, firstErrorsUs, positionOf, gap, togetherUs },
   change,
   atUs,
   size: { width, height },
@@ -35,13 +35,14 @@ export function ConvergenceChart({
     const points = samples.map(({ position, errorsUs }) => ({ position, us: errorsUs[column] ?? null }));
     const first = points.find(({ us }) => us !== null);
     if (first?.us == null) return [];
+    const wasRunning = firstErrorsUs[column] != null;
     return [
       {
         ...node,
         points,
         firstUs: first.us,
         firstPosition: first.position,
-        label: isNarrow ? node.name : `${node.name} was ${formatLabel(first.us)}`,
+        label: isNarrow ? node.name : `${node.name} was ${wasRunning ? formatLabel(first.us) : 'not running'}`,
       },
     ];
   });

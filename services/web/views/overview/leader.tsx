@@ -6,11 +6,12 @@ import { isLeading, leadersOf } from '../../../../shared/monitor/frames/leaders.
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
+import { describeLastRejoin } from '../../data/analysis/rejoins.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../../data/control/commands.ts';
 import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
-import { clocks, store } from '../../data/state/model.ts';
+import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
 import { useChosenMember } from './chosen-member.ts';
 import { describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
@@ -61,6 +62,7 @@ export function LeaderPicture() {
   const chosen = canChoose ? member : undefined;
   const leaders = leadersOf(state);
   const change = lastHighlightAt(store.highlights.changes, atUs);
+  const rejoin = describeLastRejoin(store, atUs, nameOf);
   const unknown = clocks.value
     .filter(({ id, role }) => role === 'member' && state?.nodes.every((node) => node.id !== id))
     .map(({ name }) => name);
@@ -71,7 +73,8 @@ export function LeaderPicture() {
       sentence={
         unknown.length > 0
           ? `The state of ${formatAll(unknown)} is not known.`
-          : change && `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.`
+          : change &&
+            `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.${rejoin ? ` ${rejoin}.` : ''}`
       }
       button={<MemberButton state={state} chosen={chosen} />}
     >

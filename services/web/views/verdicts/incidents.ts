@@ -2,12 +2,12 @@
  * The faults, switches and changes of leader, as a short list that explains the verdicts. The event log cannot serve
  * here: it has a line for each node, and during a partition the lock's events push the partition itself out of it.
  */
-import { notedState } from '../../../../shared/core/node-state.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { isIncident, retentionUs } from '../../../../shared/monitor/frames/rare-events.ts';
 import { type Choice, isLockRestart, isSameChoice } from '../../../../shared/runtime/node/setup.ts';
 import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
+import { isImplied } from '../../data/history/rare-events.ts';
 import type { Store } from '../../data/state/store.ts';
 import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
 
@@ -28,17 +28,6 @@ type Group = readonly [ConsoleEvent, ...ConsoleEvent[]];
 /** The events of one command reach their nodes within this time. */
 const groupSpanUs = 500_000;
 const isSwitchEvent = (event: ConsoleEvent): event is SwitchEvent => event.kind === 'node.switched';
-
-/** Whether a note of the console only repeats the stop or the start that the node has recorded itself. */
-function isImplied(note: ConsoleEvent, events: readonly ConsoleEvent[]): boolean {
-  const isRecorded = (kind: string, untilUs = Number.POSITIVE_INFINITY): boolean =>
-    events.some(
-      (e) => e.kind === kind && e.node === note.node && e.incarnation === note.incarnation && e.trueUs <= untilUs,
-    );
-  const state = notedState(note);
-  if (state === 'running') return isRecorded('node.started') && !isRecorded('node.silent', note.trueUs);
-  return state === 'down' && isRecorded('node.stopped');
-}
 
 /** A link fault with a duration ends without an event. Returns one, unless the node's links were healed before. */
 function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonly LinkEvent[] {

@@ -1,11 +1,12 @@
 /** What the Clocks view says about clocks at rest, on a page that is opened late. */
 import { expect, it } from 'vitest';
 import {
-  cancelsDrift,
+  haveCommonRate,
   isUndisturbed,
   lastMinuteOf,
   presentOffsetsOf,
 } from '../../../../services/web/data/analysis/clocks-at-rest.ts';
+import { describeLastRejoin } from '../../../../services/web/data/analysis/rejoins.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
 import { findLargeCorrection, listRecentCorrections } from '../../../../services/web/views/clocks/corrections.ts';
 import { describeFastestDrift, explainRest } from '../../../../services/web/views/clocks/drift-sentences.ts';
@@ -65,10 +66,35 @@ it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last lar
   expect(explainRest(leaderless.state, clock, []).join()).toMatch(/no leader.*last rate correction/);
 });
 
+it.each([
+  ['mit', '2 found a higher leader, 5, and held no election'],
+  ['master', undefined],
+])('knows after more than a minute how %s came to its leader', (node, sentence) => {
+  const timeline = [
+    { at: 5e6, verb: 'kill', node },
+    { at: 8e6, verb: 'restart', node },
+  ];
+  const { store, atUs } = openAfter(createSimulatedConsole({ mutex: undefined, timeline }), 75);
+  expect(describeLastRejoin(store, atUs, String)).toBe(sentence);
+});
+
+it.each([
+  ['berkeley', -7, /is \+8.ppm to \+9.ppm\. The mean drift of the 2 members is −40.ppm/],
+  ['cristian', -7, /master keeps the rate that they had before/],
+  ['cristian', 0, /is \+9.ppm to \+15.ppm\. All follow the rate of master/],
+])('under %s, gives the common rate if the leader corrects its own by %i ppm', (clock, frequencyPpm, sentence) => {
+  const member = { role: 'member', up: true, state: 'running', leader: 'master' };
+  const nodes = [
+    { ...member, name: 'sols', clock: { driftPpm: -95, frequencyPpm: 104 } },
+    { ...member, name: 'master', leading: true, clock: { driftPpm: 15, frequencyPpm } },
+  ];
+  expect(explainRest({ nodes }, clock, [{ sizeUs: 10 }])[1]).toMatch(sentence);
+});
+
 it('does not credit rate corrections if only the devices make them, as beside a student’s program', () => {
   const nodeOf = (role, driftPpm, frequencyPpm) => ({ name: role, role, clock: { driftPpm, frequencyPpm } });
   const nodes = [nodeOf('member', 10, 0), nodeOf('member', -10, 0), nodeOf('device', -100, 110)];
-  expect([cancelsDrift({ nodes }), cancelsDrift({ nodes: nodes.toSpliced(1, 1) })]).toEqual([false, true]);
+  expect([haveCommonRate({ nodes }), haveCommonRate({ nodes: nodes.toSpliced(1, 1) })]).toEqual([false, true]);
   expect(explainRest({ nodes }, 'program', [{ sizeUs: 1_231 }]).join()).toMatch(/1\.24\sms.*different rates/);
   expect(describeFastestDrift({ nodes })).toMatch(/device would lose 360\sms/);
 });

@@ -25,18 +25,7 @@ import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts'
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-
-/** The page's store after it has received the run up to `untilS`. */
-function storeAfter(untilS, edits = [], more = {}) {
-  const experiment = prepareExperiment({ scenario: homeScenario.name, edits, ...more }, [homeScenario]);
-  if (!experiment.ok) throw new Error(experiment.errors.join());
-  const cluster = new SimulatedCluster(experiment);
-  const store = createStore();
-  store.apply(cluster.hello(1, 0), 0);
-  while (cluster.uptoUs < untilS * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
-  const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
-  return { store, cluster, nameOf, state: store.snapshots.last.state };
-}
+import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 
 describe('the clocks', () => {
   function curvesAt({ store }, atUs) {

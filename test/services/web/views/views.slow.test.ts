@@ -5,11 +5,7 @@ import { findClockProblem } from '../../../../services/web/data/analysis/conditi
 import { roundsIn } from '../../../../services/web/data/analysis/rounds.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { stepCommand } from '../../../../services/web/data/control/commands.ts';
-import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
-import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
-import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
-import { findCorrection, leaderErrorAt } from '../../../../services/web/views/clocks/corrections.ts';
+import { findCorrection, isZeroRound, leaderErrorAt } from '../../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';
 import {
   describeEntry,
@@ -24,20 +20,11 @@ import { lockLineOf } from '../../../../services/web/views/overview/summary-line
 import { describeFaults, partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
+import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');
 
-/** The page's store after it has received the run up to `untilS`. */
-function runUntil(untilS, edits = [], instead = {}) {
-  const experiment = prepareExperiment({ scenario: homeScenario.name, edits, instead }, [homeScenario]);
-  if (!experiment.ok) throw new Error(experiment.errors.join());
-  const cluster = new SimulatedCluster(experiment);
-  const store = createStore();
-  store.apply(cluster.hello(1, 0), 0);
-  while (cluster.uptoUs < untilS * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
-  const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
-  return { store, nameOf, nowUs: cluster.uptoUs, state: store.snapshots.last.state };
-}
+const runUntil = (untilS, edits, instead = {}) => storeAfter(untilS, edits, { instead });
 
 describe('the Clocks view', () => {
   function explainAt({ store }, algorithm, atS, options = {}) {
@@ -108,11 +95,33 @@ describe('the Clocks view', () => {
       }
   });
 
-  it('gives a client that is ahead a positive offset and a negative adjustment', () => {
-    const { outcome, working } = explainAt(runUntil(13, ['9s step kmc 500ms'], { clock: 'cristian' }), 'cristian', 13);
-    expect(plain(outcome)).toMatch(/^kmc read the clock of master, and estimated its own offset as \+(49\d|50\d)/);
-    expect(plain(outcome)).toContain(working[2].split(' = ').at(-1));
-    for (const line of working.slice(3)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
+  it.each([9, 9.5, 10, 10.5])('gives a client that jumped ahead at %s s a negative adjustment', (atS) => {
+    const run = runUntil(14, [`${atS}s step kmc 500ms`], { clock: 'cristian' });
+    const { outcome, working } = explainAt(run, 'cristian', 14);
+    expect(plain(outcome)).toMatch(/^kmc seemed (49\d|50\d).* ahead of master/);
+    expect(plain(outcome)).toContain(working[2].split(' = −').at(-1));
+    for (const line of working.slice(2)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
+  });
+
+  it.each(['strip', 'offset'])(
+    'draws the shortest exchange, and the textbook first, with the discipline %s',
+    (name) => {
+      const run = runUntil(24, name === 'strip' ? [] : [`5s switch discipline=${name}`], { clock: 'cristian' });
+      for (const atS of [16, 18, 20, 22, 24]) {
+        const { subject, working } = explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 });
+        const [roundTripMs, , textbookMs, ownMs] = working.map((line) => evaluate(line.split(' ').at(-2)));
+        const read = run.store.events.between(0, atS * 1e6).findLast((e) => e.kind === 'cristian.read' && e.node === 1);
+        expect([subject, working.length]).toEqual(['The shortest of 8 exchanges', 4]);
+        expect(roundTripMs).toBeCloseTo(read.roundTrip / 1_000, 1);
+        if (name === 'offset') expect(ownMs).toBeCloseTo(textbookMs, 1);
+        expect(working[3].includes('other exchanges')).toBe(Math.abs(ownMs - textbookMs) > 0.025);
+      }
+    },
+  );
+
+  it('calls a round zero only if its offsets round to zero too', () => {
+    const roundOf = (us) => ({ kind: 'round', sizeUs: 3, event: { average: -3 }, clocks: [{ us }, { us: 0 }] });
+    expect([-4, -6].map(roundOf).map(isZeroRound)).toEqual([true, false]);
   });
 
   it('ends with the recorded adjustment, also while a clock slews', () => {
@@ -129,12 +138,17 @@ describe('the Clocks view', () => {
     const { nodes } = run.state;
     const slewsMs = [8, 12, 15, 17, 20].map((atS) => {
       const { working } = explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 });
-      const [roundTripMs, , offsetMs, aloneMs] = working.map((line) => evaluate(line.split(' ').at(-2)));
-      const { by, trueUs } = run.store.events
+      const [roundTripMs, , textbookMs, aloneMs] = working.map((line) => evaluate(line.split(' ').at(-2)));
+      const { by, trueUs: readUs } = run.store.events
         .between(0, atS * 1e6)
         .findLast((e) => e.kind === 'cristian.read' && e.node === nodes[0].id);
-      const slewMs = working[3].includes('unfinished slew') ? -offsetMs - aloneMs : 0;
-      expect(Math.abs(-offsetMs - slewMs - by / 1_000), working.join('\n')).toBeLessThan(roundTripMs / 2);
+      const slewMs = working[3].includes('unfinished slew') ? textbookMs - aloneMs : 0;
+      expect(Math.abs(textbookMs - slewMs - by / 1_000), working.join('\n')).toBeLessThan(roundTripMs / 2);
+      const { trueUs } = run.store.events
+        .between(0, readUs)
+        .findLast(
+          (e) => e.kind === 'cristian.sampled' && e.node === 1 && Math.abs(e.roundTrip - 1_000 * roundTripMs) <= 10,
+        );
       // The snapshot is up to a tenth of a second older, in which the clock slews by 5 ms.
       const { slew } = run.store.snapshots.at(trueUs - 1).state.nodes[0].clock;
       expect(Math.abs(slewMs - (slew?.pendingUs ?? 0) / 1_000), working.join('\n')).toBeLessThan(5.1);

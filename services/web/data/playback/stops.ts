@@ -1,0 +1,53 @@
+/** The instants at which the buttons for the previous and the next event stop. Times are in microseconds. */
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
+import { retentionUs } from '../../../../shared/monitor/frames/rare-events.ts';
+import type { Store } from '../state/store.ts';
+import type { View } from '../state/url-state.ts';
+
+/** Rounds and entries repeat within this time. */
+const searchUs = 30_000_000;
+
+const adjustmentKinds: readonly ConsoleEvent['kind'][] = ['cristian.read', 'marzullo.selected', 'program.adjusted'];
+
+/** The frequent steps that a view draws; `undefined` for a view that can show every event. */
+function listOwnStops(store: Store, view: View, atUs: number): readonly number[] | undefined {
+  const timesOf = (isDrawn: (event: ConsoleEvent) => boolean): readonly number[] =>
+    store.events
+      .between(atUs - searchUs, atUs + searchUs)
+      .filter(isDrawn)
+      .map(({ trueUs }) => trueUs);
+  switch (view) {
+    case 'clocks': {
+      const rounds = timesOf(({ kind }) => kind === 'berkeley.round-finished' || kind === 'berkeley.round-refused');
+      if (rounds.length > 0) return rounds;
+      const selected = store.hello.peek()?.cluster.find(({ name }) => name === store.selected.peek())?.id;
+      const own = timesOf(({ kind, node }) => node === selected && adjustmentKinds.includes(kind));
+      return own.length > 0 ? own : timesOf(({ kind }) => adjustmentKinds.includes(kind));
+    }
+    case 'elections': {
+      const election = store.highlights.elections.at(atUs);
+      return election === undefined ? [] : [...election.messages.map(({ sentUs }) => sentUs), election.toUs];
+    }
+    case 'lock':
+      return timesOf(({ kind }) => kind.startsWith('mutex.'));
+    case 'home':
+    case 'verdicts':
+    case 'history':
+      return [];
+    default:
+      return undefined;
+  }
+}
+
+/** Every view also stops at faults, elections and large corrections. */
+export function stopsAround(
+  store: Store,
+  view: View,
+  atUs: number,
+): readonly [before: number | undefined, after: number | undefined] | undefined {
+  const own = listOwnStops(store, view, atUs);
+  if (own === undefined) return undefined;
+  const main = store.rare.main.between(atUs - retentionUs, atUs + retentionUs).map(({ trueUs }) => trueUs);
+  const stops = [...own, ...main].sort((a, b) => a - b);
+  return [stops.findLast((us) => us < atUs), stops.find((us) => us > atUs)];
+}

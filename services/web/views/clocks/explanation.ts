@@ -1,0 +1,13 @@
+import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { Picture } from '../../lessons/pictures.ts';
+
+export interface Explanation {
+  /** The subject, such as `Round 7`, and what happened. */
+  readonly subject: string;
+  readonly outcome: string;
+  readonly picture: Picture;
+  readonly working: readonly string[];
+  readonly key: string;
+}
+
+export type Clock = NodeView & { readonly hue: number };

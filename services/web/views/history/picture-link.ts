@@ -1,0 +1,54 @@
+/** Where a row of History leads: the view that draws it, and the instant at which that picture is complete. */
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
+import { effectInstantOf } from '../../data/history/effect-instant.ts';
+import type { Row } from '../../data/history/rows.ts';
+import type { Store } from '../../data/state/store.ts';
+import type { View } from '../../data/state/url-state.ts';
+
+/** By the first word of an event's kind. The Cluster view draws all other events, and the messages. */
+const viewsByFamily: Readonly<Record<string, View>> = {
+  clock: 'clocks',
+  berkeley: 'clocks',
+  cristian: 'clocks',
+  marzullo: 'clocks',
+  program: 'clocks',
+  election: 'elections',
+  mutex: 'lock',
+  ledger: 'lock',
+  node: 'home',
+};
+
+/** A snapshot has a started node, or the count of an election's messages, within this time. */
+const maxLagUs = 3_000_000;
+
+function findElectionEnd({ highlights, snapshots }: Store, { trueUs }: ConsoleEvent): number {
+  const election = highlights.elections.at(trueUs);
+  if (election === undefined || election.toUs < trueUs) return trueUs;
+  const { fromUs, toUs } = election;
+  const counted = snapshots
+    .between(toUs, toUs + maxLagUs)
+    .find(
+      ({ atUs, state: { elections } }) =>
+        atUs >= toUs &&
+        elections.last?.beganUs === fromUs &&
+        elections.last.delivered === election.delivered &&
+        highlights.elections.at(atUs) === election,
+    );
+  return counted?.atUs ?? toUs;
+}
+
+/** A node records its start before it has connected to the console. */
+function findStart({ snapshots }: Store, { node, trueUs }: ConsoleEvent): number {
+  const shown = snapshots
+    .between(trueUs, trueUs + maxLagUs)
+    .find(({ atUs, state }) => atUs >= trueUs && state.nodes.some(({ id, up }) => id === node && up));
+  return shown?.atUs ?? trueUs;
+}
+
+export function pictureLinkOf(store: Store, { event, atUs }: Row): { readonly view: View; readonly atUs: number } {
+  if (event === undefined) return { view: 'room', atUs };
+  const [family = ''] = event.kind.split('.');
+  const view = viewsByFamily[family] ?? 'room';
+  if (event.kind === 'node.started') return { view, atUs: findStart(store, event) };
+  return { view, atUs: view === 'elections' ? findElectionEnd(store, event) : effectInstantOf(store, [event]) };
+}

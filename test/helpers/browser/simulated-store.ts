@@ -1,0 +1,16 @@
+import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../services/web/data/state/store.ts';
+
+/** The page's store after it has received the run up to `untilS`. */
+export function storeAfter(untilS, edits = [], more = {}) {
+  const experiment = prepareExperiment({ scenario: homeScenario.name, edits, ...more }, [homeScenario]);
+  if (!experiment.ok) throw new Error(experiment.errors.join());
+  const cluster = new SimulatedCluster(experiment);
+  const store = createStore();
+  store.apply(cluster.hello(1, 0), 0);
+  while (cluster.uptoUs < untilS * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
+  const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
+  return { store, cluster, nameOf, nowUs: cluster.uptoUs, state: store.snapshots.last.state };
+}
