@@ -56,6 +56,13 @@ const suites: readonly Suite[] = [
   { name: 'windows', workers: 1, group: 7, limit: 900 },
 ];
 
+/**
+ * Some unit tests need Vite for the web UI's sources, but Node can load `shared/` (see `native`). In watch mode Vite
+ * loads it too, to know which tests a change affects.
+ */
+const layers = /(?<!\/test)\/shared\/(?:core|algorithms|runtime|checkers|simulation|monitor|teaching)\/.*\.ts$/;
+const loadedByNode = process.argv.includes('run') ? [layers] : [];
+
 export default defineConfig({
   test: {
     projects: suites.map(({ name, workers, group, isolate = true, native = false, limit }) => ({
@@ -75,6 +82,7 @@ export default defineConfig({
         maxWorkers: workers,
         isolate,
         experimental: native ? { viteModuleRunner: false, nodeLoader: false } : {},
+        server: { deps: { external: name === 'unit' ? loadedByNode : [] } },
         sequence: { groupOrder: group },
         testTimeout: limit * 1_000,
         hookTimeout: limit * 1_000,
