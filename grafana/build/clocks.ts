@@ -3,17 +3,17 @@
  *
  * No query subtracts the clocks of two nodes, because their scrapes are up to a second apart. A clock that is being
  * corrected by running 5% faster gains 50 ms in that time. Instead, a node exports its estimated offset, true offset
- * and error bound together. The console computes the spread for one instant.
+ * and error bound together. The console computes the spread and the present offsets for one instant.
  *
- * The offset metrics are positive if the leader is ahead. The queries negate them, so that on every graph a clock that
- * is ahead is above zero.
+ * A node's offset metrics are positive if the leader is ahead. The queries negate them, so that on every graph a clock
+ * that is ahead is above zero.
  */
 import { linkFaults } from '../../shared/runtime/metrics/metrics.ts';
 import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import { algorithmOf, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
+import { algorithmOf, byPeer, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { commandToTry, stat, timeline, timeSeries } from './panels.ts';
+import { commandToTry, numberRow, stat, timeline, timeSeries } from './panels.ts';
 import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
 const offset = `lockstep_clock_offset_seconds{${node}}`;
@@ -39,19 +39,21 @@ const trueOffsets = timeSeries({
   axis: aroundZero,
 });
 
-const presentOffsets = stat({
+/** The second selector bridges one missed scrape. */
+const aheadNow =
+  'lockstep_console_clock_ahead_seconds @ end() or lockstep_console_clock_ahead_seconds @ end() offset 1s';
+
+const presentOffsets = numberRow({
   id: 41,
-  title: 'Offset from the leader now, in ms (positive: ahead of the leader)',
+  title: 'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)',
   description:
-    "Each node's clock minus its leader's clock, as it really is. A node that is down, or has no leader, is left out.",
-  // The comparison drops NaN. Unlike a negation, the subtraction does not give the leader an offset of -0.
-  queries: [{ expr: `0 - 1000 * ${trueOffset} > -Inf`, legend: '{{node}}' }],
+    "Each node's clock minus the leader's clock, as it really is. If no node leads, or several do, the mean of all clocks takes the leader's place. The members come first, and then the devices. A node that does not run has a dash.",
+  queries: ['member', 'device'].map((role) => ({
+    expr: `1000 * ${byPeer(aheadNow)} and on (node) up{job="lockstep",role="${role}",${node}} @ end()`,
+    legend: '{{node}}',
+  })),
   // With a unit after each number, those of ten members would be too small to read.
   unit: 'none',
-  decimals: 2,
-  shows: 'value_and_name',
-  hasNodeColours: true,
-  text: { titleSize: 13 },
 });
 
 const activeLinkFaults = `lockstep_console_faults_active{kind=~"${linkFaults.join('|')}"}`;
@@ -218,14 +220,18 @@ export const clocks = dashboard({
     title: 'Do the clocks agree?',
     tiles: [
       { panel: presentOffsets, ...left, h: 3 },
-      { panel: errors, ...left, h: 6 },
+      { panel: errors, ...left, h: 7 },
       { panel: leadership, ...left, h: 6 },
       { panel: spread, ...right },
       { panel: lastEvent(38), ...right },
       { panel: leader(1), ...right, w: 5 },
       { panel: bugs, ...right, x: 21, w: 3 },
       { panel: down(39), ...right },
-      { panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble'), ...right },
+      {
+        panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble', 'below'),
+        ...right,
+        h: 4,
+      },
     ],
   },
   details: [

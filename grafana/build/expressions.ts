@@ -73,9 +73,11 @@ export function downTargets(matchers: string): string {
   return `(${up} == 0 and ${up} offset 1s == 0 unless (max_over_time(${up}[1m]) == 0 and count_over_time(${up}[1m]) < 30))`;
 }
 
+/** Keeps only the label `peer`, under the name `node`. */
+export const byPeer = (expr: string): string => `max by (node) (label_replace(${expr}, "node", "$1", "peer", "(.*)"))`;
+
 /** A gauge that the console has for each node, with the node's name as `node`. It bridges one missed scrape. */
-export const fromConsole = (gauge: string): string =>
-  `max by (node) (label_replace(${gauge} or ${gauge} offset 1s, "node", "$1", "peer", "(.*)"))`;
+export const fromConsole = (gauge: string): string => byPeer(`${gauge} or ${gauge} offset 1s`);
 
 /** The nodes that do not run, with the value 0. The scrapes decide only while the console is down, or awaits the node. */
 export function notRunning(matchers: string): string {

@@ -126,9 +126,18 @@ interface StatSpec extends PanelSpec {
   /** The text for the value `absent`. */
   readonly whenAbsent?: string;
   readonly hasNodeColours?: boolean;
-  /** The sizes of name and value in pixels, if both are shown. Grafana fits a text without a size into its place. */
-  readonly text?: { readonly titleSize: number; readonly valueSize?: number };
 }
+
+const statOptions: Omit<Options<'stat'>, 'textMode'> = {
+  colorMode: 'value',
+  graphMode: 'none',
+  justifyMode: 'center',
+  orientation: 'vertical',
+  wideLayout: true,
+  showPercentChange: false,
+  percentChangeColorMode: 'standard',
+  reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
+};
 
 /** A number or a name, in large type. Red is only for what needs attention now. */
 export function stat({
@@ -137,7 +146,6 @@ export function stat({
   shows = 'value',
   whenAbsent,
   hasNodeColours = false,
-  text = { titleSize: 16, valueSize: 24 },
   ...spec
 }: StatSpec): Panel {
   const steps = [{ color: base, value: null }, ...higher.map(([value, color]) => ({ color, value }))];
@@ -155,19 +163,40 @@ export function stat({
     spec,
     defaults,
     {
-      colorMode: 'value',
-      graphMode: 'none',
-      justifyMode: 'center',
-      orientation: 'vertical',
+      ...statOptions,
       textMode: shows,
-      ...(shows === 'value_and_name' ? { text } : {}),
-      wideLayout: true,
-      showPercentChange: false,
-      percentChangeColorMode: 'standard',
-      reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
+      ...(shows === 'value_and_name' ? { text: { titleSize: 16, valueSize: 24 } } : {}),
     },
     hasNodeColours ? nodeOverrides : [],
   );
+}
+
+/**
+ * A number under the name of each node, always in the same order. Prometheus sorts only the result of a range query. So
+ * the queries are range queries, and each selector needs `@ end()`, or a series that has ended would keep its number.
+ */
+export function numberRow(spec: PanelSpec): Panel {
+  const defaults: Defaults<'stat'> = {
+    color: { mode: 'thresholds' },
+    thresholds: { mode: 'absolute', steps: [{ color: 'text', value: null }] },
+    decimals: 2,
+    noValue: '–',
+    mappings: [{ type: 'special', options: { match: 'null+nan', result: { text: '–', index: 0 } } }],
+  };
+  // Without `valueSize`, Grafana fits the numbers into their places.
+  const options: Options<'stat'> = {
+    ...statOptions,
+    textMode: 'value_and_name',
+    text: { titleSize: 13 },
+    wideLayout: false,
+  };
+  return {
+    ...panel('stat', spec, defaults, options, nodeOverrides),
+    targets: targets(spec.queries, false),
+    // Grafana rounds the end of a range down to a step, and a long range has long steps.
+    timeFrom: '1m',
+    hideTimeOverride: true,
+  };
 }
 
 interface TimelineSpec extends PanelSpec {
@@ -210,14 +239,22 @@ export const dashed = (names: string): Override => ({
   properties: [{ id: 'custom.lineStyle', value: { fill: 'dash', dash: [6, 4] } }],
 });
 
-/** A command that the reader can select and copy. In a section's title, a click on it would collapse the section. */
-export const commandToTry = (id: number, purpose: string, command: string): Panel => ({
+/**
+ * A command that the reader can select and copy. In a section's title, a click on it would collapse the section. In a
+ * narrow panel it must stand below its purpose, because Grafana wraps only a block of code.
+ */
+export const commandToTry = (
+  id: number,
+  purpose: string,
+  command: string,
+  place: 'beside' | 'below' = 'beside',
+): Panel => ({
   id,
   type: 'text',
   title: '',
   targets: [],
   options: {
     mode: 'markdown',
-    content: `${purpose}: \`${command}\``,
+    content: place === 'beside' ? `${purpose}: \`${command}\`` : [`${purpose}:`, '```', command, '```'].join('\n'),
   } satisfies Options<'text'>,
 });

@@ -65,11 +65,13 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
       collapsed: false,
       title: expect.stringMatching(/\?$/),
     });
-    expect(open.filter(({ type }) => type === 'text')).toMatchObject([
-      { options: { content: expect.stringMatching(/`docker compose .+`$/) } },
-    ]);
-    // 16 grid units are 600 pixels. Grafana's own bars take about 110.
-    expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(16);
+    const texts = open.filter(({ type }) => type === 'text');
+    // Grafana cuts off inline code that is wider than its panel.
+    const command = texts[0].gridPos.w === 24 ? /`docker compose .+`$/ : /```\ndocker compose .+\n```$/;
+    expect(texts).toMatchObject([{ options: { content: expect.stringMatching(command) } }]);
+    // 17 grid units are 638 pixels. Grafana's own bars take about 110.
+    const maxUnits = dashboard.uid === 'lockstep-clocks' ? 17 : 16;
+    expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(maxUnits);
     for (const row of rest.slice(open.length)) expect(row).toMatchObject({ type: 'row', collapsed: true });
   });
 
@@ -93,12 +95,22 @@ describe('the home dashboard', () => {
     expect(custom.scaleDistribution).toBeUndefined();
   });
 
-  test('begins with the present offset of each node as a number', () => {
+  test('begins with the present offsets, under their names, from queries that Prometheus sorts', () => {
     expect(numbers).toMatchObject({
       type: 'stat',
-      options: { textMode: 'value_and_name' },
-      targets: [{ instant: true, legendFormat: '{{node}}', expr: expect.stringContaining('true_offset') }],
+      options: { textMode: 'value_and_name', wideLayout: false },
+      targets: ['member', 'device'].map((role) => ({
+        range: true,
+        instant: false,
+        legendFormat: '{{node}}',
+        expr: expect.stringContaining(`role="${role}"`),
+      })),
     });
+  });
+
+  test('gives the graph more height than the roles', () => {
+    expect(offsets.gridPos.h).toBeGreaterThanOrEqual(7);
+    expect(offsets.gridPos.h).toBeGreaterThan(roles.gridPos.h);
   });
 
   test('has the roles under the offsets, on the same time axis', () => {

@@ -331,6 +331,18 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     );
   });
 
+  test("shows a member's present offset in ms, but no old one while the console is down", () => {
+    const scrapes = {
+      'lockstep_console_clock_ahead_seconds{node="console",peer="kmc"}': '0.25x4 stale',
+      'lockstep_console_clock_ahead_seconds{node="console",peer="mobile"}': '0.5x4 stale',
+      'up{job="lockstep",node="kmc",role="member"}': '1x10',
+      'up{job="lockstep",node="mobile",role="device"}': '1x10',
+    };
+    const members = queryOf('Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)');
+    const kmc = { '{node="kmc"}': 250 };
+    expect(checkResults(members, scrapes, { '3s': kmc, '5s': kmc, '7s': {} })).toBe('ok');
+  });
+
   test('names the leader, or shows a placeholder if there is none', () => {
     const scrapes = {
       'lockstep_election_is_leader{node="mit"}': '1x10 0x10',

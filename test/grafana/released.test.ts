@@ -29,6 +29,8 @@ const renamed: Readonly<Record<string, string>> = {
   'Invariant violations': 'Bugs',
   'Clock error': 'Clock error (above zero: ahead of true time)',
   'Offset from the leader': 'Offset from the leader (above zero: ahead of the leader)',
+  'Offset from the leader now, in ms (positive: ahead of the leader)':
+    'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)',
   'Clock spread over time': 'Clock spread over time (logarithmic)',
   'Estimated offset from the leader': 'Offset as each node estimates it',
   'Synchronisation rounds': 'Synchronisation rounds in 10 s',

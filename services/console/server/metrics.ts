@@ -13,6 +13,7 @@ import { maxHostSkewUs } from '../../../shared/monitor/frames/caveats.ts';
 import { describeChange } from '../../../shared/monitor/frames/changes.ts';
 import { isLeading } from '../../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, StateView, VerdictName } from '../../../shared/monitor/frames/live-frames.ts';
+import { presentOffsetsOf } from '../../../shared/monitor/frames/present-offsets.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
 import {
@@ -120,6 +121,7 @@ export function consoleMetrics(
 }
 
 function setNodeStates(registry: Meters, cluster: StateView): void {
+  const { offsetsUs } = presentOffsetsOf(cluster);
   for (const node of cluster.nodes) {
     registry.set('lockstep_console_node_state', { peer: node.name }, nodeStates.indexOf(node.state));
     registry.set(
@@ -130,6 +132,8 @@ function setNodeStates(registry: Meters, cluster: StateView): void {
     const shown = node.up ? shownStatusOf(node, cluster) : undefined;
     const index = (shownClockStates as readonly unknown[]).indexOf(shown);
     registry.set('lockstep_console_clock_state', { peer: node.name }, index < 0 ? Number.NaN : index);
+    const aheadUs = offsetsUs.get(node.id) ?? Number.NaN;
+    registry.set('lockstep_console_clock_ahead_seconds', { peer: node.name }, aheadUs / 1e6);
   }
 }
 

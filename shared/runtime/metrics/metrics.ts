@@ -176,6 +176,11 @@ export const metrics = {
     "Time since the last change of a node's state, partition, heal, jump of a clock, switch or restart of the lock. The label is a text for people. NaN if there was none.",
     { event: 'own' },
   ),
+  lockstep_console_clock_ahead_seconds: gauge(
+    consoleOnly,
+    "The peer's clock minus the leader's clock, or minus the mean of all clocks if no node or several nodes lead; positive: the peer is ahead. NaN while the peer is down.",
+    { peer: 'peers' },
+  ),
   lockstep_console_clock_state: gauge(
     consoleOnly,
     "Status of the peer's clock as the console shows it: 0 unknown, 1 within 10 ms of its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",

@@ -5,6 +5,7 @@
  * within the range of the last few seconds of states.
  */
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { presentOffsetsOf } from '../../../shared/monitor/frames/present-offsets.ts';
 import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
 import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
 import { colourOfSeries, type PanelJson, panels } from '../grafana/dashboards.ts';
@@ -119,8 +120,8 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Offset from the leader (above zero: ahead of the leader)': clockFigure(({ clock }) =>
     scaled(clock.trueOffsetUs, -1e-6),
   ),
-  'Offset from the leader now, in ms (positive: ahead of the leader)': {
-    ...clockFigure(({ clock }) => scaled(clock.trueOffsetUs, -1e-3)),
+  'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)': {
+    figures: (state) => byNode(clockNodes(state), ({ id }) => scaled(presentOffsetsOf(state).offsetsUs.get(id), 1e-3)),
     tolerance: 1,
   },
   'Offset as each node estimates it': clockFigure(({ clock }) => scaled(clock.offsetUs, -1e-6)),

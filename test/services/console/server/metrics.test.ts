@@ -52,6 +52,19 @@ describe('the console exports', () => {
     expect(await statusOf('kmc')).toBe('unknown');
   });
 
+  it('the offsets from the leader, and in a split from one mean', async () => {
+    const { monitor, value } = setUp();
+    startNodes(monitor, { kmc: 300_000, mit: 300_000 });
+    const snapshot = monitor.tick(100_000);
+    const offsetOf = async (peer) => Number(await value(`lockstep_console_clock_ahead_seconds{peer="${peer}"}`));
+    expect([await offsetOf('mit'), await offsetOf('master')]).toEqual([0.3, 0]);
+    const nodes = snapshot.state.nodes
+      .filter(({ name }) => name === 'mit' || name === 'master')
+      .map((node) => ({ ...node, leader: node.name }));
+    vi.spyOn(monitor, 'snapshot', 'get').mockReturnValue({ ...snapshot, state: { ...snapshot.state, nodes } });
+    expect([await offsetOf('mit'), await offsetOf('master')]).toEqual([0.15, -0.15]);
+  });
+
   it('a violation while it lasts, also one that is inconclusive', async () => {
     const { monitor, value } = setUp();
     const verdicts = vi.spyOn(LiveChecker.prototype, 'verdicts');
