@@ -3,6 +3,7 @@
  * at a time. When it ends, or on the command `calm`, all active faults are undone.
  */
 
+import { isProcessCommand } from '../../../shared/monitor/commands/process-commands.ts';
 import { invalidCommand } from '../../../shared/monitor/commands/refusals.ts';
 import type { CommandOutcome, Result } from '../../../shared/monitor/commands/results.ts';
 import {
@@ -19,6 +20,8 @@ import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 
 type RunCommand = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
+
+const undoRetryMs = 250;
 
 /** Lists the built-in scenarios whose faults can be injected into this cluster. */
 export const runnableScenarios = (nodes: readonly { readonly name: string }[]): ReturnType<typeof scenariosFor> =>
@@ -66,11 +69,27 @@ export class Timelines {
     const { activeFaults } = this.#monitor;
     activeFaults.end(({ verb }) => isTimelineCommand(verb));
     const undo = (faults: readonly FaultView[]): Promise<unknown> =>
-      Promise.all(faults.map(({ undo: { verb, args } }) => this.#runCommand(verb, args)));
+      Promise.all(faults.map((fault) => this.#undo(fault)));
     const listed = activeFaults.at(this.#nowUs());
     const unfinished = [...this.#unfinished];
     // An unfinished entry may wait for a paused node, so the listed faults are undone meanwhile.
     await Promise.all([undo(listed), ...unfinished]);
     if (unfinished.length > 0) await undo(activeFaults.at(this.#nowUs()).filter((fault) => !listed.includes(fault)));
+  }
+
+  /** A stalled or paused node takes no command, so a fault inside it is undone when it runs again. */
+  async #undo(fault: FaultView): Promise<void> {
+    const { verb, args } = fault.undo;
+    const { ok } = await this.#runCommand(verb, args);
+    if (!ok && !isProcessCommand(verb)) this.#undoWhenRunning(fault);
+  }
+
+  #undoWhenRunning(fault: FaultView): void {
+    setTimeout(() => {
+      const { activeFaults, snapshot } = this.#monitor;
+      if (!activeFaults.at(this.#nowUs()).includes(fault)) return;
+      if (snapshot.state.nodes.some(({ name, up }) => up && name === fault.args[0])) void this.#undo(fault);
+      else this.#undoWhenRunning(fault);
+    }, undoRetryMs).unref();
   }
 }

@@ -323,6 +323,29 @@ describe('a timeline', () => {
     expect([sent, monitor.activeFaults.at(0)]).toEqual([[], []]);
   });
 
+  it.each([
+    ['the frozen clock of a stalled node thawed when the node runs again', false, 1],
+    ['nothing sent later to a node that has restarted', true, 0],
+  ])('has, after calm, %s', async (_, restarts, laterCommands) => {
+    const monitor = createMonitor();
+    const send = vi.fn<SendCommand>(async () => ({ ok: true }));
+    const { execute } = operator(monitor, undefined, send);
+    await execute(command('freeze', 'kmc'));
+    send.mockResolvedValueOnce({ ok: false, error: 'kmc does not answer', isUndelivered: true });
+    await execute(command('calm'));
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(monitor.activeFaults.at(0)).toMatchObject([{ verb: 'freeze' }]);
+    send.mockClear();
+    if (restarts) monitor.activeFaults.handleRestart('kmc');
+    // The first report of a node is no restart here.
+    vi.spyOn(monitor.activeFaults, 'handleRestart').mockReturnValue();
+    startNodes(monitor, {});
+    monitor.tick(100_000);
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(send.mock.calls.map(([, verb]) => verb)).toEqual(Array(laterCommands).fill('thaw'));
+    expect(monitor.activeFaults.at(0)).toEqual([]);
+  });
+
   it('has a kill undone that was still being executed at calm', async () => {
     const monitor = createMonitor();
     const killed = Promise.withResolvers<{ ok: true }>();
