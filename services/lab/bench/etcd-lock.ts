@@ -26,11 +26,13 @@ export async function measureEtcdLock(version: string, entries: number): Promise
   }
 }
 
-async function contend(port: number, sections: TimedSection[], entries: number): Promise<void> {
+/** One client, which takes and releases the lock until `sections` has enough entries. */
+export async function contend(port: number, sections: TimedSection[], entries: number): Promise<void> {
   const post = async (path: string, body: object): Promise<Readonly<Record<string, string>>> => {
     const answer = await request(`http://127.0.0.1:${port}/v3/${path}`, {
       method: 'POST',
       body: JSON.stringify(body),
+      sendsBodyAtOnce: true,
       timeoutMs: lockTimeoutMs,
     });
     return parseJson(answer.body) as Readonly<Record<string, string>>;

@@ -18,6 +18,11 @@ export interface HttpRequestOptions {
   readonly method?: 'GET' | 'POST';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
+  /**
+   * By default the body leaves only when the server asks for it, so that a server that was paused finds no command that
+   * has already failed. That costs a round trip.
+   */
+  readonly sendsBodyAtOnce?: boolean;
   /** The timeout for the complete response. */
   readonly timeoutMs: number;
 }
@@ -27,15 +32,13 @@ export interface HttpResponse {
   readonly body: string;
 }
 
-/**
- * Rejects if the connection fails or the response does not arrive in time. The body leaves only when the server asks
- * for it, so that a server that was paused finds no command that has already failed.
- */
+/** Rejects if the connection fails or the response does not arrive in time. */
 export function sendRequest(
   url: string,
-  { method = 'GET', headers = {}, body, timeoutMs }: HttpRequestOptions,
+  { method = 'GET', headers = {}, body, sendsBodyAtOnce = false, timeoutMs }: HttpRequestOptions,
 ): Promise<HttpResponse> {
-  const expectation = body === undefined ? {} : { expect: '100-continue', 'content-length': Buffer.byteLength(body) };
+  const waits = body !== undefined && !sendsBodyAtOnce;
+  const expectation = waits ? { expect: '100-continue', 'content-length': Buffer.byteLength(body) } : {};
   return new Promise((resolve, reject) => {
     const outgoing = request(
       url,
@@ -55,7 +58,7 @@ export function sendRequest(
     // loopback.
     const timer = setTimeout(() => outgoing.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs).unref();
     outgoing.on('error', reject).once('close', () => clearTimeout(timer));
-    if (body === undefined) outgoing.end();
-    else outgoing.once('continue', () => outgoing.end(body));
+    if (waits) outgoing.once('continue', () => outgoing.end(body));
+    else outgoing.end(body);
   });
 }
