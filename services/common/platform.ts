@@ -33,10 +33,13 @@ export const browserOpener: readonly [program: string, ...args: string[]] = isWi
   ? ['rundll32', 'url.dll,FileProtocolHandler']
   : [platform === 'darwin' ? 'open' : 'xdg-open'];
 
-/** A program that copies its input to its output. On Windows it is Node, which converts UTF-8 and colours for the console. */
+/**
+ * A program that copies its input to its output. On Windows it is Node, which converts UTF-8 and colours for the console.
+ * It ignores Ctrl-C, which reaches every process of the terminal, so that it can copy the last lines.
+ */
 export const copyCommand: readonly [program: string, ...args: string[]] = isWindows
-  ? [process.execPath, '--eval', 'process.stdin.pipe(process.stdout)']
-  : ['cat', '-u'];
+  ? [process.execPath, '--eval', "process.on('SIGINT', () => {}).stdin.pipe(process.stdout)"]
+  : ['sh', '-c', 'trap "" INT TERM; exec cat -u'];
 
 /** Asks a forked process to stop gracefully. Without signals, it must stop when its IPC channel closes. */
 export function requestStop(child: ChildProcess): void {

@@ -13,7 +13,12 @@ export interface KeyHandlers {
   showTyped(text: string): void;
 }
 
-export const shortcutLine = 'A letter and Enter:  h help   u URLs   o open   c clear   r restart   q quit';
+/** The longest first. */
+export const shortcutLines: readonly string[] = [
+  'A letter and Enter:  h help   u URLs   o open   c clear   r restart   q quit',
+  'A letter and Enter:  h help   o open   q quit',
+  'h help   q quit',
+];
 
 const noShortcut = 'That is not a shortcut. Type commands in a second terminal, in the same folder.';
 
@@ -60,7 +65,8 @@ export function bindKeyboard(
   readTypedLines(stdin, {
     onChange: showTyped,
     onLine(line) {
-      const action = line.length === 1 ? actions[line.toLowerCase()] : undefined;
+      const letter = /^(help|\?)$/i.test(line) ? 'h' : line.toLowerCase();
+      const action = letter.length === 1 ? actions[letter] : undefined;
       if (action === undefined) show([noShortcut]);
       else action();
     },

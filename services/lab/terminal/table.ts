@@ -67,54 +67,49 @@ const explainLeaders = (state: StateView): readonly string[] =>
     .filter((node) => shownStatusOf(node, state) === 'catching-up')
     .map(({ name }) => `${name} is catching up with the group. Its followers are compared with it.`);
 
+/** Every line is indented by two spaces, because the table's first column marks the leaders. */
+const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
+
 /**
- * Fits the state into the layout. First the verdicts get shorter, and then the table leaves out nodes. `hint` ends the
- * last line.
+ * Fits the state into the layout. First the verdicts get shorter. Then the recent events go, the lines around the table,
+ * the rows of the devices, and the verdicts. `hint` ends the last line.
  */
 export function formatStatus(state: StateView, layout: Layout, hint = ''): readonly string[] {
   const { rows, paint } = layout;
-  // Every line is indented by two spaces, because the table's first column marks the leaders.
   const width = layout.columns - 2;
-  const wrap = (text: string): readonly string[] => wrapLine(text, width);
-  const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
+  const wrap = (text: string): readonly string[] => indent(wrapLine(text, width));
   const head = formatHead(state, width, paint, readable);
-  const recent = indent(
-    [...explainLeaders(state), ...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap),
-  );
+  const recent = [...explainLeaders(state), ...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap);
   const agreement = judgeClocks(state);
-  const held = indent(
-    [
-      'node' in agreement ? describeInFull(agreement, undefined, state.spreadUs) : '',
-      [summariseHeld(state.verdicts), describeCheckDelay(state), hint].filter(Boolean).join(' '),
-    ]
-      .filter((line) => line !== '')
-      .flatMap(wrap),
-  );
-  // The table has its titles, and a line on each side.
-  const freeRows = rows - head.length - 3 - recent.length - held.length;
-  const problemRows = freeRows - state.nodes.length;
-  const problems = indent(
-    formatProblems(
-      state.verdicts,
-      { columns: width, rows: problemRows, paint },
-      state.checkDelayUs > 0 ? 'at the last check' : 'now',
-      timeOf(state),
-    ),
-  );
-  const tableRows = freeRows - problems.length;
-  // The recent events are left out if that makes room for every node.
-  const nodeRows =
-    tableRows + recent.length >= state.nodes.length ? state.nodes.length : Math.max(minNodeRows, tableRows);
-  const nodes = nodeRows < state.nodes.length ? sortByImportance(state) : state.nodes;
-  const top = [
-    ...head,
-    '',
-    ...truncateList(nodeLines(state, nodes, paint, readable), nodeRows + 1, 'nodes'),
-    tableKey.length <= width ? paint('dim', `  ${tableKey}`) : '',
-  ];
-  const verdicts = [...problems, ...held];
-  const hasRoom = top.length + recent.length + verdicts.length <= rows;
-  return [...top, ...(hasRoom ? recent : []), ...verdicts].slice(0, rows);
+  const held = [
+    'node' in agreement ? describeInFull(agreement, undefined, state.spreadUs) : '',
+    [summariseHeld(state.verdicts), describeCheckDelay(state), hint].filter(Boolean).join(' '),
+  ]
+    .filter((line) => line !== '')
+    .map(wrap);
+  const key = tableKey.length <= width ? paint('dim', `  ${tableKey}`) : '';
+  const top = [...head, '', ...nodeLines(state, state.nodes, paint, readable), key];
+  const problems = problemLines(state, { ...layout, rows: rows - top.length - recent.length - held.flat().length });
+  const verdicts = [...problems, ...held.flat()];
+  if (top.length + recent.length + verdicts.length <= rows) return [...top, ...recent, ...verdicts];
+  if (top.length + verdicts.length <= rows) return [...top, ...verdicts];
+
+  const room = rows - head.length;
+  const tableRows = Math.min(room, Math.max(countEssentialTableRows(state), room - verdicts.length));
+  const lines = [...head, ...formatShortTable(state, { ...layout, rows: tableRows }), ...problems];
+  for (const sentence of held) if (lines.length + sentence.length <= rows) lines.push(...sentence);
+  return lines.slice(0, rows);
+}
+
+/** The rows that `formatStatus` needs for the leader, the members, and the names of the invariants that do not hold. */
+export const countEssentialRows = (state: StateView, windowColumns: number): number =>
+  formatHead(state, windowColumns - 2, plain, readable).length +
+  countEssentialTableRows(state) +
+  problemLines(state, { rows: 0, columns: windowColumns, paint: plain }).length;
+
+function problemLines(state: StateView, layout: Layout): readonly string[] {
+  const now = state.checkDelayUs > 0 ? 'at the last check' : 'now';
+  return indent(formatProblems(state.verdicts, { ...layout, columns: layout.columns - 2 }, now, timeOf(state)));
 }
 
 /** The state with every verdict in full. Each is on one line, however long. */
@@ -149,21 +144,42 @@ function formatLeaders(state: StateView): string {
   return leader === undefined ? 'leader none' : `leader ${leader.name} (term ${leader.term?.split('.')[0] ?? '-'})`;
 }
 
-/** The leader, and the line that counts the other nodes. */
-const minNodeRows = 2;
 const maxFaults = 3;
+/** More rows would push the verdicts out of a standard terminal. */
+const maxEssentialMembers = 10;
+/** The titles, and the line that counts the nodes without a row. */
+const otherTableRows = 2;
 
-/** Truncates a list to `max` lines. The last line gives the number of omitted lines. */
-const truncateList = (lines: readonly string[], max: number, noun: string): readonly string[] =>
-  lines.length <= max
-    ? lines
-    : [...lines.slice(0, Math.max(0, max - 1)), `  ... and ${lines.length - Math.max(0, max - 1)} more ${noun}`];
+const countEssentialTableRows = ({ nodes }: StateView): number =>
+  otherTableRows + Math.min(maxEssentialMembers, nodes.filter(({ role, up }) => role === 'member' || !up).length);
 
-/** Sorts the leaders first, then the nodes that are down or not synchronised. */
+/** The most important nodes, in their usual order. The nodes that do not run are named even if they get no row. */
+function formatShortTable(state: StateView, layout: Layout): readonly string[] {
+  const { rows, paint } = layout;
+  if (state.nodes.length < rows) return nodeLines(state, state.nodes, paint, readable);
+  const hiddenAt = (room: number): readonly NodeView[] =>
+    sortByImportance(state).slice(Math.max(0, room - otherTableRows));
+  const stopped = hiddenAt(rows).every(({ up }) => up) ? [] : wrapLine(`  ${nameStoppedNodes(state)}`, layout.columns);
+  const hidden = hiddenAt(rows - stopped.length);
+  const shown = state.nodes.filter((node) => !hidden.includes(node));
+  const table = [...nodeLines(state, shown, paint, readable), `  ... and ${hidden.length} more nodes`];
+  return [...stopped.map((line) => paint('red', line)), ...(shown.length > 0 ? table : [])];
+}
+
+/** For example `down: kmc, master   paused: mit`. */
+function nameStoppedNodes({ nodes }: StateView): string {
+  const stopped = nodes.filter(({ up }) => !up);
+  return [...Map.groupBy(stopped, ({ state }) => state)]
+    .map(([state, group]) => `${state}: ${group.map(({ name }) => name).join(', ')}`)
+    .join('   ');
+}
+
+/** The leaders come first, then the nodes that do not run, the members and the others. Clocks in sync come last in each group. */
 function sortByImportance(state: StateView): readonly NodeView[] {
   const isInSync = (node: NodeView): boolean => node.role === 'ledger' || shownStatusOf(node, state) === 'synchronized';
-  const rank = (node: NodeView): number => (node.name === node.leader ? 0 : node.up && isInSync(node) ? 2 : 1);
-  return state.nodes.toSorted((a, b) => rank(a) - rank(b));
+  const rank = ({ name, leader, up, role }: NodeView): number =>
+    [name === leader, !up, role === 'member', true].indexOf(true);
+  return state.nodes.toSorted((a, b) => rank(a) - rank(b) || Number(isInSync(a)) - Number(isInSync(b)));
 }
 
 /** Returns the column titles and one line per node. */

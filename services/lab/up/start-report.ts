@@ -20,11 +20,13 @@ export async function formatStartReport(
     ...formatUrlLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token }),
     ...(details ? ntpLines(launcher, state.leader) : []),
     formatLeaderLine(state, state.spreadUs),
-    // The first election may still be running, so the suggestion names no node.
-    formatSuggestion(adaptCommands('npx lockstep kill leader')),
+    suggestFirstCommand(),
     '',
   ];
 }
+
+/** The first election may still be running, so the suggestion names no node. */
+export const suggestFirstCommand = (): string => formatSuggestion(adaptCommands('npx lockstep kill leader'));
 
 /** Returns an example command that reads a node's clock over NTP, preferably the leader's. */
 function ntpLines({ nodes, ports }: Launcher, leader: string | null): readonly string[] {

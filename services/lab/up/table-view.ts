@@ -1,16 +1,18 @@
 /** The output of `lockstep up` on a terminal: a live table, the latest messages, and the line that the user types. */
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
-import { formatUrlLines } from '../../console/report.ts';
-import { bindKeyboard, shortcutLine } from '../terminal/keyboard.ts';
+import type { ClusterUrls } from '../../console/report.ts';
+import { bindKeyboard } from '../terminal/keyboard.ts';
 import { TerminalOutput } from '../terminal/output.ts';
 import { createScreen } from '../terminal/screen.ts';
-import { formatStatus, formatStatusTable } from '../terminal/table.ts';
 import { coloured, wrapForTerminal, wrapLine } from '../terminal/text.ts';
-import { formatStartReport } from './start-report.ts';
+import { formatStartReport, suggestFirstCommand } from './start-report.ts';
+import { formatWindow } from './table-layout.ts';
 import type { View } from './view.ts';
 
 /** The number of lines under the table: enough for the keyboard help. */
 const maxMessageLines = 6;
+/** The time for which a message counts as new. */
+const readingTimeMs = 10_000;
 
 export function createTableView(details: boolean): View {
   const output = new TerminalOutput(process.stdout);
@@ -18,21 +20,21 @@ export function createTableView(details: boolean): View {
   let state: StateView | undefined;
   let messages: readonly string[] = [];
   let explanation: readonly string[] = [];
-  let urlLines: readonly string[] = [];
+  let lastMessageAt = Number.NEGATIVE_INFINITY;
+  let urls: ClusterUrls | undefined;
+  let suggestion: string | undefined;
   let typed = '';
   let isDrawPending = false;
 
   function draw(): void {
     isDrawPending = false;
-    if (state === undefined || output.isBlocked) return;
-    const notes =
-      messages.length === 0 ? [] : ['', ...messages.flatMap((line) => wrapLine(`  ${line}`, screen.columns))];
-    const footer = process.stdin.isTTY ? [...notes, '', coloured('dim', `  ${shortcutLine}`)] : notes;
-    const rows = Math.max(0, screen.rows - urlLines.length - footer.length);
-    const status = details
-      ? formatStatusTable(state, coloured).slice(0, rows)
-      : formatStatus(state, { rows, columns: screen.columns, paint: coloured });
-    screen.draw([...urlLines, ...status, ...footer], typed && `  ${typed}`);
+    if (state === undefined || urls === undefined || output.isBlocked) return;
+    const hasNewMessage = performance.now() - lastMessageAt < readingTimeMs;
+    const lines = formatWindow(
+      { urls, state, details, messages, hasNewMessage, suggestion, hasKeyboard: process.stdin.isTTY },
+      { rows: screen.rows, columns: screen.columns, paint: coloured },
+    );
+    screen.draw(lines, typed && `  ${typed}`);
   }
 
   /** Pasted text is drawn once, and not for each key. */
@@ -43,6 +45,7 @@ export function createTableView(details: boolean): View {
 
   function showMessages(lines: readonly string[]): void {
     messages = lines;
+    lastMessageAt = performance.now();
     drawSoon();
   }
 
@@ -55,8 +58,9 @@ export function createTableView(details: boolean): View {
   return {
     async showStart(launcher, totalMs) {
       output.write(`${(await formatStartReport(launcher, totalMs, details)).join('\n')}\n`);
-      // In a small window the start report scrolls away, so the URL is repeated above the table.
-      urlLines = formatUrlLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
+      // In a small window the start report scrolls away, so its URL and its suggestion are repeated.
+      urls = { consoleUrl: launcher.publicUrl, token: launcher.workspace.token };
+      suggestion = suggestFirstCommand();
     },
     bindKeys(launcher, quit) {
       bindKeyboard(launcher, {
@@ -75,15 +79,19 @@ export function createTableView(details: boolean): View {
     show(present) {
       state = present;
       // The effects of a fault need the room.
-      if (state.faults.length > 0) messages = messages.filter((line) => !explanation.includes(line));
+      if (state.faults.length > 0) {
+        messages = messages.filter((line) => !explanation.includes(line));
+        suggestion = undefined;
+      }
       drawSoon();
     },
     log(text) {
-      messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);
+      showMessages([...messages, ...text.split('\n')].slice(-maxMessageLines));
     },
     explain(sentences) {
-      explanation = sentences.flatMap((sentence) => wrapLine(sentence, screen.columns - 2));
-      if (messages.length + explanation.length > maxMessageLines) print(sentences);
+      explanation = sentences;
+      const lines = sentences.flatMap((sentence) => wrapLine(sentence, screen.columns - 2));
+      if (messages.length + lines.length > maxMessageLines) print(sentences);
       else messages = [...messages, ...explanation];
     },
     print,

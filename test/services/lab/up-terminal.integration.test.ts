@@ -22,9 +22,9 @@ describe.runIf(hasTerminals)('on a terminal', () => {
     const [, suggested] = /second terminal\. Try: +(.+)/.exec(terminal.output());
     const started = terminal.children();
     await terminal.act('type', suggested);
-    await expect.poll(terminal.screen).toContain(suggested);
+    await expect.poll(terminal.screen).toMatch(new RegExp(`q quit\\s+${suggested}`));
     await terminal.act('type', '\r');
-    await expect.poll(terminal.screen).toContain('second terminal');
+    await expect.poll(terminal.screen).toContain('not a shortcut');
     expect(terminal.children()).toEqual(started);
 
     await terminal.act('block');
@@ -51,6 +51,23 @@ describe.runIf(hasTerminals)('on a terminal', () => {
     await terminal.act('close');
     await terminal.ended();
     await expect.poll(() => processes.filter(isRunning)).toEqual([]);
+  });
+
+  it('Ctrl-C loses no line that waits for the terminal', async () => {
+    const program = `
+      import { TerminalOutput } from './services/lab/terminal/output.ts';
+      const output = new TerminalOutput(process.stdout);
+      output.write('ready');
+      process.on('SIGINT', () => undefined);
+      process.stdin.once('data', () => {
+        // The line is written before this process can learn that the signal has ended its child.
+        process.kill(0, 'SIGINT');
+        output.write('stopping');
+      });`;
+    const terminal = await openTerminal(['--input-type=module', '--eval', program]);
+    await expect.poll(terminal.output).toContain('ready');
+    await terminal.act('type', '\r');
+    await expect.poll(terminal.output).toContain('stopping');
   });
 
   it('output that the terminal does not take is dropped, and later output arrives', async () => {

@@ -66,3 +66,9 @@ it.each([
   type(keys);
   expect(quit).toHaveBeenCalledTimes(times);
 });
+
+it.each(['h', 'help', 'Help', '?'])('%s shows the help', (line) => {
+  const { type, show } = bind();
+  type(`${line}\r`);
+  expect(show).toHaveBeenCalledExactlyOnceWith(expect.arrayContaining([expect.stringContaining('restart every node')]));
+});

@@ -9,6 +9,7 @@ import { changesOf } from '../../../../services/lab/terminal/changes.ts';
 import { createScreen, truncateLine } from '../../../../services/lab/terminal/screen.ts';
 import { formatStatus, formatStatusTable, plain } from '../../../../services/lab/terminal/table.ts';
 import { wrapLine } from '../../../../services/lab/terminal/text.ts';
+import { formatWindow } from '../../../../services/lab/up/table-layout.ts';
 import { verdictOf } from '../../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 
@@ -315,6 +316,60 @@ describe('a table in a small window', () => {
     expect(lines.join('\n')).toContain('more nodes');
     if (rows >= 10) expect(lines.join('\n')).toContain('* master');
     if (rows >= 14) expect(lines.join('\n')).toMatch(/p20 +down/);
+  });
+});
+
+describe('the window of up', () => {
+  const urls = { consoleUrl: 'http://127.0.0.1:35233', token: 'f'.repeat(32) };
+  const members = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
+  const others = ['mobile', 'laptop', 'ledger'];
+  const nodes = [
+    ...members.map((name) => node(name, name === 'master' ? down : { leader: 'sols' })),
+    ...others.map((name) => node(name, { leader: 'sols', role: name === 'ledger' ? 'ledger' : 'device' })),
+  ];
+  const messages = ['first', 'second'].map((word) => `${'word '.repeat(22)}${word}`);
+  const content = {
+    urls,
+    state: state({ leader: 'sols', nodes }),
+    messages,
+    suggestion: '  Try: this',
+    hasKeyboard: true,
+  };
+
+  function show(columns, height, change = {}) {
+    const lines = formatWindow({ ...content, ...change }, { rows: height - 1, columns, paint: plain });
+    expect(lines.length).toBeLessThan(height);
+    return lines.map((line) => truncateLine(line, columns)).join('\n');
+  }
+
+  it.each([62, 70, 80, 140])(
+    'with %i columns keeps the URL, the leader, who is down, and then the members',
+    (columns) => {
+      for (let height = 4; height <= 30; height += 1) {
+        const screen = show(columns, height);
+        expect(screen).toContain(webUiUrl(urls));
+        expect(screen).toMatch(/leader sols[\s\S]+(master +down|down: master)/);
+        if (height >= 10) expect(screen.match(/(?<=^[ *] )\w+(?= +(in sync|down))/gm).slice(0, 5)).toEqual(members);
+        if (height >= 12) expect(screen).toMatch(/Try: this\n.+q quit$/);
+      }
+    },
+  );
+
+  it('breaks a URL that is wider than the window', () =>
+    expect(show(40, 12).replaceAll('\n', '')).toContain(webUiUrl(urls)));
+
+  it('loses nothing at 80 x 24', () => {
+    expect(show(80, 24)).toBe(show(80, 100));
+    for (const text of [...others, 'true time', 'holds', 'first', 'second', 'r restart'])
+      expect(show(80, 24)).toContain(text);
+  });
+
+  it('shows a new message in the place of the members', () =>
+    expect(show(70, 8, { hasNewMessage: true })).toMatch(/leader sols.+\n +down: master[\s\S]+first[\s\S]+second/));
+
+  it('names a violated invariant rather than the shortcuts', () => {
+    const verdicts = [{ rule: 'clock.bound', verdict: 'bug', detail: 'see' }];
+    expect(show(140, 11, { state: { ...content.state, verdicts } })).toMatch(/bug.+clock.bound$/);
   });
 });
 
