@@ -241,7 +241,7 @@ export const dashed = (names: string): Override => ({
 
 /**
  * A command that the reader can select and copy. In a section's title, a click on it would collapse the section. In a
- * narrow panel it must stand below its purpose, because Grafana wraps only a block of code.
+ * narrow panel it stands below as bold text, because Grafana cuts inline code off, and breaks a block of code in a word.
  */
 export const commandToTry = (
   id: number,
@@ -255,6 +255,6 @@ export const commandToTry = (
   targets: [],
   options: {
     mode: 'markdown',
-    content: place === 'beside' ? `${purpose}: \`${command}\`` : [`${purpose}:`, '```', command, '```'].join('\n'),
+    content: place === 'beside' ? `${purpose}: \`${command}\`` : `${purpose}:\n\n**${command}**`,
   } satisfies Options<'text'>,
 });

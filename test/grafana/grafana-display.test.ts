@@ -67,7 +67,7 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
     });
     const texts = open.filter(({ type }) => type === 'text');
     // Grafana cuts off inline code that is wider than its panel.
-    const command = texts[0].gridPos.w === 24 ? /`docker compose .+`$/ : /```\ndocker compose .+\n```$/;
+    const command = texts[0].gridPos.w === 24 ? /`docker compose .+`$/ : /\n\*\*docker compose [^`]+\*\*$/;
     expect(texts).toMatchObject([{ options: { content: expect.stringMatching(command) } }]);
     // 17 grid units are 638 pixels. Grafana's own bars take about 110.
     const maxUnits = dashboard.uid === 'lockstep-clocks' ? 17 : 16;
