@@ -2,8 +2,16 @@
 import { pick, stream } from '../../shared/core/random.ts';
 import { zip } from './zip.ts';
 
+export const twoStages = `lockstep-assignment: 1
+name: lab
+workload: election
+stages:
+  - { name: two, points: 3, seeds: 1, scenario: { nodes: 2 }, check: [election.agreement] }
+  - { name: three, points: 3, seeds: 1, hidden: true, scenario: { nodes: 3 }, check: [election.agreement] }
+`;
+
 /** A program that passes this many stages. The tag makes its text unique. */
-function programOf(points, name, tag) {
+export function programOf(points, name, tag) {
   if (/\.mjs$/.test(name)) {
     const leader = ['this.id', 'this.id === 3 ? 3 : 2', 'Math.max(...this.nodes)'][points];
     return `// ${points} points, ${tag}\nimport { Node, run } from './lockstep.mjs';\nrun(class extends Node { onInit() { this.follow(${leader}); } });\n`;
@@ -34,6 +42,24 @@ const drawOtherTasks = (random, tag) =>
   ['bully.py', 'cristian.py', 'berkeley.mjs']
     .filter(() => random() < 0.3)
     .map((name) => [name, programOf(1, name, `${tag} ${name}`)]);
+
+/** What students leave beside a program that earns `points`. None of it is a better program. */
+export function drawSideFiles(seed, points) {
+  const random = stream(seed, 'side-files');
+  const programs = ['task2.py', 'q1.py', 'lab2/main.py', 'exp3.mjs', 'ring_old.py', 'ring_try.mjs', 'old/ring.py'];
+  const files = [
+    ...programs.map((name) => [name, programOf(pick(random, [0, points]), name, name)]),
+    ['christians.py', programOf(1, 'christians.py', 'another task')],
+    ['ring_broken.py', 'from lockstep import'],
+    ['lab1/hello.c', 'int main() { return 0; }'],
+    ['Client.java', 'class Client { public static void main(String[] words) {} }'],
+    ['demo.py', 'print(int(input()))'],
+    ['screenshots.rar', 'Rar!'],
+    ['ring_report.pdf', '%PDF'],
+    ['run.ipynb', '["from lockstep import run", "run(P)"]'],
+  ];
+  return Object.fromEntries(files.filter(() => random() < 0.2));
+}
 
 function drawLoose(random, points, tag) {
   const name = pick(random, looseNames);

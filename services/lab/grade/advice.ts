@@ -1,37 +1,41 @@
-/** What the lecturer is told about files that were not run, as clauses without a full stop. */
+/** Clauses about files that did not give the score. Both the lecturer and the student read them. */
 import { posix } from 'node:path';
 import { quoteArgument } from '../../common/program/command.ts';
-import { formatNames, isLibrary, isOtherArchive } from './file-names.ts';
-import { type Listing, mayBeProgram } from './source-files.ts';
+import { findInterpreter } from './commands.ts';
+import { formatNames, isLibrary, isNotebook, isOtherArchive } from './file-names.ts';
+import type { Alternative, Listing } from './source-files.ts';
 
 const maxNames = 20;
 
-function formatCommand(path: string): string | undefined {
-  const name = posix.basename(path);
-  const starter = /\.py$/i.test(name) ? 'python3' : /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
-  return starter && `-- ${starter} ${quoteArgument(name)}`;
-}
-
-export function adviseOnLanguage(path: string): string {
-  const command = formatCommand(path);
-  return `${path} needs another command${command === undefined ? '' : `: grade again with ${command}`}`;
-}
-
-/** Returns `undefined` if every file that could be the program is a candidate, or is among `named`. */
-export function describeFilesNotRun(
-  { others }: Listing,
-  named: readonly (string | undefined)[] = [],
-): string | undefined {
-  const files = others.filter((file) => mayBeProgram(file) && !named.includes(file.path));
-  if (files.length === 0) return undefined;
-  const names = formatNames(
+export const formatPaths = (files: readonly Alternative[]): string =>
+  formatNames(
     files.map(({ path }) => path),
     maxNames,
   );
-  const other = files.find(({ reason }) => reason === 'other-language');
-  const command = other && (formatCommand(other.path) ?? 'another command');
-  const language = command === undefined ? '' : `; ${other?.path} needs ${command}`;
-  return `${names} could be the program, but did not run. Keep only the program that counts, and grade again${language}`;
+
+export function adviseOnLanguage(path: string): string {
+  const name = posix.basename(path);
+  const interpreter = findInterpreter(name);
+  return `${path} needs another command${interpreter === undefined ? '' : `: -- ${interpreter} ${quoteArgument(name)}`}`;
+}
+
+/** `finding` says why one of `files` may be the program. */
+export function askToChoose(finding: string, files: readonly Alternative[] = []): string {
+  const other = files.find(({ hasOtherLanguage }) => hasOtherLanguage);
+  const language = other === undefined ? '' : `; ${adviseOnLanguage(other.path)}`;
+  return `${finding}. Keep only the program that counts${language}`;
+}
+
+export const describeUnchecked = (files: readonly Alternative[]): string | undefined =>
+  files.length === 0 ? undefined : askToChoose(`${formatPaths(files)} could be the program, but did not run`, files);
+
+/** Names the alternatives that the note has not `named` yet. */
+export function describeRest(
+  { alternatives, needsOtherCommand }: Listing,
+  named: readonly string[] = [],
+): readonly string[] {
+  const rest = alternatives.filter(({ path }) => path !== needsOtherCommand && !named.includes(path));
+  return [describeUnchecked(rest) ?? []].flat();
 }
 
 /** Says why a submission has no candidate. */
@@ -39,25 +43,23 @@ export function describeMissingProgram(
   listing: Listing,
   files: readonly string[],
 ): { readonly problem: string; readonly remarks: readonly string[] } {
-  const { wanted, rivals, needsOtherCommand } = listing;
-  const describeRest = (named: readonly string[]): readonly string[] =>
-    [describeFilesNotRun(listing, [...named, needsOtherCommand]) ?? []].flat();
+  const { wanted, rivals } = listing;
   if (rivals.length > 0)
     return {
       problem: `several files could be ${wanted}: ${formatNames(rivals, 10)}`,
-      remarks: describeRest(rivals.slice(0, 10)),
+      remarks: describeRest(listing, rivals.slice(0, 10)),
     };
   const own = files.filter((path) => !isLibrary(path));
   const archive = own.find(isOtherArchive);
-  const notebook = own.find((path) => /\.ipynb$/i.test(path));
+  const notebook = own.find(isNotebook);
   return {
     problem: `there is no file ${wanted}`,
     remarks: [
       ...(files.length === 0 ? ['the submission has no files'] : []),
       ...(own.length === 0 ? [] : [`the submission has ${formatNames(own, 5)}`]),
-      ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}, and grade its files`]),
-      ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script, and grade that`]),
-      ...describeRest(own.slice(0, 5)),
+      ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}`]),
+      ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script`]),
+      ...describeRest(listing, own.slice(0, 5)),
     ],
   };
 }

@@ -1,4 +1,4 @@
-/** The second step of grading: arranges the copy of a submission so that the lecturer's command starts one candidate. */
+/** The second step of grading: arranges the copy of a submission so that the lecturer's command starts one program. */
 import { isUtf8 } from 'node:buffer';
 import {
   chmodSync,
@@ -32,6 +32,12 @@ export type Arranged = ({ readonly cwd: string } | { readonly problem: string })
   readonly listing?: Listing;
 };
 
+/** A further program of a submission that has been listed. */
+export interface NextProgram {
+  readonly path: string;
+  readonly listing: Listing;
+}
+
 const libraryLanguages: Readonly<Record<string, Language>> = {
   '.py': 'python',
   '.js': 'javascript',
@@ -42,7 +48,7 @@ const libraryLanguages: Readonly<Record<string, Language>> = {
 
 /**
  * `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. `skeletons` has
- * the texts that students start with. The copy is arranged for the candidate with the number `index`.
+ * the texts that students start with. The copy is arranged for `next`, or else for the first candidate.
  */
 export function arrangeCopy(
   root: string,
@@ -50,7 +56,7 @@ export function arrangeCopy(
   commands: Commands,
   skeletons: readonly string[] = [],
   assignment?: string,
-  index = 0,
+  next?: NextProgram,
 ): Arranged {
   const files = submitted.filter((path) => !isSavedList(path));
   const wanted = findWantedFile(commands);
@@ -74,14 +80,15 @@ export function arrangeCopy(
     .map((word) => posix.join(word, wanted))
     .find((path) => existsSync(join(root, path)) && !isFolder(join(root, path)));
   if (named !== undefined) {
+    if (next !== undefined) return placeProgram(root, next.path, { ...search, wanted: named }, remarks);
     const listing = listSourceFiles(search, { candidates: [named], rivals: [], versions: [] });
     return { cwd: root, listing, remarks: [...remarks, ...addLibrary(root, named, search)] };
   }
 
-  const listing = listSourceFiles(search);
+  const listing = next?.listing ?? listSourceFiles(search);
   const { candidates, rivals, unused, needsOtherCommand } = listing;
   if (needsOtherCommand !== undefined) remarks.push(adviseOnLanguage(needsOtherCommand));
-  const candidate = candidates[index];
+  const candidate = next ?? candidates[0];
   if (candidate !== undefined) {
     if (unused.length > 0) remarks.push(`not used: ${formatNames(unused)}`);
     return { ...placeProgram(root, candidate.path, search, remarks), listing };

@@ -18,7 +18,7 @@ interface Candidates {
 
 /** A program calls `run` of the library, or has a main function, or reads its input itself. */
 export const looksLikeProgram = (source: string): boolean =>
-  /^\s*(?:lockstep\.)?run\(|\b(?:void|int|func|fn) main\s*\(|\bstdin\b/m.test(source);
+  /^[ \t]*(?:lockstep\.)?run\(|\b(?:void|int|func|fn) main\s*\(|\bstdin\b/m.test(source);
 
 /** Returns a function that says whether a file is a skeleton in which at most white space has changed. */
 export function matchSkeletons(

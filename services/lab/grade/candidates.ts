@@ -1,4 +1,4 @@
-/** Chooses the files of a submission that are run. `source-files.ts` accounts for all others. */
+/** Chooses the files of a submission that may give its score. */
 import { posix } from 'node:path';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { findByExtension, findOwnProgram } from './by-name.ts';
@@ -29,8 +29,8 @@ export interface Choice {
   readonly versions: readonly string[];
 }
 
-/** Each candidate has its own time limit, so one submission must not have any number of them. */
-const maxSavedCandidates = 8;
+/** Of one submission, at most this many programs are run. */
+export const maxPrograms = 8;
 
 export const hasWantedName = (path: string, { wanted }: Search): boolean => simplifyName(path) === simplifyName(wanted);
 
@@ -68,7 +68,7 @@ export function chooseCandidates(search: Search): Choice {
   const loose = files.filter((path) => !isSaved(path) && hasWantedName(path, search) && !isSkeleton(path));
   const own = saved.own.filter((path) => posix.extname(path) === posix.extname(wanted));
   const chosen = [
-    ...own.slice(0, maxSavedCandidates),
+    ...own.slice(0, maxPrograms),
     ...fitting.candidates,
     ...(files.some(isSaved) && loose.length === 1 ? loose : []),
   ];

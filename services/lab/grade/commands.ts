@@ -30,6 +30,23 @@ export function findWantedFile({ command, build }: Commands): string | undefined
   return wanted && posix.normalize(wanted);
 }
 
+export function findInterpreter(name: string): 'python3' | 'node' | undefined {
+  if (/\.py$/i.test(name)) return 'python3';
+  return /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
+}
+
+/**
+ * Returns a command for the file `name`, if the lecturer's command starts Python or Node directly. Any other command may
+ * start a sandbox, and no program must run outside it.
+ */
+export function commandInOtherLanguage(name: string, { command, build }: Commands): ProgramCommand | undefined {
+  const [executable = '', file] = listWords(command).filter((word) => !word.startsWith('-'));
+  const isInterpreter = /^(?:python[\d.]*|py|node)(?:\.exe)?$/i.test(posix.basename(executable));
+  if (!isInterpreter || file === undefined || !isLocal(file) || build !== undefined) return undefined;
+  const interpreter = findInterpreter(name);
+  return interpreter && [interpreter === 'node' ? process.execPath : interpreter, `./${name}`];
+}
+
 /** Returns the words that may be folders, such as `lab2` in `python3 lab2/ring.py` or in `make -C lab2`. */
 export const listNamedFolders = ({ command, build }: Commands): readonly string[] =>
   [build ?? [], command]

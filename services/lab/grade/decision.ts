@@ -1,22 +1,28 @@
 /**
- * The last step of grading: turns the results of the candidates into the score, the remarks and any doubt. A full score
- * is always certain. A lower one is certain only if no other file could have earned more.
+ * The last step of grading: turns the results of the programs into the score, the remarks and any doubt. A full score is
+ * always certain. A doubt about a lower one needs evidence of a better program.
  */
 import { posix } from 'node:path';
 import { formatStartFailure } from '../../common/program/start-failure.ts';
 import { scoreOf } from '../check/stages.ts';
-import { adviseOnLanguage, describeFilesNotRun } from './advice.ts';
+import { adviseOnLanguage, askToChoose, describeRest, describeUnchecked, formatPaths } from './advice.ts';
 import { describeVersions } from './python-version.ts';
 import type { Grade } from './scores.ts';
-import type { Candidate, Listing } from './source-files.ts';
+import type { Alternative, Candidate, Listing } from './source-files.ts';
 
-/** The check of one candidate. It has no `candidate` if none was found, or if the commands name no file. */
-export interface Attempt extends Omit<Grade, 'whyNoMark' | 'hasRun'> {
+/** The check of one program. */
+export interface Attempt extends Omit<Grade, 'whyNoMark' | 'hasRun' | 'isOwnScore'> {
+  /** There is none for an alternative, if none was found, or if the commands name no file. */
   readonly candidate?: Candidate | undefined;
+  /** The remarks on how the copy was arranged for this program. */
+  readonly changes: readonly string[];
 }
 
+/** The checks of the alternatives, by their paths. */
+export type Comparisons = ReadonlyMap<string, Attempt>;
+
 const pointsIn = ({ results }: Attempt): number => scoreOf(results).score;
-const isFull = (attempt: Attempt): boolean => pointsIn(attempt) === scoreOf(attempt.results).maxScore;
+export const isFull = (attempt: Attempt): boolean => pointsIn(attempt) === scoreOf(attempt.results).maxScore;
 
 /** The cause may be on the lecturer's side, such as a missing module. */
 const failsAtStart = (attempt: Attempt): boolean =>
@@ -28,40 +34,98 @@ const counts = (attempt: Attempt): boolean => attempt.candidate?.task !== 'other
 /** Of equal scores, the first counts. `platformDoubt` says why the export may have given the wrong files. */
 export function decide(
   attempts: readonly [Attempt, ...Attempt[]],
+  comparisons: Comparisons,
   listing: Listing | undefined,
   platformDoubt?: string,
 ): Grade {
   const [best = discard(attempts[0], listing)] = attempts.filter(counts).toSorted((a, b) => pointsIn(b) - pointsIn(a));
-  const doubt = isFull(best) ? undefined : (platformDoubt ?? (listing && findDoubtOfChoice(best, attempts, listing)));
-  const { candidate: _, ...grade } = best;
+  const { candidate, changes, ...grade } = best;
+  const { alternatives = [], needsOtherCommand } = listing ?? {};
+  const rest =
+    isFull(best) || candidate === undefined ? [] : alternatives.filter(({ path }) => path !== needsOtherCommand);
+  const evidence = weighAlternatives(rest, comparisons, best);
+  const doubt = isFull(best)
+    ? undefined
+    : (platformDoubt ?? evidence.doubt ?? (listing && findDoubtOfChoice(best, attempts, listing)));
+  const needsOtherLanguage = needsOtherCommand !== undefined || evidence.hasOtherLanguage;
+  const unfinished = doubt === undefined ? undefined : [...attempts, ...comparisons.values()].find(findDoubtOfRun);
   return {
     ...grade,
     remarks: [
-      ...(attempts.length > 1 ? [`the best score counts: ${attempts.map(formatScore).join(', ')}`] : []),
+      ...(attempts.length > 1 ? [`the best score counts: ${attempts.map(formatCandidate).join(', ')}`] : []),
       ...best.remarks,
-      ...(doubt === undefined || best.remarks.includes(doubt) ? [] : [doubt]),
+      ...changes,
+      ...evidence.remarks,
+      ...(doubt === undefined || changes.includes(doubt) ? [] : [doubt]),
       ...(best.olderPython === undefined ? [] : [describeVersions(best.olderPython.version)]),
     ],
     whyNoMark: doubt ?? findDoubtOfRun(best),
-    hasRun: best.outcome !== 'not-started' && !failsAtStart(best) && listing?.needsOtherCommand === undefined,
-    olderPython: best.olderPython ?? (doubt === undefined ? undefined : attempts.find(findDoubtOfRun)?.olderPython),
+    isOwnScore: isFull(best) || (candidate?.task !== 'doubtful' && !(listing && findOwnElsewhere(listing))),
+    hasRun: best.outcome !== 'not-started' && !failsAtStart(best) && !needsOtherLanguage,
+    olderPython: best.olderPython ?? unfinished?.olderPython,
   };
 }
 
-const formatScore = (attempt: Attempt): string =>
-  `${attempt.candidate?.path} has ${pointsIn(attempt)}/${scoreOf(attempt.results).maxScore}${counts(attempt) ? '' : ' but was saved for another task'}`;
+const formatScore = (attempt: Attempt): string => `${pointsIn(attempt)}/${scoreOf(attempt.results).maxScore}`;
+
+const formatCandidate = (attempt: Attempt): string =>
+  `${attempt.candidate?.path} has ${formatScore(attempt)}${counts(attempt) ? '' : ' but was saved for another task'}`;
 
 /** The result if the only candidate was saved for another task. */
 function discard({ submission, results, remarks, candidate }: Attempt, listing: Listing | undefined): Attempt {
-  const notRun = listing && describeFilesNotRun(listing, [listing.needsOtherCommand]);
   return {
     submission,
     results: results.map(({ stage, seeds }) => ({ stage, seeds, status: 'not-run' })),
     outcome: 'not-started',
     stopReason: formatStartFailure(`${candidate?.path} was saved for another task`),
-    remarks: notRun === undefined ? remarks : [...remarks, notRun],
+    remarks,
+    changes: [
+      ...(listing?.needsOtherCommand === undefined ? [] : [adviseOnLanguage(listing.needsOtherCommand)]),
+      ...(listing === undefined ? [] : describeRest(listing)),
+    ],
   };
 }
+
+/** A broken old copy has earned 0 points. But a program that this computer could not check may earn more. */
+const isChecked = ({ outcome, olderPython, results }: Attempt): boolean =>
+  outcome === 'checked' &&
+  !olderPython?.mayBeVersion &&
+  !results.some(({ startOutput = '' }) => /\b(?:ModuleNotFoundError|ERR_MODULE_NOT_FOUND)\b/.test(startOutput));
+
+interface Evidence {
+  readonly doubt: string | undefined;
+  /** Whether a file that raises the doubt is in another language. */
+  readonly hasOtherLanguage: boolean;
+  readonly remarks: readonly string[];
+}
+
+/** An alternative raises a doubt if it earns more than `best`, or if it is likely and was not checked. */
+function weighAlternatives(alternatives: readonly Alternative[], comparisons: Comparisons, best: Attempt): Evidence {
+  const better: Alternative[] = [];
+  const findings: string[] = [];
+  const unchecked: Alternative[] = [];
+  for (const each of alternatives) {
+    const attempt = comparisons.get(each.path);
+    if (attempt !== undefined && pointsIn(attempt) > pointsIn(best)) {
+      better.push(each);
+      findings.push(`${each.path} has ${formatScore(attempt)}`);
+    } else if (attempt === undefined || !isChecked(attempt)) unchecked.push(each);
+  }
+  const causes = better.length > 0 ? better : unchecked.filter(({ isLikely }) => isLikely);
+  const rest = unchecked.filter((each) => !causes.includes(each));
+  return {
+    doubt:
+      better.length > 0
+        ? askToChoose(`${findings.join(' and ')}, which is more than ${best.candidate?.path}`, better)
+        : describeUnchecked(causes),
+    hasOtherLanguage: causes.some(({ hasOtherLanguage }) => hasOtherLanguage),
+    remarks: rest.length === 0 ? [] : [`not checked: ${formatPaths(rest)}`],
+  };
+}
+
+/** The task's own program in another language, unless it is only a part or a copy of a candidate. */
+const findOwnElsewhere = ({ alternatives, needsOtherCommand }: Listing): Alternative | undefined =>
+  alternatives.find(({ path }) => path === needsOtherCommand);
 
 /** Why this candidate may deserve another score. */
 function findDoubtOfRun(attempt: Attempt): string | undefined {
@@ -74,14 +138,11 @@ function findDoubtOfRun(attempt: Attempt): string | undefined {
 /** Why the best candidate may not be the student's program. */
 function findDoubtOfChoice(best: Attempt, attempts: readonly Attempt[], listing: Listing): string | undefined {
   const { candidate } = best;
-  const { wanted, others, needsOtherCommand } = listing;
   if (candidate === undefined) return undefined;
-  const isElsewhere = others.some(({ path, reason }) => path === needsOtherCommand && reason === 'other-language');
-  const notRun = describeFilesNotRun(listing, [needsOtherCommand]);
-  if (notRun !== undefined) return notRun;
-  if (needsOtherCommand !== undefined && isElsewhere) return adviseOnLanguage(needsOtherCommand);
+  const elsewhere = findOwnElsewhere(listing);
+  if (elsewhere !== undefined) return adviseOnLanguage(elsewhere.path);
   if (candidate.task === 'doubtful')
-    return `${candidate.path} may be for another task. If it is not, rename it to ${posix.basename(wanted)}, and grade again`;
+    return `${candidate.path} may be for another task. If it is not, rename it to ${posix.basename(listing.wanted)}`;
   if (findDoubtOfRun(best) !== undefined) return undefined;
   return attempts.map((other) => findDoubtOfRival(other, best)).find((doubt) => doubt !== undefined);
 }
@@ -91,8 +152,6 @@ function findDoubtOfRival(rival: Attempt, best: Attempt): string | undefined {
   const { candidate } = rival;
   if (candidate === undefined || (candidate.task !== 'own' && !candidate.hasWantedName)) return undefined;
   const reason =
-    pointsIn(rival) > pointsIn(best)
-      ? 'it was saved for another task. Keep only the program that counts, and grade again'
-      : findDoubtOfRun(rival);
+    pointsIn(rival) > pointsIn(best) ? askToChoose('it was saved for another task') : findDoubtOfRun(rival);
   return reason && `${candidate.path} may be the better program, but ${reason}`;
 }

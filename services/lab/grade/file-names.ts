@@ -20,6 +20,7 @@ export function simplifyName(path: string): string {
 
 export const isLibrary = (path: string): boolean => /^lockstep\.(?:py|mjs|d\.mts)$/.test(simplifyName(path));
 export const isDocument = (name: string): boolean => /\.(?:pdf|docx?|odt|txt|md|html|png|jpe?g)$/i.test(name);
+export const isNotebook = (name: string): boolean => /\.ipynb$/i.test(name);
 export const isZipName = (name: string): boolean => /.\.zip$/i.test(name);
 /** An archive that is not unpacked. */
 export const isOtherArchive = (name: string): boolean => /.\.(?:7z|rar|tar|t?gz|bz2|xz|zst)$/i.test(name);

@@ -9,13 +9,14 @@ import { type CheckPlan, initialResults } from '../check/stages.ts';
 import { startTimeLimit } from '../check/time-limit.ts';
 import { reasonOf, StartFailure } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
-import { arrangeCopy } from './arrange.ts';
+import { arrangeCopy, type NextProgram } from './arrange.ts';
 import { maxSourceBytes } from './by-name.ts';
-import { resolveOuterPaths } from './commands.ts';
+import { maxPrograms } from './candidates.ts';
+import { commandInOtherLanguage, resolveOuterPaths } from './commands.ts';
 import { copySubmission } from './copy.ts';
-import { type Attempt, decide } from './decision.ts';
+import { type Attempt, type Comparisons, decide, isFull } from './decision.ts';
 import type { FileEntry } from './entries.ts';
-import { isDocument, isOtherArchive, isZipName } from './file-names.ts';
+import { isDocument, isOtherArchive, isZipName, simplifyName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
 import { findOlderPythonError, type OlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
@@ -25,7 +26,7 @@ type Ending = Pick<Grade, 'outcome' | 'stopReason'>;
 
 interface GradeOptions {
   readonly jobs: number;
-  /** For each candidate. */
+  /** For each candidate, and for all alternatives together. */
   readonly timeLimitMs: number;
   readonly interrupted: AbortSignal;
   /** The files beside the submission. */
@@ -39,8 +40,8 @@ const canBeShared = ({ name, bytes }: FileEntry): boolean =>
   bytes <= maxSourceBytes && !isZipName(name) && !isOtherArchive(name) && !isDocument(name);
 
 /**
- * Checks each file that may be the program, and takes the best score. Never rejects: an error in one submission ends only
- * the check of that submission.
+ * Takes the best score of the candidates, and compares it with the alternatives. Never rejects: an error in one submission
+ * ends only the check of that submission.
  */
 export async function gradeSubmission(
   submission: Submission,
@@ -48,22 +49,50 @@ export async function gradeSubmission(
   program: Program,
   options: GradeOptions,
 ): Promise<Grade> {
-  const { attempt, listing } = await runCandidate(submission, 0, plan, program, options);
-  const attempts: [Attempt, ...Attempt[]] = [attempt];
-  while (attempts.length < (listing?.candidates.length ?? 0) && !options.interrupted.aborted) {
-    const next = await runCandidate(submission, attempts.length, plan, program, options);
-    // A run that has broken off may have no listing of its own.
-    attempts.push({ ...next.attempt, candidate: listing?.candidates[attempts.length] });
+  const { attempt, listing } = await runProgram(submission, plan, program, options);
+  const [first, ...others] = listing?.candidates ?? [];
+  const attempts: [Attempt, ...Attempt[]] = [{ ...attempt, candidate: first }];
+  if (listing === undefined || first === undefined) return decide(attempts, new Map(), listing, submission.doubt);
+  for (const candidate of others) {
+    if (options.interrupted.aborted) break;
+    const next = await runProgram(submission, plan, program, options, { path: candidate.path, listing });
+    attempts.push({ ...next.attempt, candidate });
   }
-  return decide(attempts, listing, submission.doubt);
+  const comparisons = attempts.some(isFull)
+    ? new Map<string, Attempt>()
+    : await runAlternatives(submission, { ...plan, shrinks: false }, program, options, listing);
+  return decide(attempts, comparisons, listing, submission.doubt);
 }
 
-async function runCandidate(
+async function runAlternatives(
   submission: Submission,
-  index: number,
   plan: CheckPlan,
   program: Program,
   options: GradeOptions,
+  listing: Listing,
+): Promise<Comparisons> {
+  const comparisons = new Map<string, Attempt>();
+  const timeLimit = startTimeLimit(options.timeLimitMs);
+  const interrupted = AbortSignal.any([options.interrupted, timeLimit.signal]);
+  for (const { path, canRun, hasOtherLanguage } of listing.alternatives) {
+    if (interrupted.aborted || listing.candidates.length + comparisons.size >= maxPrograms) break;
+    const command = hasOtherLanguage ? commandInOtherLanguage(simplifyName(path), program) : program.command;
+    if (!canRun || command === undefined || path === listing.needsOtherCommand) continue;
+    const next = { path, listing };
+    const { attempt } = await runProgram(submission, plan, { ...program, command }, { ...options, interrupted }, next);
+    comparisons.set(path, attempt);
+  }
+  timeLimit.cancel();
+  return comparisons;
+}
+
+/** Each program gets a new copy, because the build or the program before it may have changed the files. */
+async function runProgram(
+  submission: Submission,
+  plan: CheckPlan,
+  program: Program,
+  options: GradeOptions,
+  next?: NextProgram,
 ): Promise<{ readonly attempt: Attempt; readonly listing: Listing | undefined }> {
   const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
   const timeLimit = startTimeLimit(timeLimitMs);
@@ -71,6 +100,7 @@ async function runCandidate(
   const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
   let results = initialResults(plan);
+  let changes: readonly string[] = [];
   let build: BuildResult | undefined;
   let listing: Listing | undefined;
   let olderPython: OlderPythonError | undefined;
@@ -81,8 +111,8 @@ async function runCandidate(
     const copy = await copySubmission(submission, root, signal);
     remarks.push(...copy.remarks);
     if (signal.aborted) return timedOut;
-    const found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, index);
-    remarks.push(...found.remarks);
+    const found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, next);
+    changes = found.remarks;
     listing = found.listing;
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
     const { folder } = submission;
@@ -116,9 +146,9 @@ async function runCandidate(
   timeLimit.cancel();
   const attempt = {
     submission: submission.name,
-    candidate: listing?.candidates[index],
     results,
     remarks,
+    changes,
     olderPython,
     ...(build !== undefined && { buildOutput: build.output }),
     ...ending,

@@ -1,4 +1,4 @@
-/** Finds the files that belong to a program of several files. */
+/** What a source file imports. */
 import { posix } from 'node:path';
 import { stemOf } from './entries.ts';
 
@@ -10,6 +10,13 @@ const listImports = (source: string): readonly string[] => [
   ...[...source.matchAll(pythonImport)].flatMap(([, from, names]) => (from ?? names ?? '').split(/[., ]+/)),
   ...[...source.matchAll(quotedImport)].map(([, path = '']) => stemOf(posix.basename(path))),
 ];
+
+/** Also finds the import in a notebook. The bound keeps the search fast in a very long line. */
+export const importsLibrary = (source: string): boolean =>
+  /\b(?:import|from|require)\b.{0,200}\blockstep\b/.test(source);
+
+export const startsProcesses = (source: string): boolean =>
+  listImports(source).some((name) => /^(?:subprocess|(?:node:)?child_process)$/.test(name));
 
 /** Returns `programs`, and those of `files` that they import, directly or not. Only the names are compared. */
 export function findImportedFiles(

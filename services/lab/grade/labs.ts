@@ -9,8 +9,12 @@ const spellOut = (path: string): string =>
   ` ${path
     .replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
     .toLowerCase()
+    // The spelling of many lab sheets. Without the s, it may be the name of a student.
+    .replace(/ch?ristian'?s/, 'cristian')
     .match(/\p{L}+|\d+/gu)
     ?.join(' ')} `;
+
+const wordsOf = (file: string): string => spellOut(stemOf(posix.basename(file)));
 
 const allLabs: readonly string[] = [...assignmentNames, ...exampleNames];
 /** `election.py` may be a program for any election. */
@@ -28,7 +32,7 @@ export function findOnlyCandidate(
   wanted: string | undefined,
 ): number | undefined {
   if (wanted === undefined) return undefined;
-  const lab = spellOut(stemOf(posix.basename(wanted)));
+  const lab = wordsOf(wanted);
   const isCandidate = (path: string): boolean => spellOut(path).includes(lab);
   const [candidate, second] = programs.filter((paths) => paths.some(isCandidate));
   if (candidate === undefined || second !== undefined) return undefined;
@@ -52,7 +56,7 @@ export function findOnlyCandidate(
  */
 export function areDifferentTasks(path: string, other: string): boolean {
   const tasksOf = (file: string): ReadonlySet<string> => {
-    const words = spellOut(stemOf(posix.basename(file))).split(' ');
+    const words = wordsOf(file).split(' ');
     return new Set(sheetTasks.map(({ exercise }) => exercise).filter((name) => words.includes(name)));
   };
   const tasks = tasksOf(path);
@@ -62,7 +66,6 @@ export function areDifferentTasks(path: string, other: string): boolean {
 
 /** Whether the file has the name of one of Lockstep's assignments, and not that of `wanted`. */
 export function isNamedAfterAnotherLab(path: string, wanted: string, labs = allLabs): boolean {
-  const wordsOf = (file: string): string => spellOut(stemOf(posix.basename(file)));
   const words = wordsOf(path);
   const names = labs.map(spellOut).filter((name) => words.includes(name));
   // `token_ring.py` has the word `ring`, but is no program for that lab.
@@ -73,6 +76,15 @@ export function isNamedAfterAnotherLab(path: string, wanted: string, labs = allL
 /** Whether the name of the file rules out the task with this file in its command. */
 export const isOnlyForAnotherLab = (path: string, wanted: string, assignment = wanted): boolean =>
   [wanted, assignment].every((name) => isNamedAfterAnotherLab(path, name, specificLabs));
+
+/** `myRing.py` and `ringfinal.rar` are named after `ring`. `string.py` is not, nor is its test, `test_ring.py`. */
+export function isNamedAfterTask(path: string, wanted: string, assignment = wanted): boolean {
+  const words = wordsOf(path);
+  if (/ tests? /.test(words)) return false;
+  return [wanted, assignment]
+    .filter((name) => !name.includes('*') && wordsOf(name) !== ' main ')
+    .some((name) => new RegExp(` ${wordsOf(name).trim().replaceAll(' ', ' ?')}`).test(words));
+}
 
 /** The words in the name of the file or folder that do not name a lab, and so may name a student. */
 function listOwnWords([path = '']: readonly string[], lab: string): readonly string[] {

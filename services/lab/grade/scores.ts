@@ -15,7 +15,9 @@ export interface Grade {
   readonly stopReason: string | undefined;
   /** Why the score is not certain enough for a gradebook, as a clause. */
   readonly whyNoMark?: string | undefined;
-  /** Whether the command started the program. If not, it may be in another language. */
+  /** False if the score may be that of a program for another task. */
+  readonly isOwnScore: boolean;
+  /** Whether the command started the student's best program. If not, that may be in another language. */
   readonly hasRun: boolean;
   readonly olderPython?: OlderPythonError | undefined;
   readonly remarks: readonly string[];

@@ -1,15 +1,12 @@
-/**
- * The first step of grading: lists the source files of a submission, and changes nothing. Each file is a candidate, or
- * has a reason why it is not. A file that no rule explains is `not-run`, and so prevents a mark below full.
- */
+/** The first step of grading: lists the programs of a submission, and changes nothing. */
 import { posix } from 'node:path';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { looksLikeProgram } from './by-name.ts';
 import { chooseCandidates, findInOtherLanguage, hasOtherLanguage, hasWantedName, type Search } from './candidates.ts';
 import { stemOf } from './entries.ts';
-import { isLibrary, isOtherArchive, isZipName, simplifyName } from './file-names.ts';
-import { findImportedFiles } from './imports.ts';
-import { areDifferentTasks, isOnlyForAnotherLab } from './labs.ts';
+import { isLibrary, isNotebook, isOtherArchive, isZipName, simplifyName } from './file-names.ts';
+import { findImportedFiles, importsLibrary, startsProcesses } from './imports.ts';
+import { areDifferentTasks, isNamedAfterTask, isOnlyForAnotherLab } from './labs.ts';
 
 export interface Candidate {
   readonly path: string;
@@ -21,28 +18,20 @@ export interface Candidate {
   readonly hasWantedName: boolean;
 }
 
-type Reason =
-  | 'library'
-  | 'skeleton'
-  /** A candidate has the same text. */
-  | 'copy'
-  /** The student has put it aside in the editor. */
-  | 'other-text'
-  | 'other-task'
-  /** A module, a test or a tool. */
-  | 'no-program'
-  | 'other-language'
-  | 'not-run';
-
-export interface OtherFile {
+/** A file that may be a better program than the candidates. It can raise a doubt, but never gives the score. */
+export interface Alternative {
   readonly path: string;
-  readonly reason: Reason;
+  /** It is named after the task or was saved for it, or the student has written no candidate. */
+  readonly isLikely: boolean;
+  readonly canRun: boolean;
+  readonly hasOtherLanguage: boolean;
 }
 
 export interface Listing {
   readonly wanted: string;
   readonly candidates: readonly Candidate[];
-  readonly others: readonly OtherFile[];
+  /** The likely ones come first. */
+  readonly alternatives: readonly Alternative[];
   /** Files whose names fit equally well. */
   readonly rivals: readonly string[];
   /** The files that a note names as not used. */
@@ -51,16 +40,10 @@ export interface Listing {
   readonly needsOtherCommand: string | undefined;
 }
 
-export const mayBeProgram = ({ reason }: OtherFile): boolean => reason === 'not-run' || reason === 'other-language';
-
 export function listSourceFiles(search: Search, choice = chooseCandidates(search)): Listing {
-  const { files, saved, wanted, isSkeleton } = search;
+  const { saved, wanted, isSkeleton } = search;
   const { candidates, rivals, versions } = choice;
-  const sources = [
-    ...new Set([...files.filter((path) => mayHoldSource(path, search)), ...saved.own, ...saved.otherTexts]),
-  ];
-  const reasonOf = createExplainer(search, candidates, sources);
-  const others = sources.filter((path) => !candidates.includes(path)).map((path) => ({ path, reason: reasonOf(path) }));
+  const alternatives = listAlternatives(search, candidates);
   const isOwn = (path: string): boolean =>
     (saved.own.includes(path) || (hasWantedName(path, search) && !saved.others.includes(path))) && !isSkeleton(path);
   const inOtherLanguage = findInOtherLanguage(search);
@@ -73,15 +56,15 @@ export function listSourceFiles(search: Search, choice = chooseCandidates(search
     return isSavedForOther || areDifferentTasks(path, wanted) ? 'doubtful' : 'own';
   }
 
-  const named = others
-    .filter(({ path, reason }) => reason === 'other-text' || (reason === 'not-run' && !isArchive(path)))
+  const likely = alternatives
+    .filter((each) => each.isLikely && each.canRun && !each.hasOtherLanguage)
     .map(({ path }) => path);
   return {
     wanted,
     candidates: candidates.map((path) => ({ path, task: taskOf(path), hasWantedName: hasWantedName(path, search) })),
-    others,
+    alternatives,
     rivals,
-    unused: [...new Set([...versions, ...named])].filter((path) => !candidates.includes(path)),
+    unused: [...new Set([...versions, ...likely, ...saved.otherTexts])].filter((path) => !candidates.includes(path)),
     needsOtherCommand: hasOwn ? undefined : inOtherLanguage,
   };
 }
@@ -92,32 +75,46 @@ const isArchive = (path: string): boolean => isOtherArchive(path) || isZipName(p
 function mayHoldSource(path: string, search: Search): boolean {
   const name = simplifyName(path);
   const isText = name === `${stemOf(simplifyName(search.wanted))}.txt`;
-  return isSourceName(name) || hasWantedName(path, search) || isText || name.endsWith('.ipynb') || isArchive(path);
+  return isSourceName(name) || hasWantedName(path, search) || isText || isNotebook(name) || isArchive(path);
 }
 
-function createExplainer(
-  search: Search,
-  candidates: readonly string[],
-  sources: readonly string[],
-): (path: string) => Reason {
-  const { saved, wanted, assignment, sourceOf, isSkeleton } = search;
-  const textOf = (path: string): string => sourceOf(path).replaceAll('\r', '').trim();
-  const texts = new Set(candidates.map(textOf));
+function listAlternatives(search: Search, candidates: readonly string[]): readonly Alternative[] {
+  const { files, saved, wanted, assignment, sourceOf, isSkeleton } = search;
+  const sources = [...new Set([...saved.own, ...files.filter((path) => mayHoldSource(path, search))])];
   const imported = findImportedFiles(candidates, sources, sourceOf);
-  return (path) => {
-    if (isArchive(path)) return 'not-run';
-    if (isLibrary(path)) return 'library';
-    if (saved.otherTexts.includes(path)) return 'other-text';
-    if (isSkeleton(path)) return 'skeleton';
-    if (texts.has(textOf(path))) return 'copy';
-    if (saved.others.includes(path)) return 'other-task';
-    if (!saved.own.includes(path) && !hasWantedName(path, search)) {
-      if (isOnlyForAnotherLab(path, wanted, assignment)) return 'other-task';
-      if (imported.has(path) || isUsedByCommand(path, search, candidates)) return 'no-program';
-      if (!mayStartAlone(path, sourceOf(path))) return 'no-program';
-    }
-    return hasOtherLanguage(path, search) ? 'other-language' : 'not-run';
-  };
+  const hasWrittenCandidate = !candidates.every(isSkeleton);
+  const isForTask = (path: string): boolean => saved.own.includes(path) || hasWantedName(path, search);
+
+  function mayBeProgram(path: string): boolean {
+    if (isArchive(path)) return true;
+    if (isLibrary(path) || isSkeleton(path)) return false;
+    if (saved.otherTexts.includes(path) || saved.others.includes(path)) return false;
+    if (isForTask(path)) return true;
+    if (isOnlyForAnotherLab(path, wanted, assignment)) return false;
+    if (imported.has(path) || isUsedByCommand(path, search, candidates)) return false;
+    const source = sourceOf(path);
+    return importsLibrary(source) || looksLikeProgram(source) || /\binput\(\)/.test(source);
+  }
+
+  function canRun(path: string): boolean {
+    if (isArchive(path) || isNotebook(path) || wanted.includes('*')) return false;
+    // A file runs under the name of the program. A tool that starts the program would then start itself without end.
+    return isForTask(path) || (importsLibrary(sourceOf(path)) && !startsProcesses(sourceOf(path)));
+  }
+
+  const textOf = (path: string): string => (isArchive(path) ? path : sourceOf(path).replaceAll('\r', '').trim());
+  const candidateTexts = new Set(candidates.map(textOf));
+  const all = sources
+    .filter(mayBeProgram)
+    .map((path) => ({
+      path,
+      isLikely: !hasWrittenCandidate || isForTask(path) || isNamedAfterTask(path, wanted, assignment),
+      canRun: canRun(path),
+      hasOtherLanguage: hasOtherLanguage(path, search),
+    }))
+    .toSorted((a, b) => Number(b.isLikely) - Number(a.isLikely));
+  const byText = Map.groupBy(all, ({ path }) => textOf(path));
+  return [...byText].flatMap(([text, copies]) => (candidateTexts.has(text) ? [] : copies.slice(0, 1)));
 }
 
 /** A pattern takes a whole folder. A script, an executable or a Makefile may use any source file. */
@@ -125,11 +122,4 @@ function isUsedByCommand(path: string, { wanted, words }: Search, candidates: re
   if (wanted.includes('*')) return candidates.some((each) => posix.dirname(each) === posix.dirname(path));
   if (!isSourceName(wanted) || /\.(?:sh|jar)$/.test(wanted)) return true;
   return words.some((word) => posix.basename(word) === posix.basename(path));
-}
-
-/** A test may write to the program's `stdin`, or have a main function, without being a node itself. */
-function mayStartAlone(path: string, source: string): boolean {
-  if (/\b(?:import|from)\b.*\blockstep\b/.test(source) && /(?<!subprocess\.)\brun\s*\(/.test(source)) return true;
-  const isTest = /(?:^|[_.])tests?[_.]/.test(simplifyName(path));
-  return !isTest && (looksLikeProgram(source) || /\binput\(\)/.test(source));
 }

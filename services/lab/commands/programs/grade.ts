@@ -14,12 +14,13 @@ import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
 import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
-import { formatTextReport } from '../../check/reports.ts';
+import { formatTextReport, type Report } from '../../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../../check/stages.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { findWantedFile, listNamedFolders } from '../../grade/commands.ts';
 import { gradeSubmission } from '../../grade/grade-submission.ts';
 import type { Mark } from '../../grade/gradebook.ts';
+import { toGradescope } from '../../grade/gradescope.ts';
 import type { Submission } from '../../grade/platforms.ts';
 import { formatCsvHeader, formatCsvRow, type Grade, noteOf } from '../../grade/scores.ts';
 import { type Layout, layouts, openSubmissions } from '../../grade/submissions.ts';
@@ -117,23 +118,19 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     shrinks,
   };
   const program = programSettingsOf(words, flags, path);
+  const wanted = findWantedFile(program);
   const showProgress = createProgressLine(json);
   const interrupted = createInterruptSignal();
 
   const skeletons = languages.map((language) => programOf(assignment, language, readStarterFile).text);
 
-  function formatReport({ submission: _, stopReason = '', ...rest }: Grade): string {
+  function reportOf({ submission: _, stopReason = '', ...rest }: Grade): Report {
     const replayCommandOf = reveal
       ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
       : undefined;
-    return formatTextReport({
-      assignment: name,
-      stopReason,
-      replayCommandOf,
-      ...rest,
-      whyNoMark: uploadPaths && rest.whyNoMark,
-    });
+    return { assignment: name, stopReason, replayCommandOf, ...rest, whyNoMark: uploadPaths && rest.whyNoMark };
   }
+  const formatReport = (grade: Grade): string => formatTextReport(reportOf(grade));
 
   function writeReport(file: string, report: string): void {
     try {
@@ -160,7 +157,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   const postponed: { readonly each: Submission; readonly file: string; readonly report: string }[] = [];
   const { submissions, looseFiles, notices, close } = await openSubmissions(path, {
     ignored: [csv ?? [], reports ?? [], Object.values(uploadPaths?.real ?? {})].flat(),
-    wanted: findWantedFile(program),
+    wanted,
     namedFolders: listNamedFolders(program),
     layout: flags.layout,
   });
@@ -214,6 +211,7 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         whyNoMark: whyNoMark === undefined ? null : printable(whyNoMark),
         stages: results.map((result) => stageToJson(result)),
         buildOutput,
+        ...(json && flags.layout === 'single' && { gradescope: toGradescope(grade, reportOf(grade), wanted) }),
       });
       hasStartedAny ||= outcome !== 'not-started';
       if (grade.olderPython !== undefined) olderPythons.push(grade.olderPython.version);

@@ -68,13 +68,15 @@ it.each(['lab.py', 'ring.py'])('doubts %s of another task, if the own program is
 it('runs the best program of random saved work, and no text twice', () => {
   for (let seed = 1; seed <= 60; seed++) {
     const { files, wanted, deserved } = drawWork(seed);
-    function arrange(index) {
+    function arrange(next = undefined) {
       const root = temporaryFolder();
       writeFiles(root, files);
-      return arrangeCopy(root, Object.keys(files), { command: ['start', wanted] }, [], 'ring', index);
+      return arrangeCopy(root, Object.keys(files), { command: ['start', wanted] }, [], 'ring', next);
     }
-    const { candidates } = arrange(0).listing;
-    const texts = candidates.map((_, index) => readFileSync(join(arrange(index).cwd, wanted), 'utf8'));
+    const { listing } = arrange();
+    const texts = listing.candidates.map(({ path }) =>
+      readFileSync(join(arrange({ path, listing }).cwd, wanted), 'utf8'),
+    );
     expect(Math.max(0, ...texts.map(markOf)), `seed ${seed}`).toBeGreaterThanOrEqual(deserved);
     expect(texts).toEqual([...new Set(texts)]);
   }
@@ -97,24 +99,36 @@ it('takes the one of two files with the right name that was not saved for anothe
 
 const program = 'from lockstep import run\nrun(Other)\n';
 
+const likely = { isLikely: true, canRun: true };
+const possible = { isLikely: false, canRun: true };
+const onlyNamed = { isLikely: false, canRun: false };
+
 it.each([
-  ['ring_v2.py', program, 'not-run'],
-  ['old/Ring (2).py', 'anything', 'not-run'],
-  ['leader_election.py', 'import lockstep as ls\nif True: ls.run(A)', 'not-run'],
-  ['test.py', program, 'not-run'],
-  ['ring.txt', program, 'not-run'],
-  ['lab.rar', '', 'not-run'],
-  ['solution.mjs', program, 'other-language'],
-  ['my_bully.py', program, 'other-task'],
-  ['copy.py', 'from net import send\r\n', 'copy'],
-  ['lockstep.py', program, 'library'],
-  ['start.py', 'run( Skeleton )', 'skeleton'],
-  ['net.py', 'sys.stdin', 'no-program'],
-  ['test_ring.py', 'child.stdin', 'no-program'],
-  ['plot.py', 'print(1)', 'no-program'],
-])('beside ring.py, %s with %j is listed as %s', (path, text, reason) => {
+  ['ring_v2.py', program, [likely]],
+  ['myRingfinal.py', program, [likely]],
+  ['old/Ring (2).py', 'anything', [likely]],
+  ['ring.txt', program, [likely]],
+  ['ring.rar', '', [{ isLikely: true, canRun: false }]],
+  ['ring.ipynb', JSON.stringify([program]), [{ isLikely: true, canRun: false }]],
+  ['leader_election.py', 'import lockstep as ls\nif True: ls.run(A)', [possible]],
+  ['string.py', program, [possible]],
+  ['test.py', program, [possible]],
+  ['christian.py', program, [possible]],
+  ['solution.mjs', program, [{ ...possible, hasOtherLanguage: true }]],
+  ['lab.rar', '', [onlyNamed]],
+  ['test_ring.py', 'child.stdin', [onlyNamed]],
+  ['start_all.py', 'import lockstep, subprocess', [onlyNamed]],
+  ['my_bully.py', program, []],
+  ['christians.py', program, []],
+  ['copy.py', 'import lockstep\r\nfrom net import send\r\n', []],
+  ['lockstep.py', program, []],
+  ['start.py', 'run( Skeleton )', []],
+  ['net.py', 'sys.stdin', []],
+  ['plot_ring.py', 'print(1)', []],
+  ['ring.txt', 'npx lockstep check ring', []],
+])('beside ring.py, %s with %j is listed as %j', (path, text, alternatives) => {
   const root = temporaryFolder();
-  const files = { 'ring.py': 'from net import send\n', [path]: text };
+  const files = { 'ring.py': 'import lockstep\nfrom net import send\n', [path]: text };
   writeFiles(root, files);
   const { listing } = arrangeCopy(
     root,
@@ -123,5 +137,5 @@ it.each([
     ['run(Skeleton)'],
     'ring',
   );
-  expect(listing.others).toEqual([{ path, reason }]);
+  expect(listing.alternatives).toMatchObject(alternatives);
 });

@@ -1,7 +1,6 @@
 /** `grade` enters only the marks that are certain, and a second run loses none. */
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { pagePython } from '../../../../services/starter/languages.ts';
@@ -9,6 +8,7 @@ import { importCanvasGrades } from '../../../programs/importers.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { python } from '../../../programs/solutions.ts';
+import { programOf, twoStages } from '../../../programs/whole-submissions.ts';
 import { createWorkspace } from '../../../programs/workspace.ts';
 
 const lab = `lockstep-assignment: 1
@@ -159,32 +159,27 @@ describe.runIf(hasPython)('a class', () => {
     expect(read(`feedback/${ana}.txt`)).not.toContain('newer');
   });
 
-  test.skipIf(process.platform === 'win32').each([
-    [savedWork('submission', wrong, right), 3, /3 of 3 points/, { status: 'passed', score: 3, max_score: 3 }],
-    [{ 'submission/ring.py': wrong }, 0, /0 of 3 points/, { status: 'failed', score: 0, max_score: 3 }],
-    [{ 'submission/cristian.py': wrong }, 0, /^No mark(?!.*points).*ring\.py.*cristian\.py/s, { status: 'failed' }],
-  ])('in Gradescope is graded by the documented script: %#', (files, score, output, stage) => {
-    const { folder, read } = createWorkspace({
-      'lab/assignment.yaml': lab,
-      'results/.keep': '',
-      ...files,
+  test.each([
+    ['ring.py', 'ring.mjs'],
+    ['ring.mjs', 'ring.py'],
+  ])('with a draft in the other language has its partial mark after the runs of %s and %s', async (...names) => {
+    const { folder, grade, read } = createClass(moodle(''), {
+      [`${ana}/ring.py`]: programOf(1, 'ring.py', 'own'),
+      [`${ana}/ring.mjs`]: programOf(0, 'ring.mjs', 'draft'),
     });
-    const [, documented] = /`run_autograder`.*?```bash\n(.*?)```/s.exec(
-      readFileSync('docs/reference/grading.md', 'utf8'),
-    );
-    const script = documented
-      .replace('cd /autograder', 'cd .')
-      .replace('lockstep grade bully', `"${process.execPath}" "${resolve('services/lab/lockstep.cjs')}" grade ./lab`)
-      .replaceAll(`python${pagePython}`, python)
-      .replaceAll('bully.py', 'ring.py');
-    expect(spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8' })).toMatchObject({ status: 0 });
-    expect(JSON.parse(read('results/results.json'))).toMatchObject({
-      score,
-      output: expect.stringMatching(output),
+    writeFiles(folder, { 'lab/assignment.yaml': twoStages });
+    for (const name of names) await grade([], [name === 'ring.py' ? python : process.execPath, name]);
+    expect(read('grades-filled.csv')).toBe(moodle(5));
+  });
+
+  test('gets its mark beside a broken copy, but not beside a version that misses a module', async () => {
+    const { grade } = createClass(moodle('', ''), {
+      [`${ana}/ring.py`]: wrong,
+      [`${ana}/ring_old.py`]: `unknown_name\n${right}`,
+      'Bea_2_assignsubmission_file/ring.py': wrong,
+      'Bea_2_assignsubmission_file/ring_new.mjs': `import 'not-installed';\n${guardsRing}`,
     });
-    expect(JSON.parse(read('results/results.json')).tests).toEqual([
-      { name: 'two', output: expect.any(String), ...stage },
-    ]);
+    expect(await grade()).toMatchObject({ filled: moodle(0, ''), err: expect.stringMatching(/Bea.*ring_new\.mjs/) });
   });
 
   test('with semicolons is uploaded with that separator', async () => {

@@ -5,34 +5,46 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { gradeSubmission } from '../../../../services/lab/grade/grade-submission.ts';
+import { toGradescope } from '../../../../services/lab/grade/gradescope.ts';
 import { noteOf } from '../../../../services/lab/grade/scores.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
-import { drawSubmission } from '../../../programs/whole-submissions.ts';
+import { drawSideFiles, drawSubmission, programOf } from '../../../programs/whole-submissions.ts';
 
 vi.mock('../../../../services/lab/check/run-check.ts', () => ({
   async runCheck({ stages }, { cwd, command }, { onStage }) {
     const comment = command[1].endsWith('.py') ? '#' : '//';
-    const [, points] = new RegExp(`^${comment} (\\d) points`).exec(readFileSync(join(cwd, command[1]), 'utf8')) ?? [];
+    const text = readFileSync(join(cwd, command[1]), 'utf8');
+    const [, points] = new RegExp(`^${comment} (\\d) points`).exec(text) ?? [];
     const startOutput = points === undefined ? 'SyntaxError' : undefined;
     onStage(
       undefined,
       stages.map((stage, i) => ({ stage, seeds: 1, status: i < points ? 'passed' : 'failed', startOutput })),
     );
-    return true;
+    return !text.includes('too slow');
   },
 }));
 
 const plan = { assignment: { name: 'ring' }, stages: ['two', 'three'].map((name) => ({ name, points: 1, seeds: 1 })) };
-const options = { timeLimitMs: 60_000, interrupted: new AbortController().signal, looseFiles: [], skeletons: [] };
+const skeleton = programOf(0, 'ring.py', 'skeleton');
+const options = {
+  timeLimitMs: 60_000,
+  interrupted: new AbortController().signal,
+  looseFiles: [],
+  skeletons: [skeleton],
+};
 const seeds = Array.from({ length: Number(process.env.SEEDS ?? 200) }, (_, i) => i + 1);
 
-async function grade(files, wanted = 'ring.py') {
+async function gradeFiles(files, wanted = 'ring.py', executable = wanted.endsWith('.py') ? 'python3' : 'node') {
   const folder = temporaryFolder();
   writeFiles(folder, files);
   const { submissions, close } = await openSubmissions(folder, { wanted, layout: 'single' });
-  const graded = await gradeSubmission(submissions[0], plan, { command: ['start', wanted] }, options).finally(close);
+  return gradeSubmission(submissions[0], plan, { command: [executable, wanted] }, options).finally(close);
+}
+
+async function grade(...given) {
+  const graded = await gradeFiles(...given);
   const score = graded.results.filter(({ status }) => status === 'passed').length;
   return { score, mark: graded.whyNoMark === undefined ? score : 'none', note: noteOf(graded) };
 }
@@ -57,9 +69,59 @@ it('a single program with the name of the task gets its mark, also a low one', a
   }
 });
 
+it('a partly right program keeps its mark beside other labs, reports and old copies', async () => {
+  for (const seed of seeds) {
+    const points = seed % 2;
+    const files = { 'ring.py': programOf(points, 'ring.py', 'own'), ...drawSideFiles(seed, points) };
+    expect(await grade(files), `seed ${seed}`).toMatchObject({ mark: points });
+  }
+});
+
+const programs = (points, ...names) => Object.fromEntries(names.map((name) => [name, programOf(points, name, name)]));
+const eightFiles = (start) => programs(0, ...[...'abcdefgh'].map((letter) => `${start}_${letter}.py`));
+
+it.each([
+  [{ 'screenshots.rar': '' }, 1, /not checked: screenshots\.rar/],
+  [{ 'ring_final.rar': '' }, 'none', /ring_final\.rar.*did not run/],
+  [programs(2, 'q1.py'), 'none', /q1\.py has 2\/2/],
+  [{ 'q1.py': programOf(0, 'q1.py', 'too slow') }, 1, /not checked: q1\.py/],
+  [{ 'ring_v2.py': programOf(0, 'ring_v2.py', 'too slow') }, 'none', /ring_v2\.py could be/],
+  [eightFiles('lab'), 1, /not checked: lab_h\.py$/],
+  [eightFiles('ring'), 'none', /; ring_h\.py could be/],
+  [{ ...eightFiles('lab'), ...programs(2, 'ring_v2.py') }, 'none', /ring_v2\.py has 2\/2/],
+])('a doubt needs evidence of a better program: %#', async (files, mark, note) =>
+  expect(await grade({ ...programs(1, 'ring.py'), ...files })).toEqual({
+    score: 1,
+    mark,
+    note: expect.stringMatching(note),
+  }),
+);
+
+it('Gradescope gets the points that were earned before the time limit', async () => {
+  const graded = await gradeFiles({ 'ring.py': programOf(1, 'ring.py', 'too slow') });
+  expect(toGradescope(graded, { assignment: 'ring', ...graded })).toMatchObject({
+    score: 1,
+    output: expect.stringMatching(/submit again.*time limit/s),
+  });
+});
+
+it('an untouched skeleton gets no 0 beside an archive', async () =>
+  expect(await grade({ 'ring.py': skeleton, 'lab.rar': '' })).toMatchObject({ mark: 'none' }));
+
+it("no program runs outside the lecturer's sandbox", async () => {
+  const { note } = await grade(programs(1, 'ring.py', 'ring.mjs'), 'ring.py', 'sandbox');
+  expect(note).toMatch(/ring\.mjs.*did not run/);
+});
+
+it.each(['import x ', '\n', ' '])('a large side file that repeats %j changes no mark', async (text) => {
+  const large = ''.padEnd(1.9e6, text);
+  const files = { ...programs(1, 'ring.py'), 'run.ipynb': large, 'ring_data.py': large };
+  expect(await grade(files)).toMatchObject({ mark: 1 });
+});
+
 /** Saved work in `work/`. Each program is its file, its assignment and its points. */
 const savedWork = (...programs) => ({
-  ...Object.fromEntries(programs.map(([file, , points]) => [`work/${file}`, `# ${points} points, ${file}`])),
+  ...Object.fromEntries(programs.map(([file, , points]) => [`work/${file}`, programOf(points, file, file)])),
   'work/lockstep-work.json': JSON.stringify({
     format: 'lockstep-work',
     programs: programs.map(([file, assignment]) => ({ file, assignment })),
@@ -68,11 +130,17 @@ const savedWork = (...programs) => ({
 
 it.each([
   [{ ...savedWork(['ring.py', 'ring', 0]), 'ring (1).py': '# 2 points' }, 2, 2, /ring \(1\)\.py has 2/],
-  [savedWork(['ring.mjs', 'ring', 2], ['cristian.py', 'cristian', 1]), 0, 'none', /-- node ring\.mjs.*no mark/],
+  [
+    savedWork(['ring.mjs', 'ring', 2], ['cristian.py', 'cristian', 1]),
+    0,
+    'none',
+    /^(?!.*was used).*-- node ring\.mjs.*no mark/,
+  ],
   [savedWork(['lab.py', 'ring', 0], ['ring.py', 'other', 1]), 0, 'none', /ring\.py may be the better.*no mark/],
   [savedWork(['lab.py', 'ring', 1], ['ring.py', 'other', 1]), 1, 1, /lab\.py was used/],
   [savedWork(['lab.py', 'ring', 0], ['ring.py', 'other', 2]), 2, 2, /ring\.py was used/],
   [savedWork(['ring.py', 'ring', 1], ['ring.mjs', 'ring', 2]), 1, 'none', /-- node ring\.mjs.*no mark/],
+  [savedWork(['ring.py', 'ring', 1], ['ring.mjs', 'ring', 0]), 1, 1, /ring\.py was used/],
 ])('saved work %# has the score, the mark and the note that the manual gives', async (files, score, mark, note) =>
   expect(await grade(files)).toEqual({ score, mark, note: expect.stringMatching(note) }),
 );
