@@ -4,6 +4,7 @@ import { mainFileName } from '../../../shared/teaching/assignments/folder/fields
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { stemOf } from './entries.ts';
 import { isLibrary, simplifyName } from './file-names.ts';
+import { isNamedAfterTask } from './labs.ts';
 
 /** A larger file is data, and is not read. */
 export const maxSourceBytes = 2e6;
@@ -87,6 +88,7 @@ function findByName(wanted: string, files: readonly string[], sourceOf: (path: s
     for (const isLikely of [
       (path: string) => looksLikeProgram(sourceOf(path)),
       (path: string) => simplifyName(path).includes(stemOf(simple)),
+      (path: string) => isNamedAfterTask(path, wanted),
     ])
       if (candidates.some(isLikely)) candidates = candidates.filter(isLikely);
   }

@@ -41,6 +41,9 @@ it.each([
   expect(grade(paths, options)).toMatchObject({ used, note: expect.stringContaining(command) }),
 );
 
+it("finds the task's name in another spelling", () =>
+  expect(grade(['VectorClock.py', 'lamport_clock.py'], { wanted: 'vector_clock.py' }).used).toBe('VectorClock.py'));
+
 it('has nothing to say about a program in both languages', () =>
   expect(grade(['ring.py', 'ring.mjs', 'bully.py'])).toEqual({ used: 'ring.py', note: '', task: 'own' }));
 
