@@ -19,7 +19,7 @@ const viewsByFamily: Readonly<Record<string, View>> = {
 };
 
 /** A snapshot has a started node, or the count of an election's messages, within this time. */
-const maxLagUs = 3_000_000;
+const maxLagUs = 6_000_000;
 
 function findElectionEnd({ highlights, snapshots }: Store, { trueUs }: ConsoleEvent): number {
   const election = highlights.elections.at(trueUs);

@@ -40,7 +40,9 @@ export function ConvergenceChart({
       {
         ...node,
         points,
-        firstUs: first.us,
+        wasRunning,
+        // The label of a clock without a value stays below the others.
+        firstUs: wasRunning ? first.us : Math.min(...firstErrorsUs.filter((us) => us !== null)) - 1,
         firstPosition: first.position,
         label: isNarrow ? node.name : `${node.name} was ${wasRunning ? formatLabel(first.us) : 'not running'}`,
       },
@@ -168,12 +170,12 @@ export function ConvergenceChart({
         </text>
       )}
       {gap !== undefined && <path class="gap" d={`M${xOf(gap.position)} 18V${bottom + 4}`} />}
-      {labelled.map(({ id, name, hue, role, label, firstUs, firstPosition, labelY }) => (
+      {labelled.map(({ id, name, hue, role, label, wasRunning, firstUs, firstPosition, labelY }) => (
         <g key={id} class={`name of-${role} hue-${hue}`}>
           <text x={left - 14} y={labelY + 4} data-node={name}>
             {label}
           </text>
-          <path d={`M${left - 11} ${labelY}L${left} ${yOf(firstUs)}H${xOf(firstPosition)}`} />
+          {wasRunning && <path d={`M${left - 11} ${labelY}L${left} ${yOf(firstUs)}H${xOf(firstPosition)}`} />}
         </g>
       ))}
     </svg>
