@@ -259,7 +259,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
     sayWithDetail(
       'plain',
       `${averageNameOf(e.rule) === 'mean' ? g.does('average') : `${g.does('take')} the ${averageNameOf(e.rule)} of`} ${e.agreeing} of ${pluralise(e.heard, 'clock')}`,
-      ` in round ${e.round}${e.counted === undefined ? '' : ` (offsets: ${listCounted(e, g)})`}, and ${g.conjugate('adjust')} its own by ${g.formatSigned(e.average)}`,
+      ` in round ${e.round}, and ${g.conjugate('get')} ${g.formatSigned(e.average)}${e.counted === undefined ? '' : ` (offsets: ${listCounted(e, g)})`}`,
     ),
   'berkeley.round-refused': (e) => say('warn', `Berkeley round ${e.round} corrected no clock`, { reason: e.reason }),
   'berkeley.adjusted': describeCorrection,

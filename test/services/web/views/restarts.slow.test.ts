@@ -44,7 +44,7 @@ describe('a leader that returns after a member', () => {
 
   it('has a row in History that calls the offsets offsets', () => {
     expect(toWebSentence(lastOf('berkeley.round-finished'), nameOf).text).toMatch(
-      /\(offsets: kmc −\d\d.*\), and adjusted its own by −\d\d[.\d]*\sms$/,
+      /and got −\d\d[.\d]*\sms \(offsets: kmc −\d\d/,
     );
   });
 
