@@ -8,7 +8,7 @@
 
 import type { Assumption } from '../core/assumptions.ts';
 import type { NodeId } from '../core/protocol.ts';
-import type { Text } from '../core/text/clause.ts';
+import { clause, type Text } from '../core/text/clause.ts';
 import { type Duration, later, type TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
 import { assumptionRetention, mergeGap } from './limits.ts';
@@ -21,8 +21,10 @@ export interface BrokenAssumption {
   /** `forever` while the assumption is still broken. */
   readonly until: TrueTime;
   readonly description: Text;
+  /** The fault, or the effect of one, that `description` gives as its reason. */
+  readonly reason?: Described | undefined;
   /** The description at a later time, if another fault can have taken over as the reason. */
-  readonly describeAt?: (at: TrueTime) => Text;
+  readonly describeAt?: (at: TrueTime) => Described;
   readonly proof: readonly HistoryEvent[];
   /** The start of a real cluster, or its first election. It can explain a violation, but puts no invariant at risk. */
   readonly isClusterStart?: boolean;
@@ -31,6 +33,13 @@ export interface BrokenAssumption {
   /** For a clock fault: by how much it shifts the time, or by how much its rate exceeds what is assumed. */
   readonly size?: { readonly us: number } | { readonly ppm: number };
 }
+
+export type Described = Pick<BrokenAssumption, 'description' | 'reason'>;
+
+export const withReason = (effect: Text, reason: Described | undefined): Described => ({
+  description: reason === undefined ? effect : clause`${effect}: ${reason.description}`,
+  reason,
+});
 
 /** Describes which broken assumptions could explain a violation at time `at`. */
 export interface Cause {

@@ -241,8 +241,8 @@ export class Findings {
 
   /** Describes a cause with what has become known since it was recorded. */
   #update(cause: BrokenAssumption, violation: Violation | undefined): BrokenAssumption {
-    const description = violation && cause.describeAt?.(Math.min(violation.at, cause.until) as TrueTime);
-    return description ? { ...cause, description } : this.#premises.faults.presumedCrashes.correct(cause);
+    const described = violation && cause.describeAt?.(Math.min(violation.at, cause.until) as TrueTime);
+    return described ? { ...cause, ...described } : this.#premises.faults.presumedCrashes.correct(cause);
   }
 
   /** The settings that make this cause likely, unless they are the cause. */

@@ -4,9 +4,13 @@
  */
 
 import { boundMemory } from '../algorithms/clocks/estimation/track.ts';
-import { Clause } from '../core/text/clause.ts';
 import type { TrueTime } from '../core/time.ts';
-import { type BrokenAssumption, type BrokenAssumptions, isInferredRestart } from './broken-assumptions.ts';
+import {
+  type BrokenAssumption,
+  type BrokenAssumptions,
+  type Described,
+  isInferredRestart,
+} from './broken-assumptions.ts';
 import type { Faults } from './faults.ts';
 import { clockAssumptions } from './invariant-assumptions.ts';
 import { maxCommandSpread } from './limits.ts';
@@ -35,18 +39,17 @@ export function listPossibleCauses(
   const spread = records.faults.isComplete ? 0 : maxCommandSpread;
   const distinct = all.filter((one, i) => all.findIndex((other) => isSameFault(one, other, spread)) === i);
   if (distinct.length < 2) return [];
-  const probable = behindCause.find((fault) => endsWithFault(cause, fault)) ?? behindCause[0] ?? cause;
+  const probable = behindCause.find((fault) => namesFault(cause, fault)) ?? behindCause[0] ?? cause;
   const rest = distinct.filter((one) => !isSameFault(probable, one, spread) && !isSameFault(one, probable, spread));
-  const rank: CauseRank = { isProbable: true, ...(endsWithFault(cause, probable) && { isInCause: true }) };
+  const rank: CauseRank = { isProbable: true, ...(namesFault(cause, probable) && { isInCause: true }) };
   return rest.length === 0 ? [] : [{ ...probable, ...rank }, ...rest].sort(byStart);
 }
 
-/** Whether the clause of a cause is that of this fault, or has it as its reason. */
-function endsWithFault(cause: BrokenAssumption, fault: BrokenAssumption): boolean {
-  const { parts } = new Clause([fault.description]);
-  const ending = new Clause([cause.description]).parts.slice(-parts.length);
-  return JSON.stringify(ending) === JSON.stringify(parts);
-}
+/** Whether a cause is this fault, or has it as its reason. */
+const namesFault = (cause: Described, fault: Described): boolean =>
+  isDescribedAlike(cause, fault) || (cause.reason !== undefined && namesFault(cause.reason, fault));
+
+const isDescribedAlike = (a: Described, b: Described): boolean => String(a.description) === String(b.description);
 
 /** Such as a safeguard that is turned off. It is the cause, whichever fault has shown it. */
 const isSetting = ({ fault, of, from }: BrokenAssumption): boolean =>
@@ -67,6 +70,6 @@ function traceBack(broken: BrokenAssumption, at: TrueTime, records: Records): re
 
 /** One command can affect many links, and each node records its own part. A fault that is repeated counts once too. */
 function isSameFault(a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean {
-  if (String(a.description) === String(b.description)) return true;
+  if (isDescribedAlike(a, b)) return true;
   return a.fault === b.fault && (Math.abs(a.from - b.from) <= spread || a.of.every((id) => b.of.includes(id)));
 }

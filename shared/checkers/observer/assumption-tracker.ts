@@ -5,10 +5,10 @@
 
 import type { Assumption } from '../../core/assumptions.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { clause, type Text } from '../../core/text/clause.ts';
+import type { Text } from '../../core/text/clause.ts';
 import type { Duration, Ppm, TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import { type BrokenAssumption, BrokenAssumptions, forever } from '../broken-assumptions.ts';
+import { type BrokenAssumption, BrokenAssumptions, forever, withReason } from '../broken-assumptions.ts';
 import { Calm, type CalmNeeds } from '../calm.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Faults } from '../faults.ts';
@@ -103,17 +103,23 @@ export class AssumptionTracker {
     this.brokenAssumptions.add({ assumption, of, from, until, description, proof: [] });
   }
 
-  /** Records that the event breaks the assumption: for an instant, unless `span` gives a period. */
+  /**
+   * Records that the event breaks the assumption: for an instant, unless `span` gives a period. A `reason` is added to
+   * the description.
+   */
   recordBroken(
     event: HistoryEvent,
     assumption: Assumption,
     of: readonly NodeId[],
     description: Text,
-    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'fault' | 'size' | 'describeAt'>> = {},
+    span: Partial<
+      Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'fault' | 'size' | 'reason' | 'describeAt'>
+    > = {},
   ): void {
     const { trueUs: at } = event;
     this.calm.noteChange(at);
-    this.brokenAssumptions.add({ assumption, of, from: at, until: at, description, proof: [event], ...span });
+    const described = withReason(description, span.reason);
+    this.brokenAssumptions.add({ assumption, of, from: at, until: at, ...described, proof: [event], ...span });
   }
 
   /** Records that the assumption is broken from this event until it is explicitly ended. */
@@ -128,18 +134,14 @@ export class AssumptionTracker {
     of: readonly NodeId[],
     isBroken: boolean,
     description: Text,
-    more: Pick<BrokenAssumption, 'fault' | 'size'> = {},
+    more: Pick<BrokenAssumption, 'fault' | 'size' | 'reason'> = {},
   ): void {
     if (isBroken) this.recordBroken(event, assumption, of, description, { until: forever, ...more });
     else this.brokenAssumptions.end(assumption, of, event.trueUs);
   }
 
-  /**
-   * A suffix for a description. Empty unless a partition has recently cut a link between one of `some` and one of
-   * `others`.
-   */
-  describeCut(at: TrueTime, some: readonly NodeId[], others: readonly NodeId[]): Text {
-    const cut = this.faults.findCut({ since: (at - this.limits.aftermath) as TrueTime, at }, some, others);
-    return cut === undefined ? '' : clause`: ${cut.description}`;
+  /** A partition that has recently cut a link between one of `some` and one of `others`. */
+  findRecentCut(at: TrueTime, some: readonly NodeId[], others: readonly NodeId[]): BrokenAssumption | undefined {
+    return this.faults.findCut({ since: (at - this.limits.aftermath) as TrueTime, at }, some, others);
   }
 }

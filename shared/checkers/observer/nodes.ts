@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, nodeName, type Text } from '../../core/text/clause.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { type BrokenAssumption, forever, sortedPair } from '../broken-assumptions.ts';
+import { forever, sortedPair, withReason } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { describeInferredStart } from '../presumed-crashes.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
@@ -51,12 +51,12 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     const { node, peer } = event;
     const cause = faults.findSuspicionCause(event);
     if (cause === undefined && faults.isComplete) return;
-    const describe = (fault: BrokenAssumption | undefined): Text =>
-      clause`${name(node)} suspected ${name(peer)}, which was running${fault === undefined ? '' : clause`: ${fault.description}`}`;
-    tracker.recordBroken(event, 'accurate-detector', [node, peer], describe(cause), {
+    const description = clause`${name(node)} suspected ${name(peer)}, which was running`;
+    tracker.recordBroken(event, 'accurate-detector', [node, peer], description, {
+      reason: cause,
       until: forever,
       // A short pause can begin a suspicion that only a partition keeps up.
-      describeAt: (at) => describe(faults.findSuspicionCause(event, at) ?? cause),
+      describeAt: (at) => withReason(description, faults.findSuspicionCause(event, at) ?? cause),
     });
   }
 
@@ -70,18 +70,15 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     leader: NodeId | undefined,
   ): void {
     const { node } = event;
-    const cutNote = tracker.describeCut(event.trueUs, cluster.ids, [node]);
-    tracker.recordBroken(
-      event,
-      'stable-leader',
-      [node],
-      clause`${name(node)} ${describeChoice(node, leader)}${cutNote}`,
-      markStart(leader !== undefined && cluster.ledTerms.size === (leader === node ? 0 : 1)),
-    );
+    tracker.recordBroken(event, 'stable-leader', [node], clause`${name(node)} ${describeChoice(node, leader)}`, {
+      reason: tracker.findRecentCut(event.trueUs, cluster.ids, [node]),
+      ...markStart(leader !== undefined && cluster.ledTerms.size === (leader === node ? 0 : 1)),
+    });
     for (const other of cluster.leaders) {
-      const description = clause`${name(other)} and ${name(node)} were both leader${tracker.describeCut(event.trueUs, [other], [node])}`;
-      if (other !== node)
-        tracker.setBroken(event, 'one-coordinator', sortedPair(node, other), leader === node, description);
+      if (other === node) continue;
+      const description = clause`${name(other)} and ${name(node)} were both leader`;
+      const reason = tracker.findRecentCut(event.trueUs, [other], [node]);
+      tracker.setBroken(event, 'one-coordinator', sortedPair(node, other), leader === node, description, { reason });
     }
   }
 

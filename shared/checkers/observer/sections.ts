@@ -6,10 +6,10 @@
 import { isLease, locks } from '../../algorithms/locks/index.ts';
 import { kindFor } from '../../core/descriptor.ts';
 import { compareTerms, type NodeId } from '../../core/protocol.ts';
-import { amount, clause, type Text } from '../../core/text/clause.ts';
+import { amount, clause } from '../../core/text/clause.ts';
 import { later, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { forever } from '../broken-assumptions.ts';
+import { type Described, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxShareOfLease } from '../limits.ts';
@@ -50,21 +50,25 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
     if (isSent && isGrant) recordLease(holder, event.trueUs);
   }
 
-  /** Why the holder could not renew its lease, as a suffix for a description. Undefined if nothing kept it from that. */
-  function explainExpiry(holder: NodeId, coordinators: readonly NodeId[], period: Period): Text | undefined {
+  /** Why the holder could not renew its lease, if that is known. Undefined if nothing kept it from that. */
+  function explainExpiry(
+    holder: NodeId,
+    coordinators: readonly NodeId[],
+    period: Period,
+  ): Pick<Described, 'reason'> | undefined {
     const nodes = [holder, ...coordinators];
     // A lease cannot be renewed without a leader, or in a later term.
     const fault =
       faults.findCut(period, [holder], coordinators) ??
       findDelayingFault(period, nodes) ??
       brokenAssumptions.findExplanation(['accurate-detector', 'stable-leader'], { ...period, about: nodes });
-    if (fault !== undefined) return clause`: ${fault.description}`;
-    if (calm.conflictsAt('quiet').length > 0) return '';
+    if (fault !== undefined) return { reason: fault };
+    if (calm.conflictsAt('quiet').length > 0) return {};
     const { slowest = 0, sentAt = period.at } = transits.get(holder) ?? {};
     const delay = Math.max(slowest, period.at - sentAt);
     if (lease !== undefined && delay > maxShareOfLease * lease)
-      return clause`: a grant or renewal was in transit for ${amount(delay)}`;
-    return faults.isComplete ? undefined : '';
+      return { reason: { description: clause`a grant or renewal was in transit for ${amount(delay)}` } };
+    return faults.isComplete ? undefined : {};
   }
 
   /** A node cannot be forced to exit, so another may enter while the first is still inside with an expired lease. */
@@ -75,9 +79,9 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
       const coordinators = [entered.token?.term.node ?? node, token?.term.node ?? node];
       // The last grant may have come too late, because the one before it was renewed too late.
       const why = explainExpiry(entered.node, coordinators, { since: (from - 2 * lease) as TrueTime, at });
-      const description = clause`${cluster.name(entered.node)} was still in the critical section when its lease expired${why ?? ''}`;
+      const description = clause`${cluster.name(entered.node)} was still in the critical section when its lease expired`;
       if (why !== undefined)
-        tracker.recordBroken(entered, 'unexpired-lease', [entered.node], description, { from, until: forever });
+        tracker.recordBroken(entered, 'unexpired-lease', [entered.node], description, { from, until: forever, ...why });
     }
     // A coordinator grants and renews its own lease without a message, for as long as its term lasts.
     if (token?.term.node === node) leases.set(node, forever);
@@ -145,12 +149,8 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
       const suspicion = { at: event.trueUs, since: event.trueUs, of: [node, skipped] };
       if (!cluster.up.has(skipped) || !brokenAssumptions.findExplanation(['accurate-detector'], suspicion)) return;
       hasSkipped.add(node);
-      tracker.beginBroken(
-        event,
-        'all-permissions',
-        [node, skipped],
-        clause`${description}${tracker.describeCut(event.trueUs, [skipped], [node])}`,
-      );
+      const reason = tracker.findRecentCut(event.trueUs, [skipped], [node]);
+      tracker.recordBroken(event, 'all-permissions', [node, skipped], description, { until: forever, reason });
     },
     'ledger.accepted': handleAccepted,
     'ledger.recovered': (event) => {

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { BrokenAssumptions } from '../../../shared/checkers/broken-assumptions.ts';
+import { BrokenAssumptions, withReason } from '../../../shared/checkers/broken-assumptions.ts';
 import { Findings } from '../../../shared/checkers/findings.ts';
 import { clockAssumptions } from '../../../shared/checkers/invariant-assumptions.ts';
 import { listPossibleCauses } from '../../../shared/checkers/possible-causes.ts';
 import { PresumedCrashes } from '../../../shared/checkers/presumed-crashes.ts';
+import { clause } from '../../../shared/core/text/clause.ts';
 
 const broken = (description, second, fields = {}) => ({
   assumption: 'no-loss',
@@ -88,4 +89,13 @@ it('adds a fault that is reported late, after the setting that made the violatio
   const { possibleCauses, detail } = findings.verdict(60e6, '');
   expect(possibleCauses.map(({ atUs }) => atUs)).toEqual([0, 1e6, 5e6]);
   expect(detail).toContain('Probable cause: b. Also possible: a; setting.');
+});
+
+it.each([
+  ['its reason', withReason('effect', b), 'b'],
+  ['the reason of its reason', withReason('effect', withReason('suspicion', b)), 'b'],
+  ['no fault that only has its last words', { description: clause`effect on ${'b'}` }, ''],
+])('says that a cause names %s', (_, described, names) => {
+  const causes = listPossibleCauses({ ...effect, ...described, behind: [a, b] }, [], 9e6, recordsOf([]));
+  expect([namesOf(causes), namesOf(causes.filter(({ isInCause }) => isInCause))]).toEqual(['a,b', names]);
 });
