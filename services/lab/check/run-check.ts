@@ -8,6 +8,7 @@ import { parseAnswer } from '../../../shared/runtime/program/answer.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
 import { type ProgramAction, programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
 import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
+import { createExplanation } from '../../../shared/teaching/assignments/hint.ts';
 import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { Child, type ChildFailure } from '../../common/program/child.ts';
 import { planSpawn, type SpawnPlan } from '../../common/program/command.ts';
@@ -54,7 +55,7 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
       return addStartError(result, failure, start.reason, explainStartError(spawnPlan, shorten(start.output)));
     return {
       ...result,
-      failure: { ...failure, secret: { ...failure.secret, hint: addWarnings(start.actions, failure.secret.hint) } },
+      failure: { ...failure, secret: addWarnings(start.actions, failure.secret) },
     };
   }
 
@@ -127,13 +128,13 @@ function addStartError(
 ): StageResult {
   if (failure.invariant !== 'program.protocol' || failure.steps.some(({ node }) => failure.nodes.includes(node)))
     return { ...result, failure };
-  const explain = (own: Explanation): Explanation => ({
-    message:
+  function explain(own: Explanation): Explanation {
+    const message =
       cause === undefined
         ? [own.message, ...(line === undefined ? [] : [line])].join(' ')
-        : `The program cannot start, because ${cause}`,
-    hint: hint ?? own.hint,
-  });
+        : `The program cannot start, because ${cause}`;
+    return createExplanation(message, hint === undefined ? own.facts : [{ text: hint }], own.advice);
+  }
   const secret = explain({ ...failure.secret, message: endSentence(`At the start, ${reason}`) });
   return { ...result, failure: { ...failure, ...explain(failure), secret }, startOutput: output };
 }

@@ -4,11 +4,14 @@
  */
 
 /** Returns `chosen`, which comes from the program, or `replacement` if the seed is secret. */
-export type Quote = (chosen: string, replacement: string) => string;
+export type Quote = <T = string>(chosen: T, replacement: T) => T;
+
+export const showChosen: Quote = (chosen) => chosen;
+export const hideChosen: Quote = (_, replacement) => replacement;
 
 /** A plain string contains nothing that the program chose. */
 export type Wording = string | ((quote: Quote) => string);
 
 const fillIn = (wording: Wording, quote: Quote): string => (typeof wording === 'string' ? wording : wording(quote));
-export const withQuotes = (wording: Wording): string => fillIn(wording, (chosen) => chosen);
-export const withoutQuotes = (wording: Wording): string => fillIn(wording, (_, replacement) => replacement);
+export const withQuotes = (wording: Wording): string => fillIn(wording, showChosen);
+export const withoutQuotes = (wording: Wording): string => fillIn(wording, hideChosen);

@@ -10,13 +10,13 @@ import type { Violation } from './checks/check.ts';
 import { checkExclusion } from './checks/mutex.ts';
 import { enters } from './checks/mutex-hints.ts';
 import { markEvidence } from './evidence.ts';
-import { adviceOf, appendAdvice, joinHints } from './hint.ts';
+import { adviceOf, createExplanation, joinFacts, joinHints } from './hint.ts';
 import { checksOf } from './stages/checks.ts';
 import { nameOf } from './text.ts';
 import { isWarning, shorten, warningPrefix } from './trace.ts';
 import { findStartOfFaults, selectSteps } from './trace-steps.ts';
 import { formatTrace, isTraced, tabulateTrace } from './trace-table.ts';
-import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
+import type { Explanation, Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
 
 /**
  * If an error of the program ended the run early, that error is the violation. Nothing else is checked, because the
@@ -100,10 +100,8 @@ export function createFailure(trial: Trial, played: ProgramRun, violation: Viola
   return {
     ...traced,
     trial,
-    message: withQuotes(message),
-    hint: appendAdvice(addWarnings(actionsOf(true), facts || undefined, actionsOf(false)), advice),
-    advice,
-    secret: { message: withoutQuotes(message), hint: appendAdvice(secretFacts, advice), advice },
+    ...addWarnings(actionsOf(true), createExplanation(withQuotes(message), facts, advice), actionsOf(false)),
+    secret: createExplanation(withoutQuotes(message), secretFacts, advice),
     output: invariant === 'program.protocol' ? (error?.output ?? '') : '',
     scenario,
     original: { nodes: scenario.nodes.length, timeline: scenario.timeline.length },
@@ -122,17 +120,18 @@ const maxWarningLength = 200;
  */
 export function addWarnings(
   initActions: readonly ProgramAction[],
-  hint: string | undefined,
+  { message, facts, advice }: Explanation,
   laterActions: readonly ProgramAction[] = [],
-): string | undefined {
+): Explanation {
   const listWarnings = (actions: readonly ProgramAction[]): readonly string[] => {
     const texts = actions
       .filter(isWarning)
       .map(({ text }) => shorten(text.slice(warningPrefix.length), maxWarningLength));
     return [...new Set(texts)].slice(0, maxWarnings);
   };
-  const notes = listWarnings(laterActions).map((text) => `Note: ${text}`);
-  return [...listWarnings(initActions), ...(hint === undefined ? [] : [hint]), ...notes].join(' ') || undefined;
+  const warnings = listWarnings(initActions).map((text) => [{ text }]);
+  const notes = listWarnings(laterActions).map((text) => [{ text: `Note: ${text}` }]);
+  return createExplanation(message, joinFacts([...warnings, facts, ...notes]), advice);
 }
 
 function inputsOf(steps: readonly TimedExchange[]): readonly ProcessInput[] {

@@ -1,7 +1,8 @@
-/** Builds a hint from facts and advice, and takes it apart again. */
-import type { Quote } from '../../runtime/program/wording.ts';
-import type { Cite, Fact, Hint } from './checks/check.ts';
-import type { Advice, Explanation, TimedExchange } from './types.ts';
+/** Builds a hint from facts and advice. */
+import { type Quote, showChosen } from '../../runtime/program/wording.ts';
+import type { Fact, Hint } from './checks/check.ts';
+import type { Phrase } from './phrase.ts';
+import type { Advice, Explanation, FactPart, TimedExchange } from './types.ts';
 
 export const joinHints = (...parts: readonly (Hint | undefined)[]): Hint => ({ parts });
 
@@ -18,21 +19,15 @@ function flatten(hint: Hint | undefined): readonly (Fact | Advice)[] {
   return typeof hint === 'object' && 'parts' in hint ? hint.parts.flatMap(flatten) : [hint];
 }
 
-export const writeFacts = (hint: Hint | undefined, quote: Quote, cite: Cite): string =>
+export const listFacts = (hint: Hint | undefined, quote: Quote): readonly Phrase[] =>
   flatten(hint)
     .filter((part) => typeof part !== 'object')
-    .map((fact) => (typeof fact === 'string' ? fact : fact(quote, cite)))
-    .join(' ');
+    .map((fact) => [typeof fact === 'string' ? fact : fact(quote)].flat());
 
-export function listCitedSteps(hint: Hint | undefined): readonly TimedExchange[] {
-  const cited: TimedExchange[] = [];
-  const cite: Cite = (step) => {
-    cited.push(step);
-    return '';
-  };
-  writeFacts(hint, (chosen) => chosen, cite);
-  return cited;
-}
+export const listCitedSteps = (hint: Hint | undefined): readonly TimedExchange[] =>
+  listFacts(hint, showChosen)
+    .flat()
+    .flatMap((part) => (typeof part === 'string' ? [] : [part.step]));
 
 /** One entry for each label. */
 export function adviceOf(hint: Hint | undefined): readonly Advice[] {
@@ -43,9 +38,22 @@ export function adviceOf(hint: Hint | undefined): readonly Advice[] {
 
 export const formatAdvice = ({ label, text }: Advice): string => `${label}: ${text}`;
 
-export const appendAdvice = (facts: string | undefined, advice: readonly Advice[]): string | undefined =>
-  [facts, ...advice.map(formatAdvice)].filter(Boolean).join(' ') || undefined;
+/** The text between two letters becomes one part, so that a browser can translate it as a whole. */
+export function joinFacts(facts: readonly (readonly FactPart[])[]): readonly FactPart[] {
+  const spaced = facts
+    .filter(({ length }) => length > 0)
+    .flatMap((parts, i): readonly FactPart[] => (i === 0 ? parts : [{ text: ' ' }, ...parts]));
+  const joined: FactPart[] = [];
+  for (const part of spaced) {
+    const continues = part.letter === undefined && joined.at(-1)?.letter === undefined;
+    joined.push(continues ? { text: (joined.pop()?.text ?? '') + part.text } : part);
+  }
+  return joined;
+}
 
-/** The hint without its advice. It is empty if there is nothing else. */
-export const factsOf = ({ hint = '', advice = [] }: Explanation): string =>
-  hint.slice(0, hint.length - advice.map(formatAdvice).join(' ').length).trimEnd();
+export const formatFacts = (facts: readonly FactPart[]): string => facts.map(({ text }) => text).join('');
+
+export function createExplanation(message: string, facts: readonly FactPart[], advice: readonly Advice[]): Explanation {
+  const hint = [formatFacts(facts), ...advice.map(formatAdvice)].filter(Boolean).join(' ') || undefined;
+  return { message, facts, advice, hint };
+}

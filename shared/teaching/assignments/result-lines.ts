@@ -1,7 +1,7 @@
 /** The lines of a check's result that the terminal and the Code view's report have in common. */
 import { pluralise } from '../../core/text/plural.ts';
 import { printable } from '../../core/text/printable.ts';
-import { factsOf, formatAdvice } from './hint.ts';
+import { formatAdvice, formatFacts } from './hint.ts';
 import type { Explanation, Failure, Stage } from './types.ts';
 
 interface StageOutcome {
@@ -18,8 +18,8 @@ export function formatStageLine({ stage, seeds, failure }: StageOutcome, all: re
 }
 
 export function formatFinding(finding: Explanation & Pick<Failure, 'invariant'>): readonly string[] {
-  const { invariant, message, advice = [] } = finding;
-  return [`${invariant}: ${message}`, factsOf(finding), ...advice.map(formatAdvice)].filter(Boolean).map(printable);
+  const { invariant, message, facts, advice } = finding;
+  return [`${invariant}: ${message}`, formatFacts(facts), ...advice.map(formatAdvice)].filter(Boolean).map(printable);
 }
 
 export const formatStage = (result: StageOutcome, all: readonly StageOutcome[]): readonly string[] => [

@@ -4,6 +4,7 @@ import { seconds } from '../../core/time.ts';
 import { isClusterRequest, type Scenario } from '../../simulation/scenario/scenario.ts';
 import { type CausalStep, senderOf } from './checks/causality.ts';
 import { endOf } from './checks/periods.ts';
+import { isIdle } from './checks/step-wording.ts';
 import { isWarning } from './trace.ts';
 
 /** Each step and each gap is one row. */
@@ -90,9 +91,7 @@ const prints = ({ actions }: CausalStep): boolean =>
  * earlier. And a student who misses a printed line will think that its code never ran.
  */
 function findClues(steps: Steps, marked: Steps, predecessors: Predecessors): Steps {
-  const idle = marked.filter(
-    ({ input, actions }) => input.type !== 'init' && actions.every(({ type }) => type === 'log'),
-  );
+  const idle = marked.filter((step) => step.input.type !== 'init' && isIdle(step));
   return [
     ...idle.flatMap((step) => predecessors.get(step) ?? []),
     ...sinceLongPause(steps).filter(prints).toReversed(),

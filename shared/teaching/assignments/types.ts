@@ -139,13 +139,20 @@ export interface Advice {
   readonly text: string;
 }
 
+export interface FactPart {
+  readonly text: string;
+  /** Set if `text` is the mark of a step, such as `(A)`. */
+  readonly letter?: StepRole;
+}
+
 export interface Explanation {
   /** What went wrong, in one sentence. */
   readonly message: string;
-  /** What the task expects, what the marked steps show, and then the advice. */
+  /** What the task expects, and what the marked steps show. */
+  readonly facts: readonly FactPart[];
+  readonly advice: readonly Advice[];
+  /** The facts and then the advice as one text, for JSON. */
   readonly hint: string | undefined;
-  /** The advice with which `hint` ends. */
-  readonly advice?: readonly Advice[];
 }
 
 export interface Failure extends Explanation {

@@ -1,15 +1,13 @@
 /** The text of a failure or a warning: what went wrong, the facts, and then the advice. */
 import type { ComponentChildren } from 'preact';
-import { factsOf } from '../../../../shared/teaching/assignments/hint.ts';
-import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
+import type { FactPart, Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { findUsualMistakes, mistakesHeading } from '../../../../shared/teaching/assignments/usual-mistakes.ts';
-import { splitAtLetters } from './letters.ts';
 import { Markdown } from './markdown.tsx';
 import { LetterLink } from './trace.tsx';
 
-function linkLetters(facts: string, { steps }: Failure): ComponentChildren {
-  return splitAtLetters(facts).map(({ text, letter }, i) => {
-    if (letter === undefined || !steps.some(({ role }) => role === letter)) return text;
+function linkLetters(facts: readonly FactPart[]): ComponentChildren {
+  return facts.map(({ text, letter }, i) => {
+    if (letter === undefined) return text;
     return (
       <LetterLink key={i} letter={letter}>
         {text}
@@ -27,15 +25,14 @@ interface Props {
 }
 
 export function Finding({ failure, task, children }: Props) {
-  const { invariant, message, advice = [] } = failure;
-  const facts = factsOf(failure);
+  const { invariant, message, facts, advice } = failure;
   const mistakes = findUsualMistakes(task);
   return (
     <>
       <p>
         <b>{message}</b> <code>{invariant}</code>
       </p>
-      {facts !== '' && <p>{linkLetters(facts, failure)}</p>}
+      {facts.length > 0 && <p>{linkLetters(facts)}</p>}
       {advice.map(({ label, text }) => (
         <p key={label}>
           <strong>{label}:</strong> {text}

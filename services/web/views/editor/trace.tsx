@@ -3,7 +3,6 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { factsOf } from '../../../../shared/teaching/assignments/hint.ts';
 import {
   describeNote,
   type StepRow,
@@ -67,7 +66,7 @@ const Cells = ({ columns, row }: Pick<TraceTable, 'columns'> & { readonly row: S
 export function LetteredSteps({ failure }: { readonly failure: Failure }) {
   const { columns, rows } = useMemo(() => tabulateTrace(failure, failure.shown), [failure]);
   const steps = rows.filter((row) => row.kind === 'step');
-  const lettered = chooseFirstSteps(steps, factsOf(failure));
+  const lettered = chooseFirstSteps(steps, failure.facts);
   if (lettered.length === 0) return null;
   return (
     <div class="trace first-steps">

@@ -8,6 +8,7 @@
 import type { Quote, Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
+import type { Phrase } from '../phrase.ts';
 import type { Advice, StepRole, TimedExchange, Winner } from '../types.ts';
 
 export interface Observed {
@@ -17,11 +18,8 @@ export interface Observed {
   readonly winner?: Winner;
 }
 
-/** Adds a step to the evidence, and returns its mark for the end of a phrase, such as ` (A)`. */
-export type Cite = (step: TimedExchange) => string;
-
 /** Says what the task expects, or what the steps show. It never guesses what the program's text does. */
-export type Fact = string | ((quote: Quote, cite: Cite) => string);
+export type Fact = string | ((quote: Quote) => string | Phrase);
 
 /** A report gives all facts first, and then the advice under its label. */
 export type Hint = Fact | Advice | { readonly parts: readonly (Hint | undefined)[] };

@@ -1,6 +1,7 @@
 /** Says what the steps show about two clocks that differ, and what usually causes it. */
 import { milliseconds, seconds } from '../../../core/time.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
+import { cite, phrase } from '../phrase.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
@@ -74,15 +75,15 @@ function findUnanswered(steps: readonly CausalStep[], sender?: number): CausalSt
 
 const describeUnanswered = (step: CausalStep): Hint =>
   joinHints(
-    (quote, cite) =>
-      `${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}${cite(step)}, and has sent it nothing since.`,
+    (quote) =>
+      phrase`${nameOf(step.node)} received ${quoteType(step, quote)} from ${nameOf(senderOf(step) ?? 0)}${cite(step)}, and has sent it nothing since.`,
     advise('If that message needs an answer, check its handler.'),
   );
 
 const describeSendToCrashed =
   ({ from, to, step }: Send): Hint =>
-  (_, cite) =>
-    `${nameOf(from)} sent to ${nameOf(to)}${cite(step)}, which is down.`;
+  () =>
+    phrase`${nameOf(from)} sent to ${nameOf(to)}${cite(step)}, which is down.`;
 
 function explainNoAdjustment(situation: Situation): Hint {
   const { observed, steps, from, at, period } = situation;
@@ -110,8 +111,8 @@ function explainMessages({ recent, period }: Situation): Hint | undefined {
     !recent.some((step) => senderOf(step) === toCrashed.to)
   )
     return joinHints(
-      (_, cite) =>
-        `${nameOf(answer.node)} gets answers${cite(answer)}, but none from ${nameOf(toCrashed.to)}, which is down.`,
+      () =>
+        phrase`${nameOf(answer.node)} gets answers${cite(answer)}, but none from ${nameOf(toCrashed.to)}, which is down.`,
       advise('If a round waits for all nodes, it never ends. It must go on with the answers that have arrived.'),
     );
   if (answer !== undefined)
@@ -141,7 +142,7 @@ function explainSilence(situation: Situation, isTimerRunning: boolean): Hint {
   const timer = recent.findLast(({ input }) => input.type === 'timer');
   if (timer !== undefined)
     return joinHints(
-      (_, cite) => `${silence}, although a timer expired${cite(timer)}.`,
+      () => phrase`${silence}, although a timer expired${cite(timer)}.`,
       listUsualCauses(
         hasLostMessage(situation) ? 'the node waits for a reply that was lost' : 'a condition skips the request',
         'it does not know the leader',
@@ -167,8 +168,8 @@ function explainOldLeader({ steps, recent, leader, isAveraged }: Situation): Hin
   });
   const old = late.findLast(({ node }) => steps.some((step) => step.node === node && becomesLeader(step)));
   if (old === undefined) return undefined;
-  return (_, cite) =>
-    `${nameOf(old.node)} still sends corrections${cite(old)}, although ${nameOf(leader)} has replaced it as the leader. A node must stop its rounds when another node leads.`;
+  return () =>
+    phrase`${nameOf(old.node)} still sends corrections${cite(old)}, although ${nameOf(leader)} has replaced it as the leader. A node must stop its rounds when another node leads.`;
 }
 
 function explainUnmovedClock(situation: Situation): Hint | undefined {
@@ -195,8 +196,8 @@ function explainUnmovedClock(situation: Situation): Hint | undefined {
     );
   }
   return joinHints(
-    (quote, cite) =>
-      `${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}${cite(last)}.`,
+    (quote) =>
+      phrase`${fact} The last message that it received was ${quoteType(last, quote)} from ${nameOf(senderOf(last) ?? 0)}${cite(last)}.`,
     listUsualCauses('it gets no time or correction', 'its call of adjust is missing or skipped'),
   );
 }
@@ -274,8 +275,8 @@ function explainWrongDirection({ observed, steps }: Situation): Hint | undefined
     const by = amountOf(first);
     if (Math.abs(by) > readingError && nodes.every((other) => other.id === id || (offset - other.offset) * by > 0))
       return joinHints(
-        (_, cite) =>
-          `The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment${cite(first)} moved it further away.`,
+        () =>
+          phrase`The clock of ${nameOf(id)} started ${by > 0 ? 'ahead of' : 'behind'} all others, and its first adjustment${cite(first)} moved it further away.`,
         listUsualCauses(
           'the sign is wrong (a positive amount moves a clock forwards)',
           'the amount is meant for another node',

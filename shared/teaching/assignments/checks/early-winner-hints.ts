@@ -2,6 +2,7 @@
 import { milliseconds } from '../../../core/time.ts';
 import { maxDelayOf } from '../../../runtime/faults/delay.ts';
 import { advise, joinHints } from '../hint.ts';
+import { cite, phrase } from '../phrase.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
@@ -19,8 +20,8 @@ interface EarlyVictory {
 
 const describeVictory =
   (victory: CausalStep): Hint =>
-  (quote, cite) =>
-    `${nameOf(victory.node)} won${cite(victory)} ${describeOccasion(victory, quote)}.`;
+  (quote) =>
+    phrase`${nameOf(victory.node)} won${cite(victory)} ${describeOccasion(victory, quote)}.`;
 
 /** The tasks of the built-in assignments promise 30 ms, whatever delays a seed draws. */
 function longestRoundTripOf({ run: { scenario } }: Observed): number {
@@ -31,8 +32,8 @@ function longestRoundTripOf({ run: { scenario } }: Observed): number {
 /** A message decided, so what counts is the way that it has come, and what it holds. */
 function explainDecidingMessage({ victory, rivals }: EarlyVictory): Hint {
   const rival = traceBack(victory, ({ node, input }) => 'message' in input && !rivals.includes(node));
-  const way: Hint = (_, cite) =>
-    `${nameOf(rival.node)} had sent or passed on a message${cite(rival)} that led to this step.`;
+  const way: Hint = () =>
+    phrase`${nameOf(rival.node)} had sent or passed on a message${cite(rival)} that led to this step.`;
   if (!rivals.includes(rival.node)) return describeVictory(victory);
   return joinHints(
     describeVictory(victory),
@@ -51,8 +52,8 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
   const receipts = recent.filter((step) => step.node === victory.node && rivals.includes(senderOf(step) ?? 0));
   const explainReceipt = (receipt: CausalStep): Hint =>
     joinHints(
-      (quote, cite) =>
-        `${name} had received ${quoteType(receipt, quote)} from ${nameOf(senderOf(receipt) ?? 0)}${cite(receipt)}, but it still won${cite(victory)} ${describeOccasion(victory, quote)}.`,
+      (quote) =>
+        phrase`${name} had received ${quoteType(receipt, quote)} from ${nameOf(senderOf(receipt) ?? 0)}${cite(receipt)}, but it still won${cite(victory)} ${describeOccasion(victory, quote)}.`,
       advise(`Check what ${name} does with that message, and what it does when the timer expires.`),
     );
   const answer = receipts.find(({ trigger }) => trigger !== undefined && senderOf(originOf(trigger)) === victory.node);
@@ -73,8 +74,8 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
   const waited = victory.at - question.at;
   const roundTrip = longestRoundTripOf(observed);
   if (waited <= roundTrip)
-    return (quote, cite) =>
-      `${name} waited ${quote(`only ${formatLength(waited)}`, 'too short a time')} for an answer from ${nameOf(question.to)}${cite(question.step)}. A message and its answer take up to ${formatLength(roundTrip)} together.`;
+    return (quote) =>
+      phrase`${name} waited ${quote(`only ${formatLength(waited)}`, 'too short a time')} for an answer from ${nameOf(question.to)}${cite(question.step)}. A message and its answer take up to ${formatLength(roundTrip)} together.`;
   const afterQuestion = during.filter(({ at }) => at >= question.at);
   const sends = sendsOf(afterQuestion);
   const unanswered = afterQuestion.find(
@@ -85,8 +86,8 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
   );
   if (unanswered === undefined) return occasion;
   return joinHints(
-    (quote, cite) =>
-      `${nameOf(unanswered.node)} received ${quoteType(unanswered, quote)} from ${name}${cite(unanswered)}, but sent it nothing before ${name} won${cite(victory)}.`,
+    (quote) =>
+      phrase`${nameOf(unanswered.node)} received ${quoteType(unanswered, quote)} from ${name}${cite(unanswered)}, but sent it nothing before ${name} won${cite(victory)}.`,
     advise(`Check whether ${nameOf(unanswered.node)} answers that message, and to whom.`),
   );
 }

@@ -2,9 +2,9 @@
  * Explains why the nodes do not agree on a running leader. A fact says what the steps show. It cannot know what a
  * message means, so it never calls a step wrong only because that step sends nothing.
  */
-import { formatAll } from '../../../core/text/plural.ts';
 import { withQuotes } from '../../../runtime/program/wording.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
+import { cite, listPhrases, type Phrase, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, senderOf } from './causality.ts';
 import { type Hint, type Observed, sendsOf } from './check.ts';
@@ -72,7 +72,7 @@ function explainSilence(situation: Situation, node: number): Hint | undefined {
   const [start] = own;
   if (start === undefined || situation.period.running.get(node) === 0 || sendsOf(own).length > 0) return undefined;
   return joinHints(
-    (_, cite) => `${nameOf(node)} has sent nothing since it started${cite(start)}.`,
+    () => phrase`${nameOf(node)} has sent nothing since it started${cite(start)}.`,
     advise('A node that starts must ask the others who leads, and a winner must tell them.'),
   );
 }
@@ -83,7 +83,7 @@ function describeChoice(situation: Situation, node: number): Hint | undefined {
   if (change === undefined || change.at < situation.period.from) return undefined;
   const leader = situation.leaderOf(node);
   const choice = leader === null ? 'gave up its leader' : `chose ${leader === node ? 'itself' : nameOf(leader)}`;
-  return (quote, cite) => `${nameOf(node)} ${choice}${cite(change)} ${describeOccasion(change, quote)}.`;
+  return (quote) => phrase`${nameOf(node)} ${choice}${cite(change)} ${describeOccasion(change, quote)}.`;
 }
 
 function describeResults(situation: Situation, node: number, winner: number): Hint {
@@ -96,10 +96,10 @@ function describeResults(situation: Situation, node: number, winner: number): Hi
   }
   // The winner need not learn the result from a message.
   if (node === winner) return `${name} does not follow itself.`;
-  return (quote, cite) => {
-    const list = formatAll(results.map((step) => quoteType(step, quote) + cite(step)));
-    const types = quote(list, results.length === 1 ? 'a message' : 'messages');
-    return `${name} received ${types} from ${nameOf(sender)}, but has not followed ${nameOf(winner)} since then.`;
+  return (quote) => {
+    const list = listPhrases(results.map((step) => phrase`${quoteType(step, quote)}${cite(step)}`));
+    const types = quote<string | Phrase>(list, results.length === 1 ? 'a message' : 'messages');
+    return phrase`${name} received ${types} from ${nameOf(sender)}, but has not followed ${nameOf(winner)} since then.`;
   };
 }
 
@@ -165,7 +165,7 @@ function explainIgnoredInput({ steps, period }: Situation, leader: number | null
     cause.input.type === 'suspect' ? `began to suspect ${nameOf(cause.input.peer)}` : 'was asked to start an election';
   const handler = cause.input.type === 'suspect' ? 'on_suspect (onSuspect)' : 'on_elect (onElect)';
   return joinHints(
-    (_, cite) => `${nameOf(cause.node)} did nothing when it ${event}${cite(cause)}, and no node has acted since.`,
+    () => phrase`${nameOf(cause.node)} did nothing when it ${event}${cite(cause)}, and no node has acted since.`,
     listUsualCauses(
       `the handler ${handler} is missing or empty`,
       'a variable from the last election makes it return early',
@@ -184,8 +184,8 @@ function explainWaitForCrashed(situation: Situation, node: number): Hint | undef
   );
   if (follows(last) || last.at < (crash?.trueUs ?? 0)) return undefined;
   return joinHints(
-    (quote, cite) =>
-      `${nameOf(node)} has done nothing since it handled ${quoteType(last, quote)} from ${nameOf(sender)}${cite(last)}, which is now down.`,
+    (quote) =>
+      phrase`${nameOf(node)} has done nothing since it handled ${quoteType(last, quote)} from ${nameOf(sender)}${cite(last)}, which is now down.`,
     advise('If it waits for another message, it needs a time-out that starts the election again.'),
   );
 }
@@ -193,8 +193,8 @@ function explainWaitForCrashed(situation: Situation, node: number): Hint | undef
 function describeUndelivered(step: CausalStep): Hint | undefined {
   if (step.input.type !== 'undelivered') return undefined;
   const peer = nameOf(step.input.peer);
-  return (quote, cite) =>
-    `The last message, ${quoteType(step, quote)} from ${nameOf(step.node)}, did not reach ${peer}${cite(step)}.`;
+  return (quote) =>
+    phrase`The last message, ${quoteType(step, quote)} from ${nameOf(step.node)}, did not reach ${peer}${cite(step)}.`;
 }
 
 /** Says where the election has stopped, or that its messages go on. `advice` is for a last message that has arrived. */
@@ -245,8 +245,8 @@ function explainCrashedChoice({ steps, period, leaderOf }: Situation, node: numb
   // The result of an election that chose a running node may still be on its way when that node crashes.
   if (leader === null || choice === undefined || (choice.trigger?.at ?? choice.at) < period.from) return undefined;
   return joinHints(
-    (quote, cite) =>
-      `${nameOf(choice.node)} called follow with ${nameOf(leader)}${cite(choice)}, which was already down, ${describeOccasion(choice, quote)}.`,
+    (quote) =>
+      phrase`${nameOf(choice.node)} called follow with ${nameOf(leader)}${cite(choice)}, which was already down, ${describeOccasion(choice, quote)}.`,
     advise('Find out where that id comes from.'),
   );
 }

@@ -7,6 +7,7 @@ import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Scenario } from '../../../simulation/scenario/scenario.ts';
 import { advise, joinHints, listCitedSteps, listUsualCauses } from '../hint.ts';
+import { cite, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
@@ -259,12 +260,12 @@ function explainSurplus({ step }: Message, since: number): Hint {
     : listUsualCauses('no node stops a message', 'a message starts the election again');
   if (first === step || !isTimer)
     return joinHints(
-      (quote, cite) => `${nameOf(step.node)} sent the last message${cite(step)} ${describeOccasion(step, quote)}.`,
+      (quote) => phrase`${nameOf(step.node)} sent the last message${cite(step)} ${describeOccasion(step, quote)}.`,
       causes,
     );
   return joinHints(
-    (quote, cite) =>
-      `${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)}${cite(first)} led to the last message${cite(step)}.`,
+    (quote) =>
+      phrase`${quote(`The timer ${JSON.stringify(input.name)}`, 'A timer')} of ${nameOf(node)}${cite(first)} led to the last message${cite(step)}.`,
     causes,
   );
 }

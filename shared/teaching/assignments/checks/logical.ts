@@ -9,6 +9,7 @@ import type { Timestamp } from '../../../runtime/program/protocol.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import { advise, joinHints } from '../hint.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
+import { citeAsLabel, phrase } from '../phrase.ts';
 import { formatTimestamp, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, happenedBefore } from './causality.ts';
@@ -101,14 +102,18 @@ function violationOf(
       ? causalStepsOf(observed).find((step) => step.node === b.node && happenedBefore(a, step))
       : undefined;
   const chain = isOrdered
-    ? `${nameOf(b.node)} receives the message of A before B. `
-    : 'No chain of messages leads from one to the other. ';
-  const reason = isSameNode || receipt?.index === b.index ? '' : chain;
+    ? `${nameOf(b.node)} receives the message of A before B.`
+    : 'No chain of messages leads from one to the other.';
+  const reason = isSameNode || receipt?.index === b.index ? undefined : chain;
   return {
     invariant,
     message: (quote) =>
       describe(quote(formatTimestamp(a.timestamp), '(not shown)'), quote(formatTimestamp(b.timestamp), '(not shown)')),
-    hint: joinHints(`A: ${describeStep(a)}. B: ${describeStep(b)}. ${reason}`.trimEnd(), rule),
+    hint: joinHints(
+      () => phrase`${citeAsLabel(a)} ${describeStep(a)}. ${citeAsLabel(b)} ${describeStep(b)}.`,
+      reason,
+      rule,
+    ),
     at: b.at,
     evidence: [a, b],
     nodes: [...new Set([b.node, a.node])],

@@ -1,6 +1,7 @@
 /** Says what a node has sent and received since its request. These hints hold for every kind of lock. */
 import { formatAll } from '../../../core/text/plural.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
+import { cite, listPhrases, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, senderOf } from './causality.ts';
@@ -33,18 +34,18 @@ export function explainEntry(request: Steps, rival: number): Hint | undefined {
   const fromRival = alike.findLast((step) => senderOf(step) === rival);
   const { trigger: send } = fromRival ?? entry;
   if (entry.input.type !== 'message' || send === undefined)
-    return (quote, cite) => `${name} entered${cite(entry)} ${describeOccasion(entry, quote)}.`;
+    return (quote) => phrase`${name} entered${cite(entry)} ${describeOccasion(entry, quote)}.`;
   const repeated = [...Map.groupBy(alike, senderOf)].find(([, { length }]) => length > 1);
   if (fromRival === undefined && repeated !== undefined) {
     const [sender = entry.node, receipts] = repeated;
-    return (quote, cite) => {
+    return (quote) => {
       const count = quote(`${receipts.length} messages ${quoteType(entry, quote)}`, 'several messages of one type');
-      const marks = receipts.slice(0, 2).map(cite).join('');
-      return `${name} entered${cite(entry)} after ${count} from ${nameOf(sender)}${marks}, and none from ${nameOf(rival)}.`;
+      const marks = receipts.slice(0, 2).flatMap(cite);
+      return phrase`${name} entered${cite(entry)} after ${count} from ${nameOf(sender)}${marks}, and none from ${nameOf(rival)}.`;
     };
   }
-  return (quote, cite) =>
-    `${name} entered${cite(entry)} after ${quoteType(entry, quote)} from ${nameOf(send.node)}, which was sent${cite(send)} ${describeOccasion(send, quote, nameOf(send.node))}.`;
+  return (quote) =>
+    phrase`${name} entered${cite(entry)} after ${quoteType(entry, quote)} from ${nameOf(send.node)}, which was sent${cite(send)} ${describeOccasion(send, quote, nameOf(send.node))}.`;
 }
 
 /** A request that got no answer before its receiver restarted, and that was not repeated. */
@@ -58,8 +59,8 @@ export function explainLostRequest(steps: Steps): Hint | undefined {
     const isRepeated = sendsOf(steps.slice(i)).some(({ to, type }) => to === peer && type === request.type);
     if (isAnswered || isRepeated) continue;
     return joinHints(
-      (quote, cite) =>
-        `${nameOf(reset.node)} sent ${quote(JSON.stringify(request.type), 'a message')} to ${nameOf(peer)}${cite(request.step)}, which has restarted. ${nameOf(reset.node)} got reset${cite(reset)}, but did not send that message again.`,
+      (quote) =>
+        phrase`${nameOf(reset.node)} sent ${quote(JSON.stringify(request.type), 'a message')} to ${nameOf(peer)}${cite(request.step)}, which has restarted. ${nameOf(reset.node)} got reset${cite(reset)}, but did not send that message again.`,
       advise('A node that restarts forgets what it has received. Repeat the request in on_reset (onReset).'),
     );
   }
@@ -73,12 +74,12 @@ function describeReceipts([want, ...later]: Steps): Hint | undefined {
   if (byType.length > maxTypes) return undefined;
   const sendersOf = (steps: Steps): readonly number[] => steps.map((step) => senderOf(step) ?? step.node);
   const lists = byType.map(([type, same]) => `${JSON.stringify(type)} from ${listNodes(sendersOf(same))}`);
-  return (quote, cite) => {
+  return (quote) => {
     const received =
       receipts.length === 0
         ? 'no message'
         : quote(lists.join(', and '), `messages from ${listNodes(sendersOf(receipts))}`);
-    return `Since it wanted to enter${cite(want)}, ${nameOf(want.node)} has received ${received}.`;
+    return phrase`Since it wanted to enter${cite(want)}, ${nameOf(want.node)} has received ${received}.`;
   };
 }
 
@@ -100,12 +101,11 @@ function describeAnswers(steps: Steps, request: Steps): Hint | undefined {
       step.node === first.to && senderOf(step) === first.from && typeOf(step) === first.type && step.at >= first.at,
   );
   const hasHeard = open.some((send) => listReceiptsFrom(request, send).length > 0);
-  return (quote, cite) => {
-    const names = formatAll([
-      ...new Set(open.map(({ to }) => nameOf(to) + (to === arrival?.node ? cite(arrival) : ''))),
-    ]);
+  return (quote) => {
+    const asked = [...new Set(open.map(({ to }) => to))];
+    const names = listPhrases(asked.map((to) => phrase`${nameOf(to)}${to === arrival?.node ? cite(arrival) : ''}`));
     const rest = hasHeard ? `, only ${quote(JSON.stringify(first.type), 'the same type of message')}` : '';
-    return `${nameOf(first.from)} has asked ${names}, and has got no answer${rest}.`;
+    return phrase`${nameOf(first.from)} has asked ${names}, and has got no answer${rest}.`;
   };
 }
 
@@ -114,7 +114,7 @@ function explainUnusedAnswers(request: Steps): Hint | undefined {
   if (last === undefined) return undefined;
   const name = nameOf(last.node);
   return joinHints(
-    (_, cite) => `${name} has an answer from every node that it asked${cite(last)}.`,
+    () => phrase`${name} has an answer from every node that it asked${cite(last)}.`,
     listUsualCauses(
       'one answer is not a permission',
       `${name} waits for one answer too many`,
@@ -138,9 +138,9 @@ function describeExit(steps: Steps, [want]: Steps): Hint | undefined {
   if (exit === undefined) return undefined;
   const sends = exit.actions.filter((action) => action.type === 'send');
   const types = formatAll([...new Set(sends.map(({ message }) => JSON.stringify(message.type)))]);
-  return (quote, cite) => {
+  return (quote) => {
     const sent = sends.length === 0 ? 'nothing' : `${quote(`${types} `, '')}to ${listNodes(sends.map(({ to }) => to))}`;
-    return `${nameOf(exit.node)} left${cite(exit)}, and sent ${sent} in that step.`;
+    return phrase`${nameOf(exit.node)} left${cite(exit)}, and sent ${sent} in that step.`;
   };
 }
 

@@ -1,5 +1,6 @@
 /** Names the message or the input of a step in a hint. */
 import type { Quote } from '../../../runtime/program/wording.ts';
+import { cite, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
 import { describeMessage, shorten } from '../trace.ts';
 import type { TimedExchange } from '../types.ts';
@@ -45,6 +46,6 @@ export function describeLastArrival(steps: readonly TimedExchange[]): Hint | und
   const last = steps.findLast(({ input }) => input.type === 'message');
   if (last?.input.type !== 'message') return undefined;
   const sender = nameOf(last.input.peer);
-  return (quote, cite) =>
-    `The last message that arrived was ${quote(`${quoteType(last, quote)} `, '')}from ${sender} to ${nameOf(last.node)}${cite(last)}.`;
+  return (quote) =>
+    phrase`The last message that arrived was ${quote(`${quoteType(last, quote)} `, '')}from ${sender} to ${nameOf(last.node)}${cite(last)}.`;
 }

@@ -1,5 +1,6 @@
 /** Checks an election with terms and majorities, in the manner of Raft (Ongaro and Ousterhout 2014). */
 import { joinHints } from '../hint.ts';
+import { cite, phrase } from '../phrase.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf } from './causality.ts';
@@ -16,8 +17,8 @@ interface Claim {
 
 const describeClaim =
   ({ step, leader }: Claim): Hint =>
-  (quote, cite) =>
-    `${nameOf(step.node)} called follow with ${nameOf(leader)}${cite(step)} ${describeOccasion(step, quote)}.`;
+  (quote) =>
+    phrase`${nameOf(step.node)} called follow with ${nameOf(leader)}${cite(step)} ${describeOccasion(step, quote)}.`;
 
 export const checkTerms: Check = ({ steps }) => {
   const firstByTerm = new Map<number, Claim>();

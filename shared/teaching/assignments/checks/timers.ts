@@ -1,4 +1,5 @@
 /** Finds a long timer that was still running when the time ran out. */
+import { cite, phrase } from '../phrase.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import type { Hint, Observed, Violation } from './check.ts';
@@ -48,5 +49,5 @@ export function explainRunningTimer(observed: Observed, { at, since, nodes }: De
   if (first === undefined) return undefined;
   const running = `of ${nameOf(first.node)} was still running.`;
   const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${formatLength(first.after)}`;
-  return (quote, cite) => quote(`${inFull}${cite(first.setIn)}.`, `A timer ${running}`);
+  return (quote) => quote(phrase`${inFull}${cite(first.setIn)}.`, phrase`A timer ${running}`);
 }

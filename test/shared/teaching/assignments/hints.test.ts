@@ -84,3 +84,14 @@ it('gives the last letter to the step that drops the result at a node that is do
   });
   expect(findFalseStatements(failure)).toEqual([]);
 });
+
+it('does not take a letter in the name of a timer for that of a step', () => {
+  const launch = launchInProcess(
+    'solutions/bully.mjs',
+    ["setTimer('time-out'", "setTimer('plan (A)'"],
+    ["peer, 'ok'", "peer, 'OK'"],
+  );
+  const { facts, hint } = runTrial(trialOf('bully', 'start'), launch).failure;
+  expect(hint).toMatch(/\(A\).*\(B\).*"plan \(A\)"/);
+  expect(facts.flatMap(({ letter }) => letter ?? [])).toEqual(['A', 'B']);
+});

@@ -6,6 +6,7 @@ import { checkPrecision } from '../../../../shared/teaching/assignments/checks/c
 import { checkAgreement } from '../../../../shared/teaching/assignments/checks/election.ts';
 import { checkProgress } from '../../../../shared/teaching/assignments/checks/mutex.ts';
 import { markEvidence } from '../../../../shared/teaching/assignments/evidence.ts';
+import { formatFacts } from '../../../../shared/teaching/assignments/hint.ts';
 import { launcher, scenarioOf, timer } from '../../../helpers/unit/fake.ts';
 
 /** Only n2 acts. */
@@ -15,7 +16,7 @@ function hintOf(check, workload, handle, timeline = []) {
     scenario,
     launcher((id) => (id === 2 ? handle : () => [])),
   );
-  return markEvidence(played.steps, check(played)).facts;
+  return formatFacts(markEvidence(played.steps, check(played)).facts);
 }
 const atInit =
   (...actions) =>
