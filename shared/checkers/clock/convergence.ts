@@ -19,8 +19,9 @@ import { type Duration, later, type TrueTime } from '../../core/time.ts';
 import { type Agreement, frozenPpm, judgeClocks } from '../../runtime/clock-agreement.ts';
 import { type ClockRecord, updateClockRecord } from '../../runtime/clock-record.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import { errorAt, pendingAt, slewAt } from '../../runtime/oracle.ts';
+import { errorAt, pendingAt, slewAt, targetErrorAt } from '../../runtime/oracle.ts';
 import { outlookOf } from '../../runtime/sentences/clock-agreement.ts';
+import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
@@ -132,7 +133,11 @@ export function convergenceCheckers(
     if (!waits.isObserved(all, since, at)) return undefined;
     // A frozen clock cannot catch up, whatever else has failed.
     const isFrozen = now.segment.driftPpm === frozenPpm;
-    const misfitOf = compareSizes(now.distance, at);
+    // A lie moves the target of a clock at once, and the clock itself only as fast as it slews.
+    const targetDistance = Math.abs(targetErrorAt(now.segment, at) - targetErrorAt(now.leader, at));
+    const lieDistance = Math.max(now.distance, targetDistance);
+    const misfitOf = (broken: BrokenAssumption): number | undefined =>
+      compareSizes(broken.assumption === 'honest-clocks' ? lieDistance : now.distance, at)(broken);
     return {
       ...waits.premisesOf(node, since, at),
       misfitOf,

@@ -240,6 +240,13 @@ it.each([
   for (const { description } of [verdict.cause, causesOf(verdict)[0]]) expect(description).toMatch(harmful);
 });
 
+it.each(['22s', '40s'])('names the lie towards which a clock slews, however far it is after %s', (span) => {
+  const nodes = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
+  const timeline = ['6s lie kmc 5s', '8s lie master 300ms'];
+  const verdict = verdictOn('clock.convergence', { ...elected, nodes, clock: 'berkeley', span, timeline });
+  expect(causesOf(verdict).map(({ amountsUs }) => amountsUs)).toEqual([[5e6], [300_000]]);
+});
+
 it('does not name a jump forwards for a clock that went back', () => {
   const timeline = ['6s step sols 500ms', '8s step sols -500ms'];
   const verdict = verdictOn('clock.monotonic', { ...two, clock: 'berkeley', timeline });
