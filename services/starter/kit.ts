@@ -77,7 +77,7 @@ export function taskOf(assignment: Assignment, language: Language, read: ReadSou
   const hasLimits = stages.some(({ rules }) => rules.messages !== undefined);
   const formatRow = (stage: string, happens: string, limit: string, points: string): string =>
     `| ${[stage, happens.replaceAll('|', '\\|'), ...(hasLimits ? [limit] : []), ...(hasPoints(stages) ? [points] : [])].join(' | ')} |`;
-  const body = task.replaceAll('\r\n', '\n').trim();
+  const body = task.replaceAll(/\r\n?/g, '\n').trim();
   const sections = [
     `${(body.startsWith('# ') ? body : `# ${name}\n\n${body}`).replace(/^# .*/, `$& (${settings[language].title})`)}\n`,
     [

@@ -149,6 +149,14 @@ const onElections = [
     ({ cited: [step], at }, node, occasion) =>
       isOn(step, node) && step.at === at && sendsOut(step) && isOccasion(step, occasion),
   ],
+  [
+    'NODE is the (highest|lowest) running node\\. It sent nothing and set no timer when (.*?)',
+    ({ cited: [step], running }, node, rank, occasion) =>
+      idOf(node) === (rank === 'highest' ? Math.max(...running) : Math.min(...running)) &&
+      isOn(step, node) &&
+      isOccasion(step, occasion) &&
+      step.actions.every(({ type }) => type !== 'send' && type !== 'set_timer'),
+  ],
   ['NODE does not follow itself', (run, node) => run.leaderOf(idOf(node)) !== idOf(node)],
   ['NODE has sent nothing since it started', (run, node) => !run.sinceInit(node).some(sendsOut)],
   [
@@ -233,8 +241,39 @@ const onElections = [
 
 const amountOf = (step) => actionsOf(step, 'adjust').reduce((total, { by }) => total + by, 0);
 const gapOf = ({ message }) => toUs(/is ([\d.]+ m?s) ahead/.exec(message)[1]);
+const offsetOf = ({ input, at }) => input.clock - at;
+const movesBy = (step, direction, length) =>
+  isAbout(amountOf(step), length) && Math.sign(amountOf(step)) === (direction === 'back' ? -1 : 1);
 
 const onClocks = [
+  [
+    'The clocks started only LENGTH apart, but the first adjustment of NODE moved its clock (back|forwards) by LENGTH',
+    ({ cited: [step], ...run }, spread, node, direction, length) => {
+      const offsets = run.run.scenario.nodes.map(({ offset }) => offset);
+      return (
+        isAbout(Math.max(...offsets) - Math.min(...offsets), spread) &&
+        step === run.of(node).find(adjusts) &&
+        movesBy(step, direction, length)
+      );
+    },
+  ],
+  [
+    'NODE moved its clock (back|forwards) by LENGTH\\. That amount would have brought NODE to the average, but not \\1',
+    ({ cited: [step], ...run }, node, direction, length, owner) => {
+      const send = run.steps.some((other) => adjusts(other) && run.senderStepOf(other) === step)
+        ? step
+        : run.senderStepOf(step);
+      const round = run.steps.filter((other) => adjusts(other) && [other, run.senderStepOf(other)].includes(send));
+      const average = round.map(offsetOf).reduce((a, b) => a + b) / round.length;
+      const needs = (name, us) => Math.abs(average - offsetOf(round.find((other) => isOn(other, name))) - us) <= 5_000;
+      return (
+        isOn(step, node) &&
+        movesBy(step, direction, length) &&
+        !needs(node, amountOf(step)) &&
+        needs(owner, amountOf(step))
+      );
+    },
+  ],
   ['No node has called adjust', ({ steps }) => !steps.some(adjusts)],
   [
     'Neither node has adjusted its clock in the last LENGTH',
@@ -354,15 +393,36 @@ function questionsOf(run, name) {
   const sends = actionsOf(request[0], 'send').filter(({ to }) => to !== idOf(name));
   return sends.map(({ to, message: { type } }) => {
     let heard = [];
-    for (const { input } of request.filter((step) => step.input.peer === to)) {
-      if (input.type === 'reset') heard = [];
-      if (input.type === 'message') heard.push(input.message.type);
+    let hasRestarted = false;
+    let isAnswered = false;
+    for (const step of request) {
+      const { input } = step;
+      if (input.type === 'reset' && input.peer === to) [heard, hasRestarted] = [[], true];
+      if (input.type === 'message' && input.peer === to) heard.push(input.message.type);
+      const asks = actionsOf(step, 'send').some((send) => send.to === to && send.message.type === type);
+      // An answer stands until the restarted node is asked again.
+      if (hasRestarted && asks) isAnswered = false;
+      isAnswered ||= heard.some((other) => other !== type);
     }
-    return { to, type, heard, isAnswered: heard.some((other) => other !== type) };
+    return { to, type, heard, isAnswered };
   });
 }
 
 const onLocks = [
+  [
+    'NODE answered, and then restarted\\. NODE got reset, and has not asked it again',
+    ({ cited: [answer, reset], ...run }, peer, node) => {
+      const { to, type } = questionsOf(run, node).find((question) => question.to === idOf(peer));
+      const later = [reset, ...run.after(reset)].filter((step) => isOn(step, node));
+      return (
+        requestOf(run, node, reset).includes(answer) &&
+        isFrom(answer, peer) &&
+        !isFrom(answer, peer, type) &&
+        isOccasion(reset, `${node} got the input reset ${peer}`) &&
+        !later.flatMap((step) => actionsOf(step, 'send')).some((send) => send.to === to && send.message.type === type)
+      );
+    },
+  ],
   [
     'NODE has asked (n\\d+(?:(?:,| and) n\\d+)*), and has got no answer(?:, only TYPE)?',
     (run, node, peers, type) => {

@@ -3,6 +3,13 @@ import { milliseconds, seconds } from '../../../core/time.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { cite, phrase } from '../phrase.ts';
 import { formatLength, nameOf } from '../text.ts';
+import {
+  adjusts,
+  amountOf,
+  explainHugeAdjustment,
+  explainSwappedCorrections,
+  readingError,
+} from './adjustment-hints.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
@@ -30,13 +37,6 @@ interface Situation extends Gap {
   readonly leader: number | undefined;
 }
 
-/** A correct reading of a clock may be wrong by this much. */
-const readingError = milliseconds(5);
-
-export const adjusts = ({ actions }: Pick<CausalStep, 'actions'>): boolean =>
-  actions.some(({ type }) => type === 'adjust');
-const amountOf = ({ actions }: CausalStep): number =>
-  actions.reduce((total, action) => total + (action.type === 'adjust' ? action.by : 0), 0);
 const becomesLeader = ({ node, input }: CausalStep): boolean => input.type === 'leader' && input.id === node;
 
 export function explainGap(observed: Observed, gap: Gap): Hint {
@@ -52,7 +52,9 @@ export function explainGap(observed: Observed, gap: Gap): Hint {
     explainUnmovedClock(situation) ??
     explainSmallAdjustments(situation) ??
     explainOldReading(situation) ??
+    (gap.isAveraged ? explainSwappedCorrections(steps) : undefined) ??
     explainDelay(situation) ??
+    explainHugeAdjustment(steps) ??
     explainWrongDirection(situation) ??
     explainAmounts(situation)
   );
@@ -251,8 +253,9 @@ function explainOldReading({ steps, leader, ahead, behind, size }: Situation): H
   );
 }
 
-/** A mistake with the round trip leaves an error of about one or two delays. */
-function explainDelay({ observed, steps, size }: Situation): Hint | undefined {
+/** A mistake with the round trip leaves an error of about one or two delays, on one side of the leader's clock. */
+function explainDelay({ observed, steps, size, leader, ahead, behind, isAveraged }: Situation): Hint | undefined {
+  if (isAveraged && leader !== ahead && leader !== behind) return undefined;
   const { delay } = observed.run.scenario;
   if (delay.distribution !== 'uniform' || size < delay.least / 2 || size > 2 * delay.most) return undefined;
   const delays = steps.flatMap((step) =>
@@ -297,6 +300,7 @@ function explainAmounts({ steps, recent, period, isAveraged }: Situation): Hint 
         'the amount is not the target time minus this node’s clock',
         'it uses an old reading',
         'it is applied twice',
+        ...(isAveraged ? ['it is meant for another node'] : []),
       ),
     );
   const corrections = recent.flatMap((step) => (adjusts(step) && senderOf(step) !== undefined && step.trigger) || []);

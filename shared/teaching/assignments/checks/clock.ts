@@ -8,8 +8,9 @@ import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { advise, joinHints, listCitedSteps } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
+import { adjusts } from './adjustment-hints.ts';
 import type { Check, Hint, Observed, Violation } from './check.ts';
-import { adjusts, explainGap } from './clock-hints.ts';
+import { explainGap } from './clock-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
 
 /** The time that clocks have to converge, after the start and after each fault. */

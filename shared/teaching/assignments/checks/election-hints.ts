@@ -6,7 +6,7 @@ import { withQuotes } from '../../../runtime/program/wording.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { cite, listPhrases, type Phrase, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
-import { type CausalStep, senderOf } from './causality.ts';
+import { type CausalStep, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, sendsOf } from './check.ts';
 import type { QuietPeriod } from './periods.ts';
 import { describeLastArrival, describeOccasion, isIdle, quoteType } from './step-wording.ts';
@@ -110,11 +110,33 @@ function findDroppedMessage({ steps, period }: Situation): CausalStep | undefine
   return isIdle(last) && sendsOf([last.trigger]).length === 1 ? last : undefined;
 }
 
+/** A node may give up its leader when it starts or joins an election. The mistake is then where its messages end. */
+function explainStoppedElection(situation: Situation, node: number): Hint | undefined {
+  const { steps, period, leaderOf } = situation;
+  const start = findLastChange(situation, node);
+  const last = steps.findLast(({ at, input }) => at >= period.from && 'message' in input);
+  if (leaderOf(node) !== null || start === undefined || last === undefined || last === start) return undefined;
+  if (traceBack(last, (step) => step !== start && 'message' in step.input) !== start) return undefined;
+  const notSent = `the result is not sent to ${nameOf(node)}`;
+  if (last === findDroppedMessage(situation))
+    return joinHints(describeUndelivered(last), listUsualCauses('the election stops at a node that is down', notSent));
+  // An answer, such as `ok`, rightly ends at the node that has asked.
+  const isAnswer = last.trigger !== undefined && senderOf(last.trigger) === last.node;
+  if (senderOf(last) === undefined || isAnswer || sendsOf([last]).length > 0) return undefined;
+  return joinHints(
+    describeLastArrival([last]),
+    listUsualCauses(`${nameOf(last.node)} should pass that message on or answer it`, notSent),
+  );
+}
+
 function adviseOnResult(situation: Situation, node: number, winner: number): Hint {
   const name = nameOf(node);
   const hasMessages = findResults(situation, node, winner).length > 0;
   if ((!hasMessages || node === winner) && describeChoice(situation, node) !== undefined)
-    return listUsualCauses(`that step of ${name} is wrong`, `the result is not sent to ${name} after it`);
+    return (
+      explainStoppedElection(situation, node) ??
+      listUsualCauses(`that step of ${name} is wrong`, `the result is not sent to ${name} after it`)
+    );
   const dropped = findDroppedMessage(situation);
   if (dropped !== undefined)
     return joinHints(
@@ -209,6 +231,27 @@ function explainLastMessage({ steps, period }: Situation, advice: Hint): Hint {
   return joinHints(describeUndelivered(last), advise('An election must go on without a node that is down.'));
 }
 
+/** The node that must win has no stronger node to ask, and a program easily forgets that case. */
+function explainIdleWinner({ observed, steps, period }: Situation): Hint | undefined {
+  if (observed.winner === 'any') return undefined;
+  const winner = strongestOf(observed, [...period.running.keys()]);
+  const recent = steps.filter(({ at }) => at >= period.from);
+  const own = recent.filter(({ node }) => node === winner);
+  const [first] = own;
+  const atMostAnswers = (step: CausalStep): boolean =>
+    step.actions.every(
+      (action) => action.type !== 'set_timer' && (action.type !== 'send' || action.to === senderOf(step)),
+    );
+  if (first === undefined || 'message' in first.input || !own.every(atMostAnswers)) return undefined;
+  if (!recent.some((step) => step.input.type === first.input.type && sendsOf([step]).length > 0)) return undefined;
+  const { strongest, stronger } = rankWordsOf(observed);
+  return joinHints(
+    (quote) =>
+      phrase`${nameOf(winner)} is the ${strongest} running node. It sent nothing and set no timer${cite(first)} ${describeOccasion(first, quote)}.`,
+    advise(`Check what a node does if there is no ${stronger} node.`),
+  );
+}
+
 /** `node` follows no leader, or one that is down. */
 export function explainNoRunningLeader(situation: Situation, node: number): Hint {
   const { steps, period, leaderOf } = situation;
@@ -220,9 +263,12 @@ export function explainNoRunningLeader(situation: Situation, node: number): Hint
             'No node has sent a message to another.',
             advise('Start an election when a node starts, and call follow on every node with the id of the winner.'),
           )
-        : explainLastMessage(
-            situation,
-            listUsualCauses('no node decides that it has won', 'the winner is only kept in a variable'),
+        : joinHints(
+            explainIdleWinner(situation),
+            explainLastMessage(
+              situation,
+              listUsualCauses('no node decides that it has won', 'the winner is only kept in a variable'),
+            ),
           ),
     );
   const winner = findWinner(situation);

@@ -83,19 +83,46 @@ function describeReceipts([want, ...later]: Steps): Hint | undefined {
   };
 }
 
+const findLastReset = (request: Steps, { to }: Send): number =>
+  request.findLastIndex(({ input }) => input.type === 'reset' && input.peer === to);
+
 /** What a node has received from the receiver of its request, since that receiver last restarted. */
-function listReceiptsFrom(request: Steps, { to }: Send): Steps {
-  const reset = request.findLastIndex(({ input }) => input.type === 'reset' && input.peer === to);
-  return request.slice(reset + 1).filter((step) => senderOf(step) === to);
+const listReceiptsFrom = (request: Steps, question: Send): Steps =>
+  request.slice(findLastReset(request, question) + 1).filter((step) => senderOf(step) === question.to);
+
+/** The question as it was asked since its receiver last restarted. Undefined if it was not repeated. */
+const findCurrent = (request: Steps, question: Send): Send | undefined =>
+  sendsOf(request.slice(Math.max(0, findLastReset(request, question)))).find(
+    ({ to, type }) => to === question.to && type === question.type,
+  );
+
+/** The steps cannot show whether the node still counts an answer from before the restart. */
+function explainOldAnswer(request: Steps, question: Send): Hint | undefined {
+  const reset = request[findLastReset(request, question)];
+  const answer = request.findLast((step) => senderOf(step) === question.to && typeOf(step) !== question.type);
+  if (reset === undefined || answer === undefined || findCurrent(request, question) !== undefined) return undefined;
+  const name = nameOf(question.from);
+  return joinHints(
+    () =>
+      phrase`${nameOf(question.to)} answered${cite(answer)}, and then restarted. ${name} got reset${cite(reset)}, and has not asked it again.`,
+    advise(`If ${name} no longer counts that answer, it must repeat the request in on_reset (onReset).`),
+  );
 }
 
 /** A node asks with the messages that it sends at `want`. A message of any other type counts as an answer. */
 function describeAnswers(steps: Steps, request: Steps): Hint | undefined {
   const questions = sendsOf(request.slice(0, 1));
   const open = questions.filter((send) => listReceiptsFrom(request, send).every((step) => typeOf(step) === send.type));
-  const [first] = open;
-  if (first === undefined)
+  if (open.length === 0)
     return questions.length === 0 || steps.some(enters) ? undefined : explainUnusedAnswers(request);
+  const oldAnswers = open.map((send) => explainOldAnswer(request, send));
+  const unanswered = open.flatMap((send, i) => (oldAnswers[i] ? [] : (findCurrent(request, send) ?? send)));
+  return joinHints(oldAnswers.find(Boolean), describeUnanswered(steps, request, unanswered));
+}
+
+function describeUnanswered(steps: Steps, request: Steps, open: readonly Send[]): Hint | undefined {
+  const [first] = open;
+  if (first === undefined) return undefined;
   const arrival = steps.findLast(
     (step) =>
       step.node === first.to && senderOf(step) === first.from && typeOf(step) === first.type && step.at >= first.at,

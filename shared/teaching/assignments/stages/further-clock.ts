@@ -1,7 +1,7 @@
 /** The further runs of the clock assignments. In the stages, clocks do not drift while a node is down. */
 import { microseconds, sum } from '../../../core/time.ts';
+import { adjusts } from '../checks/adjustment-hints.ts';
 import { type ClockTarget, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
-import { adjusts } from '../checks/clock-hints.ts';
 import { base, drawClocks, driftTime, maxDrift } from './clock.ts';
 import { crash, createNode, drawTime, type StagePlan } from './stage.ts';
 

@@ -1,6 +1,10 @@
 /** A hint states only what its run shows. `assignment-hints.endurance.test.ts` plays all mistakes in all stages. */
+
+import { readFileSync } from 'node:fs';
+import { stripTypeScriptTypes } from 'node:module';
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
+import { runTrial, shrinkFailure } from '../../../../shared/teaching/assignments/index.ts';
 import { formatFinding } from '../../../../shared/teaching/assignments/result-lines.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { findFalseStatements } from '../../../programs/hint-oracle.ts';
@@ -94,4 +98,66 @@ it('does not take a letter in the name of a timer for that of a step', () => {
   const { facts, hint } = runTrial(trialOf('bully', 'start'), launch).failure;
   expect(hint).toMatch(/\(A\).*\(B\).*"plan \(A\)"/);
   expect(facts.flatMap(({ letter }) => letter ?? [])).toEqual(['A', 'B']);
+});
+
+/** The failure of one seed, whose hint must be true, and the steps that its facts cite. */
+function explain(assignment, stage, launch, { seed = 1, shrinks = false } = {}) {
+  const { failure: found } = runTrial(trialOf(assignment, stage, seed), launch);
+  const failure = shrinks ? shrinkFailure(found, launch) : found;
+  expect(findFalseStatements(failure)).toEqual([]);
+  const cited = failure.facts.flatMap(({ letter }) => failure.steps.filter(({ role }) => letter && role === letter));
+  return { ...failure, cited, advised: failure.advice.map(({ text }) => text).join(' ') };
+}
+
+it.each([
+  ['sends now as the time', ['time: this.clock', 'time: this.now']],
+  ['measures from clock to now', ['askedAt: this.now', 'askedAt: this.clock'], [' || askedAt > this.now', '']],
+])('cites the first adjustment of a program that %s', (_, ...edits) => {
+  const launch = launchInProcess('solutions/cristian.mjs', [', oneWay + margin', ''], ...edits);
+  const { cited, steps, advised, secret } = explain('cristian', 'offsets', launch);
+  expect(cited).toEqual([steps.find(({ actions }) => actions.some(({ type }) => type === 'adjust'))]);
+  expect(advised).toMatch(/^now .* clock/);
+  expect(secret.hint).not.toMatch(/\d m?s/);
+});
+
+it.each([1, 2, 3])('tells corrections for the wrong nodes from a forgotten delay, with seed %i', (seed) => {
+  const adviceFor = (edit) =>
+    explain('berkeley', 'slow-links', launchInProcess('solutions/berkeley.mjs', edit), { seed }).advised;
+  expect(adviceFor(["send(node, 'correction'", "send([2, 1][node - 1] ?? node, 'correction'"])).toMatch(
+    /which node gets which/,
+  );
+  expect(adviceFor([' + (this.now - start) / 2', ''])).toMatch(/half is left out/);
+});
+
+it('cites the running node that drops an election, and does not blame the node that started it', () => {
+  const launch = launchInProcess(
+    'solutions/ring.mjs',
+    ['  onElect() {', '  onElect() { this.leader = null; this.follow(null);'],
+    ['    if (visited.includes', "if (type === 'election' && this.leader !== null) return; if (visited.includes"],
+  );
+  const failure = explain('ring', 'one-notices', launch, { shrinks: true });
+  const drop = failure.steps.findLast(({ role }) => role);
+  expect(drop).toMatchObject({ input: { type: 'message', message: { type: 'election' } }, actions: [] });
+  expect(failure.advice[0].text).toMatch(new RegExp(`^n${drop.node} should pass`));
+});
+
+it('cites the empty start of the highest node, if the timer is set for each higher node', () => {
+  const edit = [
+    "this.send(peer, 'election');\n    this.waitFor('ok');",
+    "{ this.send(peer, 'election'); this.waitFor('ok'); }",
+  ];
+  const { cited, scenario } = explain('bully', 'start', launchInProcess('solutions/bully.mjs', edit));
+  expect(cited[0]).toMatchObject({ node: scenario.nodes.length, input: { type: 'init' }, actions: [] });
+});
+
+it('says that an answer came before the restart of its sender', () => {
+  const source = readFileSync('test/programs/solutions/ricart-agrawala.mts', 'utf8');
+  const text = stripTypeScriptTypes(source)
+    .replace(/'[^']*\/lockstep/, "'./lockstep")
+    .replace(/this\.send\(peer, 'request'.*/, '');
+  const library = { name: 'lockstep.mjs', text: readFileSync('services/starter/javascript/lockstep.mjs', 'utf8') };
+  const launch = launchJavaScript({ language: 'javascript', library, main: { name: 'lock.mjs', text } });
+  const { hint, cited } = explain('ricart-agrawala', 'restarts', launch, { shrinks: true });
+  expect(cited.slice(1, 3).map(({ input }) => input.type)).toEqual(['message', 'reset']);
+  expect(hint).not.toContain('no answer');
 });

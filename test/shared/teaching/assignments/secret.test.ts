@@ -56,6 +56,7 @@ const programs = [
     (n) => (id) => (line) =>
       line.type === 'want' ? [1, 2].flatMap((to) => (to === id ? [] : [send(to, `m${n}`)])) : [],
   ],
+  ['a huge adjustment', 'cristian offsets', (n) => adjusting(({ by }) => ({ by: by + n * 1e8, bound: null }))],
   ['the gap between clocks', 'cristian offsets', (n) => adjusting(({ by }) => ({ by: by + n * 1e6, bound: null }))],
   [
     'the distance from a bound',

@@ -12,4 +12,5 @@ it.each([
   ['# Lab\n\nAvoid the usual mistakes', undefined],
   ['## Usual mistakes\n\n## Stages', undefined],
   ['# Lab\r\n### Usual Mistakes\r\n- one\r\n', '- one'],
+  ['# Lab\r## Usual mistakes\r- one\r- two\r## Stages\r', '- one\n- two'],
 ])('finds in the task %j: %j', (task, expected) => expect(findUsualMistakes(task)).toBe(expected));
