@@ -16,6 +16,9 @@ class Cristian(Node):
 
     def on_message(self, peer: int, message: dict) -> None:
         """A message from `peer` has arrived."""
+        # adjust() returns the new time. self.clock is still the old one.
+        #     new_clock = self.adjust(amount)
+        #     print("Synchronised time:", new_clock)
         print("TODO: answer a request, or correct the clock with adjust():", peer, message)
 
     def on_timer(self, name: str) -> None:

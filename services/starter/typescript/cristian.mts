@@ -16,6 +16,9 @@ class Cristian extends Node<Message> {
 
   /** A message from `peer` has arrived. */
   override onMessage(peer: number, message: Message): void {
+    // adjust() returns the new time. this.clock is still the old one.
+    //   const newClock = this.adjust(amount);
+    //   console.log('Synchronised time:', newClock);
     console.log('TODO: answer a request, or correct the clock with adjust():', peer, message);
   }
 

@@ -1,5 +1,6 @@
 /** Which stored texts are programs, what their files are called, and which language counts. The functions read signals. */
 import { programNameOf } from '../../../../starter/languages.ts';
+import { listSkeletonVersions } from '../../../../starter/skeleton-versions.ts';
 import { type Drafts, isFromFolder, type ProgramKey, parseProgramKey } from '../../editor/work/drafts.ts';
 import { readEntries } from '../../editor/work/entries.ts';
 import { type Language, languages, type SourceFile } from '../../editor/worker/messages.ts';
@@ -13,7 +14,9 @@ const skeletons: ReadonlySet<string> = new Set(
       import: 'default',
       eager: true,
     }),
-  ).map(withoutSpace),
+  )
+    .flatMap(listSkeletonVersions)
+    .map(withoutSpace),
 );
 
 /** An empty text is no program, and neither is a skeleton in which only white space has changed. */

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { listPrograms } from '../../../../../../services/web/views/exercises/saved-work/programs.ts';
+import { readReleased } from '../../../../../helpers/released-files.ts';
 import { browserOn } from '../../../../../helpers/unit/saved-work.ts';
 import { storageOf } from '../../../../../helpers/unit/storage.ts';
 
@@ -17,4 +18,16 @@ it.each([
   for (const [key, text] of Object.entries({ 'ring.python': 'A', 'ring.javascript': 'B', ...stored }))
     drafts.write(key, text);
   expect(listPrograms(drafts, 'ring').map(({ name }) => name)).toEqual(names);
+});
+
+it.each([
+  ['berkeley', 'python', 'fe395f69/assignments/copy-of-berkeley/berkeley.py'],
+  ['berkeley', 'javascript', '729c4230/assignments/copy-of-berkeley/berkeley.mjs'],
+  ['cristian', 'javascript', '6ff4177/skeletons/javascript/cristian.mjs'],
+])('takes no released skeleton of %s in %s for a program, until it is changed', (name, language, file) => {
+  const { drafts } = browserOn(storageOf());
+  drafts.write(`${name}.${language}`, readReleased(file));
+  expect(listPrograms(drafts, name)).toEqual([]);
+  drafts.write(`${name}.${language}`, readReleased(file).replace('TODO:', 'done:'));
+  expect(listPrograms(drafts, name)).toHaveLength(1);
 });
