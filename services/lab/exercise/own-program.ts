@@ -2,7 +2,8 @@
 
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { type ProgramRun, runProgram } from '../../../shared/simulation/simulator/run-program.ts';
 import { readBuiltIn } from '../../../shared/teaching/assignments/catalogue.ts';
 import { formatStage } from '../../../shared/teaching/assignments/result-lines.ts';
 import type { Assignment } from '../../../shared/teaching/assignments/types.ts';
@@ -12,10 +13,11 @@ import {
   formatCommand as formatExercise,
 } from '../../../shared/teaching/exercises/index.ts';
 import type { Account } from '../../../shared/teaching/exercises/program/account.ts';
+import type { ProgramSetting } from '../../../shared/teaching/exercises/program/old-clock.ts';
 import { playTask } from '../../../shared/teaching/exercises/program/play.ts';
 import { toProgramEntry } from '../../../shared/teaching/exercises/program/report.ts';
 import { type ProgramTask, toProgramTask } from '../../../shared/teaching/exercises/program/task.ts';
-import { writeRecord } from '../../../shared/teaching/exercises/record.ts';
+import { type OutputRemark, writeRecord } from '../../../shared/teaching/exercises/record.ts';
 import { writeWorkedAnswer } from '../../../shared/teaching/exercises/report.ts';
 import { simulateTask } from '../../../shared/teaching/exercises/simulate.ts';
 import type { Task } from '../../../shared/teaching/exercises/types.ts';
@@ -86,9 +88,9 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
     ]);
   const ok = account.isCorrect && (results === undefined || countPassed(results) === results.length);
   if (json) {
-    const { printed, steps, summary, result } = account;
+    const { printed, steps, summary, result, outputRemark } = account;
     const stages = results?.map((each) => stageToJson(each, undefined));
-    const own = { ok, printed, steps, summary, result, assignment: assignment.name, stages };
+    const own = { ok, printed, steps, summary, result, assignment: assignment.name, stages, outputRemark };
     console.log(
       JSON.stringify({
         exercise: name,
@@ -133,23 +135,37 @@ async function build({ build: line, cwd }: Program): Promise<void> {
     );
 }
 
+function findLanguage(command: Program['command']): ProgramSetting['language'] {
+  const words = [command].flat();
+  if (words.some((word) => /\.py\b/i.test(word))) return 'python';
+  return words.some((word) => /\.m?[jt]s\b/i.test(word)) ? 'javascript' : undefined;
+}
+
 function play(task: ProgramTask, { command, cwd, answerMs }: Program): Account {
   const launcher = createProgramLauncher(command, { cwd });
+  function run(scenario: Scenario): ProgramRun {
+    const played = runProgram(scenario, launcher.launch, { answerMs, vectors: false });
+    if (played.error?.wrongCommand !== undefined) throw new StartFailure(played.error);
+    return played;
+  }
   try {
-    return playTask(task, (scenario) => {
-      const played = runProgram(scenario, launcher.launch, { answerMs, vectors: false });
-      if (played.error?.wrongCommand !== undefined) throw new StartFailure(played.error);
-      return played;
-    });
+    return playTask(task, run, { language: findLanguage(command), zoneUs: -new Date(0).getTimezoneOffset() * 60e6 });
   } finally {
     launcher.close();
   }
 }
 
-const formatAccount = ({ printed, steps, extent, summary }: Account): readonly string[] => [
+const formatOutputRemark = ({ fact, advice, code }: OutputRemark): readonly string[] => [
+  fact,
+  `Advice: ${advice}`,
+  ...(code === undefined ? [] : [`  ${code}`]),
+];
+
+const formatAccount = ({ printed, steps, extent, summary, outputRemark }: Account): readonly string[] => [
   ...(printed.length === 0 ? [] : ['The program printed:', ...printed, '']),
   ...(steps.length === 0 ? [] : [...steps, ...(extent === '' ? [] : [extent]), '']),
   ...summary,
+  ...(outputRemark === undefined ? [] : ['', ...formatOutputRemark(outputRemark)]),
 ];
 
 /** Checks every stage with the default seeds. The program has already been built. */

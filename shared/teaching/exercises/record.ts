@@ -14,11 +14,21 @@ export interface ReportSource {
   readonly release: string;
 }
 
+/** Tells a student how to improve what a program prints. */
+export interface OutputRemark {
+  readonly fact: string;
+  readonly advice: string;
+  /** The line to write. */
+  readonly code?: string;
+}
+
 /** One task of a record. */
 export interface Entry {
   readonly title: string;
   /** What the list of contents says about it. */
   readonly outcome: string;
+  /** The student sees it before the record is saved. It is no part of the document. */
+  readonly outputRemark?: OutputRemark | undefined;
   /** HTML. */
   readonly sections: readonly string[];
   /** A question with a mistake has none. */

@@ -7,6 +7,7 @@ import { bullyInJavaScript, codeViewOf } from '../../helpers/browser/code-view.t
 import { doChapterFive, reportOfCommand, saveReport } from '../../helpers/browser/exercises.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
+import { oldClockPrograms, spreadOfPrintedTimes } from '../../programs/old-clock.ts';
 
 let [site, browser, page, errors] = [];
 beforeAll(async () => {
@@ -62,4 +63,13 @@ it('stops a program that hangs only in the exercise, and reports that', async ()
 it('runs a program without a task on the example numbers of its exercise', async () => {
   await write('ricart-agrawala', 'JavaScript');
   expect(await saveReport(page)).toMatch(/Output of the program.*never enter.*Worked answer/s);
+});
+
+it.each(oldClockPrograms)('tells a $language program how to print its new time', async ({ language, text, follow }) => {
+  const view = await write('berkeley', language, text);
+  await page.getByRole('button', { name: 'Report', exact: true }).click();
+  const code = await page.getByRole('dialog').getByRole('alert').locator('code').textContent();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await view.write(follow(code));
+  expect(spreadOfPrintedTimes(await saveReport(page))).toBeLessThan(0.05);
 });

@@ -16,6 +16,7 @@ adoptStyles(`
 .record-programs { padding-bottom: 10px; border-bottom: 1px solid var(--edge); }
 .record-programs button { padding: 0 8px; }
 .record-programs, .record-outcomes { display: grid; align-content: start; gap: 4px; font-size: 0.9em; }
+.error-box.output-remark { display: grid; gap: 4px; font-size: 0.9em; overflow-wrap: anywhere; }
 .record-outcomes.many { min-height: 13em; }
 .ask:has(.record-outcomes.many) { width: min(92vw, 54em); }
 `);
@@ -60,6 +61,25 @@ function TakenProgram({
   );
 }
 
+/** Two tasks share a program, and its remark is shown once. */
+function OutputRemarks({ entries }: { readonly entries: readonly Entry[] }) {
+  const remarks = new Map(
+    entries.flatMap(({ program, outputRemark }) => (outputRemark ? [[program?.title, outputRemark]] : [])),
+  );
+  return [...remarks].map(([name, { fact, advice, code }]) => (
+    <div key={name} class="error-box warn output-remark" role="alert">
+      <p>
+        {name !== undefined && <b>{name}: </b>}
+        {fact}
+      </p>
+      <p>
+        <strong>Advice:</strong> {advice}
+      </p>
+      <code translate={false}>{code}</code>
+    </div>
+  ));
+}
+
 export function RecordDialog({ writers, usesSheet, assignments = [], onClose, children }: Props) {
   const progress = useSignal<{ readonly done: readonly Entry[]; readonly failure?: Error }>({ done: [] });
   const { numbers, problem } = remembered.state.value;
@@ -85,6 +105,7 @@ export function RecordDialog({ writers, usesSheet, assignments = [], onClose, ch
   return (
     <ReportDialog heading={writers.length === 1 ? 'Report to hand in' : recordTitle} report={report} onClose={onClose}>
       {usesSheet && problem !== undefined && problem !== 'refused' && <p role="alert">{storageWarnings[problem]}</p>}
+      <OutputRemarks entries={done} />
       {assignments.length > 0 && (
         <section class="record-programs" aria-label="Programs">
           {assignments.map((assignment) => (

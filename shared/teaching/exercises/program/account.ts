@@ -15,13 +15,16 @@ import type { ProgramRun, ProgramStep } from '../../../simulation/simulator/run-
 import { endSentence } from '../../assignments/failure.ts';
 import { describeMessage, shorten } from '../../assignments/trace.ts';
 import { formatLength, formatSigned } from '../format.ts';
+import type { OutputRemark } from '../record.ts';
 import type { Diagram, Mark, Message } from '../types.ts';
+import { type ProgramSetting, remarkOnOldClock } from './old-clock.ts';
 import { judgeSteps, type Outcome } from './outcome.ts';
 import type { ProgramTask } from './task.ts';
 
 export interface Account extends Pick<Outcome, 'isCorrect' | 'result'> {
   /** The lines that the program printed, each after the name of its node. */
   readonly printed: readonly string[];
+  readonly outputRemark: OutputRemark | undefined;
   /** A table of the steps in which the program did something. */
   readonly steps: readonly string[];
   /** Says which part of the run `printed`, `steps` and `diagram` show. */
@@ -73,7 +76,7 @@ const remarksOnIds = ({ scenario: { nodes } }: ProgramTask): readonly string[] =
     ? []
     : ['The ids here are not 1 to n, as they are in a check. A program must take them from its list of nodes.'];
 
-export function describeRun(given: ProgramTask, played: ProgramRun): Account {
+export function describeRun(given: ProgramTask, played: ProgramRun, setting: ProgramSetting = {}): Account {
   const { error, run, endedAt } = played;
   // A program that fails before the exercise begins is shown from its start.
   const task = endedAt < given.from ? { ...given, from: none } : given;
@@ -98,6 +101,7 @@ export function describeRun(given: ProgramTask, played: ProgramRun): Account {
     isCorrect: outcome.isCorrect,
     result: { ...outcome.result, messages: counts, total },
     printed: printedLinesOf([...earlier, ...all], names),
+    outputRemark: remarkOnOldClock(all, names, setting),
     steps: formatSteps(task, shown, names),
     extent: [
       task.from < given.from && 'The program failed before the exercise began, so these steps are from its start.',

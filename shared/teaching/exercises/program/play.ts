@@ -3,6 +3,7 @@ import type { Scenario } from '../../../simulation/scenario/scenario.ts';
 import type { ProgramRun } from '../../../simulation/simulator/run-program.ts';
 import { berkeley } from '../berkeley.ts';
 import { type Account, describeRun } from './account.ts';
+import type { ProgramSetting } from './old-clock.ts';
 import { judgeSteps } from './outcome.ts';
 import { type ProgramTask, toProgramTask } from './task.ts';
 
@@ -14,9 +15,13 @@ const closeClocks = '0,+190ms,+380ms';
  * A rule for faulty clocks and a wrong average both make the clocks agree on another time than their mean. A second run,
  * with clocks that every such rule must keep, tells the two apart.
  */
-export function playTask(task: ProgramTask, run: (scenario: Scenario) => ProgramRun): Account {
+export function playTask(
+  task: ProgramTask,
+  run: (scenario: Scenario) => ProgramRun,
+  setting?: ProgramSetting,
+): Account {
   const played = run(task.scenario);
-  const account = describeRun(task, played);
+  const account = describeRun(task, played, setting);
   if (account.isCorrect || task.assignment !== 'berkeley' || played.error !== undefined) return account;
   const starts = task.scenario.nodes.map(({ offset }) => offset);
   const { agreedTime } = judgeSteps(task, played.steps);
@@ -28,5 +33,5 @@ export function playTask(task: ProgramTask, run: (scenario: Scenario) => Program
     `In a second run, with the clocks ${closeClocks}, they reach their average.`,
     `Allowed: a program may leave out clocks that are more than ${keptSpreadUs / 1e6} s apart.`,
   ];
-  return describeRun({ ...task, acceptance }, played);
+  return describeRun({ ...task, acceptance }, played, setting);
 }

@@ -115,7 +115,8 @@ export function toProgramEntry(
     ...(onlyWorked.length === 0 ? [] : [writeGiven(onlyWorked)]),
     ...worked.sections,
   ];
+  const entry = { title, sections, source, outputRemark: 'reason' in run ? undefined : run.account.outputRemark };
   return isBrief
-    ? { title, outcome: describeRun(run), sections, source, program }
-    : { title, outcome: `${program.outcome} ${describeRun(run)}`, sections, source };
+    ? { ...entry, outcome: describeRun(run), program }
+    : { ...entry, outcome: `${program.outcome} ${describeRun(run)}` };
 }

@@ -15,7 +15,7 @@ type Send = (message: FromProgramWorker) => void;
 export function checkProgram(request: CheckRequest, launch: Launch, send: Send): void {
   const { assignment, hang, reportAs, question } = request;
   if (question !== undefined) {
-    send({ is: 'run', run: runQuestion(question, reportSteps(launch, send, hang)) });
+    send({ is: 'run', run: runQuestion(question, reportSteps(launch, send, hang), request.program.language) });
     send({ is: 'passed' });
     return;
   }

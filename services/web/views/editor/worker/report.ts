@@ -17,7 +17,7 @@ import { InputError } from '../../../../../shared/teaching/exercises/reader/form
 import { tag } from '../../../../../shared/teaching/exercises/record.ts';
 import { describeMistake } from '../../../../../shared/teaching/exercises/sentences/mistakes.ts';
 import { labelVoice } from '../../../../../shared/teaching/exercises/sentences/voice.ts';
-import { type CheckReport, type CheckRequest, formatStart, type PassedRun } from './messages.ts';
+import { type CheckReport, type CheckRequest, formatStart, type Language, type PassedRun } from './messages.ts';
 
 export interface CheckOutcome {
   /** At most one for each stage. */
@@ -89,11 +89,13 @@ export function describeCheck({ assignment, program, reportAs }: CheckRequest, o
 export function runQuestion(
   { exercise, input }: NonNullable<CheckRequest['question']>,
   launch: Launch,
+  language: Language,
 ): OwnWork['run'] {
   try {
     const task = toProgramTask(exercise, exercises[exercise].prepare(input, false));
     const { given, remarks, clocks, hasRandomDelays } = task;
-    const account = playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }));
+    const setting = { language, zoneUs: -new Date(0).getTimezoneOffset() * 60e6 };
+    const account = playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }), setting);
     return { given, remarks, hasRandomDelays, ...(clocks && { clocks }), account };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
