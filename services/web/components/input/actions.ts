@@ -1,8 +1,8 @@
 /** The actions that keys and buttons share, to move the playhead and to zoom the space-time diagram. */
 
+import { stopsAround } from '../../data/analysis/stops.ts';
 import { showNotice } from '../../data/control/notices.ts';
 import { replayOf } from '../../data/playback/replay.ts';
-import { stopsAround } from '../../data/playback/stops.ts';
 import { xOf, zoomViewport } from '../../data/playback/viewport.ts';
 import { requestRepaint } from '../../data/state/animation.ts';
 import { fitDiagram, releaseScale } from '../../data/state/diagram-span.ts';

@@ -36,7 +36,7 @@ function describeReference(state: Pick<KnownState, 'nodes'>, algorithm: string):
   if (algorithm === 'cristian')
     return Math.round(leader.clock.frequencyPpm ?? 0) === 0
       ? `All follow the rate of ${leader.name}.`
-      : `${leader.name} keeps the rate that they had before it became the time server.`;
+      : `When ${leader.name} became the time server, it kept the clocks’ rate.`;
   const drifts = state.nodes.flatMap(({ role, clock }) => (role === 'member' ? (clock.driftPpm ?? []) : []));
   const meanPpm = drifts.reduce((sum, ppm) => sum + ppm, 0) / drifts.length;
   return algorithm === 'berkeley' ? `The mean drift of the ${drifts.length} members is ${formatPpm(meanPpm)}.` : '';
@@ -75,6 +75,6 @@ export function explainRest(
     fact,
     isCommon
       ? describeCommonRate(state, algorithm)
-      : `The clocks run at different rates. So each ${name} must undo the drift since the last one, and that one’s measuring error.`,
+      : `The clocks run at different rates. So each ${name} must undo the new drift, and the error of the last measurement.`,
   ];
 }

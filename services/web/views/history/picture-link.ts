@@ -5,17 +5,28 @@ import type { Row } from '../../data/history/rows.ts';
 import type { Store } from '../../data/state/store.ts';
 import type { View } from '../../data/state/url-state.ts';
 
-/** By the first word of an event's kind. The Cluster view draws all other events, and the messages. */
-const viewsByFamily: Readonly<Record<string, View>> = {
-  clock: 'clocks',
-  berkeley: 'clocks',
-  cristian: 'clocks',
-  marzullo: 'clocks',
-  program: 'clocks',
-  election: 'elections',
-  mutex: 'lock',
-  ledger: 'lock',
-  node: 'home',
+/** The Cluster view draws all other events, and the messages. */
+const viewsByKind: Readonly<Partial<Record<ConsoleEvent['kind'], View>>> = {
+  'node.started': 'home',
+  'node.stopped': 'home',
+  'node.silent': 'home',
+  'node.heard': 'home',
+  'node.switched': 'home',
+  'node.lies': 'clocks',
+  'clock.fault': 'clocks',
+  'berkeley.round-finished': 'clocks',
+  'berkeley.round-refused': 'clocks',
+  'berkeley.adjusted': 'clocks',
+  'cristian.read': 'clocks',
+  'marzullo.selected': 'clocks',
+  'marzullo.refused': 'clocks',
+  'program.adjusted': 'clocks',
+  'election.started': 'elections',
+  'election.elected': 'elections',
+  'election.stepped-down': 'elections',
+  'mutex.requested': 'lock',
+  'mutex.entered': 'lock',
+  'mutex.exited': 'lock',
 };
 
 /** A snapshot has a started node, or the count of an election's messages, within this time. */
@@ -47,8 +58,7 @@ function findStart({ snapshots }: Store, { node, trueUs }: ConsoleEvent): number
 
 export function pictureLinkOf(store: Store, { event, atUs }: Row): { readonly view: View; readonly atUs: number } {
   if (event === undefined) return { view: 'room', atUs };
-  const [family = ''] = event.kind.split('.');
-  const view = viewsByFamily[family] ?? 'room';
+  const view = viewsByKind[event.kind] ?? 'room';
   if (event.kind === 'node.started') return { view, atUs: findStart(store, event) };
   return { view, atUs: view === 'elections' ? findElectionEnd(store, event) : effectInstantOf(store, [event]) };
 }

@@ -2,14 +2,14 @@ import { useMemo } from 'preact/hooks';
 import { isUndisturbed, type LastMinute, lastMinuteOf } from '../../data/analysis/clocks-at-rest.ts';
 import { store } from '../../data/state/model.ts';
 
-/** The curves up to the displayed numbers. While the playback runs, they are computed only once a second. */
+/** The curves up to the displayed numbers. */
 export function useLastMinute(isWanted: boolean): LastMinute | undefined {
-  const { motion, moved } = store.playback;
+  const { moved } = store.playback;
   const state = store.known.value;
   const toUs = store.shownUs();
   return useMemo(
     () => (isWanted ? lastMinuteOf(store, toUs) : undefined),
-    [isWanted, store.hello.value, moved.value, motion.value === 'still' ? state : Math.floor(toUs / 1e6)],
+    [isWanted, store.hello.value, moved.value, state, toUs],
   );
 }
 

@@ -80,7 +80,7 @@ it.each([
 
 it.each([
   ['berkeley', -7, /is \+8.ppm to \+9.ppm\. The mean drift of the 2 members is −40.ppm/],
-  ['cristian', -7, /master keeps the rate that they had before/],
+  ['cristian', -7, /master became the time server, it kept/],
   ['cristian', 0, /is \+9.ppm to \+15.ppm\. All follow the rate of master/],
 ])('under %s, gives the common rate if the leader corrects its own by %i ppm', (clock, frequencyPpm, sentence) => {
   const member = { role: 'member', up: true, state: 'running', leader: 'master' };

@@ -1,7 +1,7 @@
 /** What the views say after the leader and a member were killed and restarted. */
 import { describe, expect, it } from 'vitest';
 import { describeLastRejoin } from '../../../../services/web/data/analysis/rejoins.ts';
-import { stopsAround } from '../../../../services/web/data/playback/stops.ts';
+import { stopsAround } from '../../../../services/web/data/analysis/stops.ts';
 import { toWebSentence } from '../../../../services/web/text/event-sentences.ts';
 import { findLargeCorrection, isInLastConvergence } from '../../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';

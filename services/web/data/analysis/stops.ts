@@ -8,6 +8,7 @@ import type { View } from '../state/url-state.ts';
 const searchUs = 30_000_000;
 
 const adjustmentKinds: readonly ConsoleEvent['kind'][] = ['cristian.read', 'marzullo.selected', 'program.adjusted'];
+const entryKinds: readonly ConsoleEvent['kind'][] = ['mutex.requested', 'mutex.entered', 'mutex.exited'];
 
 /** The frequent steps that a view draws; `undefined` for a view that can show every event. */
 function listOwnStops(store: Store, view: View, atUs: number): readonly number[] | undefined {
@@ -29,7 +30,7 @@ function listOwnStops(store: Store, view: View, atUs: number): readonly number[]
       return election === undefined ? [] : [...election.messages.map(({ sentUs }) => sentUs), election.toUs];
     }
     case 'lock':
-      return timesOf(({ kind }) => kind.startsWith('mutex.'));
+      return timesOf(({ kind }) => entryKinds.includes(kind));
     case 'home':
     case 'verdicts':
     case 'history':
