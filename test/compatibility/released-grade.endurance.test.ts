@@ -1,12 +1,13 @@
 /** A lecturer may have an earlier release than the students. Its `grade` must find the programs in their saved work. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { openPackaged, starterProgram } from '../../services/web/views/editor/work/starter-files.ts';
 import { zipWork } from '../../services/web/views/exercises/stored-work.ts';
 import { root } from '../helpers/interface/records.ts';
+import { extractRelease } from '../helpers/released-source.ts';
 import { releasesSince } from '../helpers/releases.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { browserOn, lecturersAssignment, writeInEditor } from '../helpers/unit/saved-work.ts';
@@ -18,20 +19,11 @@ const solution = (path) =>
 const ring = { python: solution('should-pass/ring_active_list.py'), javascript: solution('solutions/ring.mjs') };
 const vector = { python: solution('solutions/vector_clock.py'), javascript: solution('solutions/vector-clock.mjs') };
 
-async function checkOut(commit) {
-  const folder = temporaryFolder();
-  await execute('git', ['archive', '--output', join(folder, 'source.tar'), commit], { cwd: root }).catch((error) =>
-    expect.fail(`This test needs commit ${commit}. In a shallow clone, run git fetch --unshallow.\n${error.message}`),
-  );
-  await execute('tar', ['xf', 'source.tar'], { cwd: folder });
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
-  return folder;
-}
-
+const env = { NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/lockstep'), ...process.env };
 const builds = [...releasesSince('0.7.0'), { version: 'this build', commit: undefined }];
 
 it.for(builds)('the grade of $version gives full marks in each language', { timeout: 600_000 }, async ({ commit }) => {
-  const main = join(commit === undefined ? root : await checkOut(commit), 'services/lab/main.ts');
+  const main = join(commit === undefined ? root : extractRelease(commit), 'services/lab/main.ts');
   const cwd = temporaryFolder();
   const lab = await lecturersAssignment('my-lab', 'Leader.py');
   for (const folder of ['class', 'my-lab']) mkdirSync(join(cwd, folder));
@@ -53,7 +45,7 @@ it.for(builds)('the grade of $version gives full marks in each language', { time
 
   async function expectFullMarks([typed, ...command], ...given) {
     const words = ['grade', typed, ...given, '--seed', '1', '--seeds', '1', '--json', '--', ...command];
-    const { submissions } = JSON.parse((await execute(process.execPath, [main, ...words], { cwd })).stdout);
+    const { submissions } = JSON.parse((await execute(process.execPath, [main, ...words], { cwd, env })).stdout);
     expect(
       submissions.map(({ score, maxScore }) => score / maxScore),
       words.join(' '),

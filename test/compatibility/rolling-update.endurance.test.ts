@@ -1,5 +1,5 @@
 /** A cluster that is updated node by node. */
-import { execFileSync, fork } from 'node:child_process';
+import { fork } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +11,7 @@ import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 import { failuresBeyondLoad } from '../helpers/integration/history-checks.ts';
 import { type TestCluster, up } from '../helpers/integration/lab/command-line.ts';
 import { ignored, newerBuild, refusals, total } from '../helpers/mixed-builds.ts';
-import { temporaryFolder } from '../helpers/run-command.ts';
+import { extractRelease } from '../helpers/released-source.ts';
 
 /** Stops the node, and starts the other build with the same environment. */
 async function update(cluster: TestCluster, name: string, build: string): Promise<void> {
@@ -89,14 +89,7 @@ test.runIf(process.platform === 'linux').each([
   { older: ['kmc', 'mit'], recordsClocks: true },
   { older: ['kmc', 'master'], recordsClocks: false },
 ])('with $older of release 0.5.0, clocks that jump return to the group', async ({ older, recordsClocks }) => {
-  const [root, build] = [fileURLToPath(new URL('../..', import.meta.url)), temporaryFolder()];
-  execFileSync(
-    'git',
-    ['archive', '--output', join(build, 'source.tar'), '8d7ef3b7', 'shared', 'services', 'package.json'],
-    { cwd: root },
-  );
-  execFileSync('tar', ['-xf', 'source.tar'], { cwd: build });
-  symlinkSync(join(root, 'node_modules'), join(build, 'node_modules'));
+  const build = extractRelease('8d7ef3b7');
   const cluster = await up([], { HEARTBEAT_MS: '1000', PING_MS: '3000' });
   await cluster.until(inStep, 60_000);
   for (const name of older) {

@@ -1,10 +1,10 @@
 /**
  * Containers are restarted with their volumes kept: after an upgrade from each release to this checkout, and with fewer
- * members.
+ * members. `UPGRADE_FROM=oldest,newest` limits the releases; the list may also have versions, such as `0.5.0`.
  */
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +17,8 @@ import { compareTerms, compareTokens, type Register, type Term } from '../../sha
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';
 import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
-import { releasesSince } from '../helpers/releases.ts';
+import { extractRelease } from '../helpers/released-source.ts';
+import { type Release, releasesSince } from '../helpers/releases.ts';
 
 const MINUTE = 60_000;
 const FIVE = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
@@ -38,10 +39,13 @@ interface Build {
   readonly options?: readonly string[];
 }
 
-const releases = releasesSince('0.1.0').map((release) => ({
+const all = releasesSince('0.1.0');
+const findRelease = (name: string): Release => ({ oldest: all[0], newest: all.at(-1) })[name] ?? releasesSince(name)[0];
+const chosen = process.env.UPGRADE_FROM?.match(/[^, ]+/g)?.map(findRelease) ?? all;
+const releases = chosen.map((release) => ({
   ...release,
-  folder: join(scratch, release.commit),
-  tag: `upgrade-${process.pid}-${release.commit}`,
+  folder: extractRelease(release.commit),
+  tag: `upgrade-from-${release.commit}`,
 }));
 const current: Build = { folder: root, tag: `upgrade-${process.pid}` };
 const ten: Build = { ...current, options: ['--profile', 'ten', '--env-file', 'ten.env'] };
@@ -66,18 +70,11 @@ async function compose({ folder, tag, options = [] }: Build, ...args: readonly s
     .stdout;
 }
 
-async function extractRelease({ version, commit, folder }: (typeof releases)[number]): Promise<void> {
-  await run('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).catch((cause) => {
-    const remedy = 'Run it in a full Git clone; in a shallow one, run `git fetch --unshallow` first.';
-    throw new Error(
-      `The upgrade test needs commit ${commit} (release ${version}), and Git does not find it in ${root}. ${remedy}`,
-      { cause },
-    );
-  });
-  const archive = join(scratch, 'release.tar');
-  mkdirSync(folder);
-  await run('git', ['archive', '--output', archive, commit], { cwd: root });
-  await run('tar', ['-xf', archive, '-C', folder]);
+/** The image of a release is kept for the next run. */
+async function startRelease(released: Build): Promise<void> {
+  const { stdout } = await run('docker', ['image', 'ls', '--quiet', `lockstep/node:${released.tag}`]);
+  if (stdout === '') await compose(released, 'build', '--quiet');
+  await compose(released, 'up', '--detach', '--no-build', ...FIVE, ...OTHERS);
 }
 
 interface StateFile {
@@ -168,27 +165,21 @@ function expectProgress(before: (name: string) => StateFile, after: (name: strin
   expect(order, 'order of the highest fencing tokens').toBeGreaterThan(0);
 }
 
-const built: Build[] = [];
-
 beforeAll(async () => {
-  for (const release of releases) await extractRelease(release);
-  for (const build of [...releases, current]) {
-    await compose(build, 'build', '--quiet');
-    built.push(build);
-  }
+  await compose(current, 'build', '--quiet');
 }, 15 * MINUTE);
 
 afterEach(() => compose(ten, 'down', '--volumes', '--timeout', '2'), 3 * MINUTE);
 
 afterAll(async () => {
-  for (const { tag } of built) await run('docker', ['image', 'rm', `lockstep/node:${tag}`]);
+  await run('docker', ['image', 'rm', '--force', `lockstep/node:${current.tag}`]);
   rmSync(scratch, { recursive: true, force: true });
 }, 3 * MINUTE);
 
 test.each(releases)(
   'terms, register and fencing tokens continue after an upgrade from release $version',
   async (released) => {
-    await compose(released, 'up', '--detach', ...FIVE, ...OTHERS);
+    await startRelease(released);
     await waitForWrites(FIVE);
     await switchLocks(FIVE);
     const before = await stopAndRead(released, FIVE);
@@ -221,7 +212,7 @@ test(
 test.each(releases)(
   'a cluster of release $version keeps writing while it is upgraded node by node',
   async (released) => {
-    await compose(released, 'up', '--detach', ...FIVE, ...OTHERS);
+    await startRelease(released);
     let { term } = await waitForWrites(FIVE);
     const upgraded = ['kmc', 'ledger', 'master'];
     for (const name of upgraded) {
