@@ -219,13 +219,20 @@ it.each(commitsSince('0.7.0'))(
   },
 );
 
-describe('an export of 0.2.0', () => {
-  const exportAs = async (format) => {
-    const path = join(temporaryFolder(), 'exported');
-    await lockstep('export', releasedPath('6ff4177/history-lab-sheet-average.jsonl'), `--${format}`, '--to', path);
-    return readFileSync(path, 'utf8');
-  };
+async function exportAs(format: string, history = '6ff4177/history-lab-sheet-average.jsonl'): Promise<string> {
+  const path = join(temporaryFolder(), 'exported');
+  await lockstep('export', releasedPath(history), `--${format}`, '--to', path);
+  return readFileSync(path, 'utf8');
+}
 
+it('the exports of 0.1.0 as CSV and for ShiViz are written again from their history', async () => {
+  const history = '86be207/history-saved-by-page.jsonl';
+  expect(await exportAs('shiviz', history)).toBe(readReleased('86be207/export.shiviz.log'));
+  // 0.1.0 wrote two quotation marks into an empty cell.
+  expect(await exportAs('csv', history)).toBe(readReleased('86be207/export.csv').replace(/,"{6},/, ',,'));
+});
+
+describe('an export of 0.2.0', () => {
   it.each([
     ['csv', 'export.csv'],
     ['mermaid', 'export.mmd'],
