@@ -41,6 +41,8 @@ export function releasedPath(name: string): string {
 
 export const readReleased = (name: string): string => readFileSync(releasedPath(name), 'utf8');
 
+export const readReleasedJson = (name: string) => JSON.parse(readReleased(name));
+
 /** The names of the files and folders that match a pattern without `**`. Throws if there is none. */
 export function releasedFiles(pattern: string): readonly string[] {
   const globs = pattern.split('/');

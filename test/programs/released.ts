@@ -44,9 +44,6 @@ export const releasedSolutions: readonly ReleasedSolution[] = [
   ),
 ];
 
-/** Copies all files of a release, so that paths between its folders hold, and returns the copy of `folder`. */
-export const copyReleased = (commit: string, folder = '.'): string =>
-  join(copyReleasedFolder(commit, temporaryFolder()), folder);
-
+/** Copies all files of a release, so that paths between its folders hold, and returns the solution's folder. */
 export const copySolution = ({ commit, language }: ReleasedSolution): string =>
-  copyReleased(commit, `programs/${language}`);
+  join(copyReleasedFolder(commit, temporaryFolder()), 'programs', language);
