@@ -26,8 +26,6 @@ const memory = 'test/services/web/memory.long.browser.test.ts';
 const owner = 'test/deploy/owner.long.e2e.test.ts';
 const matrix = 'test/deploy/matrix.long.e2e.test.ts';
 const histories = 'test/compatibility/released-histories.endurance.test.ts';
-const programs = 'test/compatibility/released-programs.endurance.test.ts';
-const grades = 'test/compatibility/released-grade.endurance.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
 const firstStart = 'test/deploy/first-start.endurance.test.ts';
 const firstTest = 'test/deploy/first-test.endurance.test.ts';
@@ -42,6 +40,7 @@ const testsIn = (suite: string, except: readonly string[]): readonly string[] =>
 const enduranceTests = (names: RegExp): readonly string[] =>
   testsIn('endurance', []).filter((path) => names.test(basename(path, '.endurance.test.ts')));
 const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
+const releases = enduranceTests(/^released-(?!histories)/);
 const simulations = enduranceTests(/^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|thousand)$/);
 /** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
 const compute = (...files: readonly string[]): Command => [
@@ -168,8 +167,7 @@ export const parts: readonly Part[] = [
         'test:endurance',
         ...testsIn('endurance', [
           histories,
-          programs,
-          grades,
+          ...releases,
           installed,
           firstStart,
           firstTest,
@@ -188,13 +186,17 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'releases',
-    description: 'programs, assignments and container volumes of the released versions',
+    description: 'programs, assignments and gradebooks of the released versions',
     load: 'alone',
     needs: ['git-history'],
-    commands: [
-      ['test:endurance', programs, grades],
-      ['test:e2e', upgrade],
-    ],
+    commands: [compute(...releases)],
+  },
+  {
+    name: 'upgrade',
+    description: 'containers of each released version, or of those in UPGRADE_FROM, upgraded with their volumes',
+    load: 'alone',
+    needs: ['git-history'],
+    commands: [['test:e2e', upgrade]],
   },
   {
     name: 'package',
