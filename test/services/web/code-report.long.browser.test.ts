@@ -70,6 +70,9 @@ it.each(oldClockPrograms)('tells a $language program how to print its new time',
   await page.getByRole('button', { name: 'Report', exact: true }).click();
   const code = await page.getByRole('dialog').getByRole('alert').locator('code').textContent();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  const report = await saveReport(page);
+  expect(report).not.toContain(code);
+  expect(spreadOfPrintedTimes(report)).toBeGreaterThan(60);
   await view.write(follow(code));
   expect(spreadOfPrintedTimes(await saveReport(page))).toBeLessThan(0.05);
 });

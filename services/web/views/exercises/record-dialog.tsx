@@ -17,6 +17,8 @@ adoptStyles(`
 .record-programs button { padding: 0 8px; }
 .record-programs, .record-outcomes { display: grid; align-content: start; gap: 4px; font-size: 0.9em; }
 .error-box.output-remark { display: grid; gap: 4px; font-size: 0.9em; overflow-wrap: anywhere; }
+.ask:has(.output-remark) :is(form, .answers) { background: inherit; }
+.ask:has(.output-remark) .answers { position: sticky; bottom: -18px; padding-block: 8px 16px; }
 .record-outcomes.many { min-height: 13em; }
 .ask:has(.record-outcomes.many) { width: min(92vw, 54em); }
 `);

@@ -42,7 +42,7 @@ function findOldTimeLine(steps: readonly ProgramStep[], zoneUs: number): string 
   const { input, actions } = step;
   const by = amountOf(step);
   const hasNewTime = (line: string, newUs: number): boolean =>
-    findPrintedTimes(line, zoneUs).some(({ shows }) => shows(newUs) && !shows(newUs - by));
+    findPrintedTimes(line, zoneUs).some(({ isShort, shows }) => shows(newUs) && !(isShort && shows(newUs - by)));
   const printsNewTime = steps
     .slice(steps.indexOf(step))
     .some((each) =>

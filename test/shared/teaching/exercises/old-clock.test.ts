@@ -46,6 +46,7 @@ it.each([
   'log("Before:", clock); log("After:", adjust())',
   'log(clock, "->", adjust())',
   'log("Adjusted:", adjust(), clock)',
+  'log("Adjusted:", clock.toFixed(0), "->", adjust().toFixed(0))',
   'adjust(); log("Time now:", clock); log("Then:", clock + by)',
   'log("Synchronized time:", adjust()); log("Actual clock time at client side:", clock)',
   'log("Nachher:", clock + by); adjust(); log("Vorher:", clock)',
