@@ -4,6 +4,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { sha256 } from '../helpers/released-files.ts';
@@ -15,7 +16,7 @@ import { lockstep } from '../helpers/run-command.ts';
 /** Returns their folder, which is kept for the next run. */
 async function writeHistories(commit: string): Promise<string> {
   const cwd = extractRelease(commit);
-  const writer = join(import.meta.dirname, '../helpers/write-histories.ts');
+  const writer = fileURLToPath(new URL('../helpers/write-histories.ts', import.meta.url));
   if (!existsSync(join(cwd, 'histories/verdicts.json'))) await promisify(execFile)(process.execPath, [writer], { cwd });
   return join(cwd, 'histories');
 }
