@@ -1,16 +1,4 @@
-/**
- * Prints the record of this checkout's public interface. At a release:
- *
- *     npx -c "node test/helpers/interface/record.ts COMMIT" > surface.json
- *
- * Then move the file to `test/fixtures/released/COMMIT/`. The script runs the command lines and tries the routes of all
- * earlier records. Name new ones as further arguments: `'search bully --json'` for a command that needs no cluster,
- * `'node GET /path'` for a route. Add a new command that needs a cluster to `cluster-tour.ts`, and make the tour wait
- * for each new key that appears only in some states.
- *
- * The script does not write the sections `starterLibraries`, `urlParameters` and `localStorageKeys`. Add them if they
- * have changed.
- */
+/** Describes this checkout's public interface, as a release's `surface.json` has it. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { probeCheckAndGrade } from './check-and-grade.ts';
@@ -99,35 +87,53 @@ export async function recordStaticSections() {
   };
 }
 
-async function record(commit, additions) {
+/** These keys depend on the wording, the machine or the moment, so a later version need not show them. */
+const unsteadyKeys = {
+  state: [
+    /\.(?:parts|summaryParts|outlookParts|possibleCauses)\b/,
+    /^verdicts\[\]\.(?:outlook|isCutShort|(?:ongoing|cause|ongoing\.cause)\.(?:nodes|amountsUs))/,
+    /^elections\.last\.verdict\.(?:atUs|lastUs|summary|cause|evidence|kind|nodes|amountsUs)\b/,
+    /^nodes\[\]\.clock\.(?:slew|earlyCorrections|awaitsCorrection|awaitsMember|isRefusing|strobeUs|startErrorUs)\b/,
+  ],
+  output: [/\b(?:parts|summaryParts|outlookParts)\b/, /^checks\[\]\.error$/],
+  consoleLog: [/^(?:delivered|clocks)$/],
+};
+
+const without = (keys: readonly string[], patterns: readonly RegExp[]): readonly string[] =>
+  keys.filter((key) => !patterns.some((pattern) => pattern.test(key)));
+
+/**
+ * Runs the command lines and tries the routes of all earlier records, and the `additions`, such as `search bully --json`
+ * or `node GET /path`. Throws if the cluster misses a state or a command prints no JSON, because keys would be missing.
+ */
+export async function recordSurface(additions: readonly string[]) {
   const routes = additions
     .map((addition) => /^(\w+) ((?:GET|POST|WS) .*)/.exec(addition))
     .filter((match) => match !== null);
   const newRoutes = {};
   for (const [, server, route] of routes) newRoutes[server] = [...(newRoutes[server] ?? []), route];
   const newLines = additions.filter((addition) => !routes.some(([whole]) => whole === addition));
-  const { launcher, outputs: _, requestedFrameKeys: __, timeouts, ...live } = await tourCluster(newRoutes);
-  for (const timeout of timeouts) console.error(timeout);
+  const { launcher, outputs: _, timeouts, ...live } = await tourCluster(newRoutes);
+  if (timeouts.length > 0) throw new Error(timeouts.join('\n'));
+  delete live.scrapedSeries.nodejs_active_requests;
+  delete live.scrapedLabelValues['lockstep_console_last_event_age_seconds{event}'];
   const jsonKeys = { ...live.jsonKeys, ...(await injectFaults()).jsonKeys };
-  for (const line of new Set([...quickCommandLines, ...slowCommandLines, ...newLines]))
-    jsonKeys[line] = (await runStandalone(line)).keys;
+  for (const line of new Set([...quickCommandLines, ...slowCommandLines, ...newLines])) {
+    const { keys, note } = await runStandalone(line);
+    if (keys.length === 0) throw new Error(note);
+    jsonKeys[line] = keys;
+  }
+  const outputs = Object.entries(jsonKeys).map(([line, keys]) => [line, without(keys, unsteadyKeys.output)]);
   const { env, ...sections } = await recordStaticSections();
   return {
-    commit,
     ...sections,
     env: { ...env, launcher },
     scenarios: JSON.parse((await run('scenarios --json')).out).scenarios.map(({ name }) => name),
     exitCodes: Object.assign({}, ...recordsOf('exitCodes').map(({ recorded }) => recorded)),
     ...live,
+    apiStateKeys: without(live.apiStateKeys, unsteadyKeys.state),
+    logKeys: { ...live.logKeys, console: without(live.logKeys.console, unsteadyKeys.consoleLog) },
     ...(await probeCheckAndGrade()),
-    jsonKeys: Object.fromEntries(Object.entries(jsonKeys).filter(([, keys]) => keys.length > 0)),
+    jsonKeys: Object.fromEntries(outputs.filter(([, keys]) => keys.length > 0)),
   };
-}
-
-// Node has import.meta.main only since 24.2.
-if (process.argv[1]?.endsWith('record.ts')) {
-  const [commit, ...additions] = process.argv.slice(2);
-  if (commit === undefined)
-    throw new Error('Usage: node test/helpers/interface/record.ts COMMIT [COMMAND LINE | SERVER METHOD PATH]...');
-  console.log(JSON.stringify(await record(commit, additions), null, 1));
 }
