@@ -1,7 +1,9 @@
 /** Finds the files whose names fit the lecturer's command best. */
+
 import { posix } from 'node:path';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
+import { listSkeletonVersions } from '../../starter/skeleton-versions.ts';
 import { stemOf } from './entries.ts';
 import { isLibrary, simplifyName } from './file-names.ts';
 import { isNamedAfterTask } from './labs.ts';
@@ -27,7 +29,7 @@ export function matchSkeletons(
   sourceOf: (path: string) => string,
 ): (path: string) => boolean {
   const withoutSpaces = (text: string): string => text.replaceAll(/[^!-~]/g, '');
-  const texts = new Set(skeletons.map(withoutSpaces));
+  const texts = new Set(skeletons.flatMap(listSkeletonVersions).map(withoutSpaces));
   return (path) => isSourceName(simplifyName(path)) && texts.has(withoutSpaces(sourceOf(path)));
 }
 
