@@ -193,7 +193,7 @@ describe('grade', () => {
     });
     const options = ['--timeout', '1h', '--time-limit', '2s', '--csv', 'scores.csv'];
     expect((await lockstep('grade', 'bully', 'class', ...options, '--', 'python3', 'bully.py')).code).toBe(0);
-    expect(read('scores.csv')).toMatch(/\na,0,.*time limit of 2 s\nb,0,.*time limit of 2 s\n$/);
+    expect(read('scores.csv')).toMatch(/\na,0,.*time limit of 2 s \(no mark\)\nb,0,.*time limit of 2 s \(no mark\)\n$/);
     expect(existsSync(join(folder, 'failures'))).toBe(false);
   });
 
