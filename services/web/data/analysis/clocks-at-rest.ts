@@ -4,8 +4,7 @@
  */
 
 import { notedState } from '../../../../shared/core/node-state.ts';
-import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
-import type { ConsoleEvent, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import type { KnownState } from '../history/partial-state.ts';
 import { maxIntervalUs } from '../history/snapshots.ts';
@@ -82,23 +81,6 @@ export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello'>, toUs: numbe
     curves.size > 1 &&
     all.every(({ points }) => spreadOf(clocks.map(({ column }) => points[column]?.errorUs ?? null)) <= maxRestSpreadUs);
   return { toUs, curves, stayedClose };
-}
-
-export interface PresentOffsets {
-  /** The only leader. Without one, the offsets are from the mean of the running clocks. */
-  readonly leader: NodeView | undefined;
-  /** The true offset of each running clock, by id. A clock that is ahead has a positive one. */
-  readonly offsetsUs: ReadonlyMap<number, number>;
-}
-
-export function presentOffsetsOf(state: Pick<KnownState, 'nodes'>): PresentOffsets {
-  const leaders = leadersOf(state).filter(({ clock }) => clock.errorUs !== null);
-  const leader = leaders.length === 1 ? leaders[0] : undefined;
-  const running = state.nodes.flatMap(({ id, role, clock: { errorUs } }) =>
-    role === 'ledger' || errorUs === null ? [] : { id, errorUs },
-  );
-  const originUs = leader?.clock.errorUs ?? running.reduce((sum, { errorUs }) => sum + errorUs, 0) / running.length;
-  return { leader, offsetsUs: new Map(running.map(({ id, errorUs }) => [id, errorUs - originUs])) };
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { type ConvergenceView, isScramble } from '../../../../shared/monitor/frames/highlights.ts';
+import { presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
 import {
   type Agreement,
   judgeClocks,
@@ -12,12 +13,7 @@ import {
 import { describeAgreement, outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { findShownRepair } from '../../components/operate/shown-repair.ts';
 import { useSize } from '../../components/widgets/use-size.ts';
-import {
-  haveCommonRate,
-  isUndisturbed,
-  type LastMinute,
-  presentOffsetsOf,
-} from '../../data/analysis/clocks-at-rest.ts';
+import { haveCommonRate, isUndisturbed, type LastMinute } from '../../data/analysis/clocks-at-rest.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';

@@ -1,16 +1,13 @@
 /** What the Clocks view says about clocks at rest, on a page that is opened late. */
+
 import { expect, it } from 'vitest';
-import {
-  haveCommonRate,
-  isUndisturbed,
-  lastMinuteOf,
-  presentOffsetsOf,
-} from '../../../../services/web/data/analysis/clocks-at-rest.ts';
+import { haveCommonRate, isUndisturbed, lastMinuteOf } from '../../../../services/web/data/analysis/clocks-at-rest.ts';
 import { describeLastRejoin } from '../../../../services/web/data/analysis/rejoins.ts';
 import { createStore } from '../../../../services/web/data/state/store.ts';
 import { findLargeCorrection, listRecentCorrections } from '../../../../services/web/views/clocks/corrections.ts';
 import { describeFastestDrift, explainRest } from '../../../../services/web/views/clocks/drift-sentences.ts';
 import { toOffset } from '../../../../shared/core/offset.ts';
+import { presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
 
 function openAfter(lab, seconds) {
