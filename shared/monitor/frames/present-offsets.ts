@@ -2,7 +2,7 @@
 import { leadersOf } from './leaders.ts';
 import type { NodeView, StateView } from './live-frames.ts';
 
-interface PresentOffsets {
+export interface PresentOffsets {
   /** The origin. Unless exactly one node leads, it is the mean of the clocks. */
   readonly leader: NodeView | undefined;
   /** The true offset of each running clock, by id. A clock that is ahead has a positive one. */
