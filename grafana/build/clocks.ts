@@ -11,9 +11,10 @@
 import { linkFaults } from '../../shared/runtime/metrics/metrics.ts';
 import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import { algorithmOf, byPeer, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
+import { algorithmOf, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { commandToTry, numberRow, stat, timeline, timeSeries } from './panels.ts';
+import { commandToTry, stat, timeline, timeSeries } from './panels.ts';
+import { presentOffsets } from './present-offsets.ts';
 import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
 const offset = `lockstep_clock_offset_seconds{${node}}`;
@@ -37,23 +38,6 @@ const trueOffsets = timeSeries({
   queries: [{ expr: aheadOfLeader, legend: '{{node}}' }],
   unit: 's',
   axis: aroundZero,
-});
-
-/** The second selector bridges one missed scrape. */
-const aheadNow =
-  'lockstep_console_clock_ahead_seconds @ end() or lockstep_console_clock_ahead_seconds @ end() offset 1s';
-
-const presentOffsets = numberRow({
-  id: 41,
-  title: 'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)',
-  description:
-    "Each node's clock minus the leader's clock, as it really is. If no node leads, or several do, the mean of all clocks takes the leader's place. The members come first, and then the devices. A node that does not run has a dash.",
-  queries: ['member', 'device'].map((role) => ({
-    expr: `1000 * ${byPeer(aheadNow)} and on (node) up{job="lockstep",role="${role}",${node}} @ end()`,
-    legend: '{{node}}',
-  })),
-  // With a unit after each number, those of ten members would be too small to read.
-  unit: 'none',
 });
 
 const activeLinkFaults = `lockstep_console_faults_active{kind=~"${linkFaults.join('|')}"}`;

@@ -343,6 +343,26 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     expect(checkResults(members, scrapes, { '3s': kmc, '5s': kmc, '7s': {} })).toBe('ok');
   });
 
+  test("adds a device's offset to that of its own leader in a split", () => {
+    const scrapes = {
+      'lockstep_console_clock_ahead_seconds{node="console",peer="mit"}': '0.25x5',
+      'lockstep_console_clock_ahead_seconds{node="console",peer="master"}': '-0.5x5',
+    };
+    for (const [leader, id, device] of [
+      ['mit', 2, 'mobile'],
+      ['master', 5, 'laptop'],
+    ])
+      Object.assign(scrapes, {
+        [`lockstep_election_is_leader{node="${leader}"}`]: '1x5',
+        [`lockstep_election_leader_id{node="${leader}"}`]: `${id}x5`,
+        [`lockstep_election_leader_id{node="${device}"}`]: `${id}x5`,
+        [`lockstep_clock_true_offset_seconds{node="${device}"}`]: '0.125x5',
+        [`up{job="lockstep",node="${device}",role="device"}`]: '1x5',
+      });
+    const devices = substituteVariables(panels.find(({ title }) => title.startsWith('Offsets now')).targets[1].expr);
+    expect(checkResults(devices, scrapes, { '3s': { '{node="mobile"}': 125, '{node="laptop"}': -625 } })).toBe('ok');
+  });
+
   test('names the leader, or shows a placeholder if there is none', () => {
     const scrapes = {
       'lockstep_election_is_leader{node="mit"}': '1x10 0x10',

@@ -178,8 +178,8 @@ export const metrics = {
   ),
   lockstep_console_clock_ahead_seconds: gauge(
     consoleOnly,
-    "The peer's clock minus the leader's clock, or minus the mean of all clocks if no node or several nodes lead; positive: the peer is ahead. NaN while the peer is down.",
-    { peer: 'peers' },
+    "The member's clock minus the leader's clock, or minus the mean of all clocks if no node or several nodes lead; positive: the member is ahead. NaN while it is down.",
+    { peer: 'members' },
   ),
   lockstep_console_clock_state: gauge(
     consoleOnly,
