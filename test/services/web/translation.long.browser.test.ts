@@ -38,7 +38,8 @@ async function pressButtons(lab, page) {
     instants.push(Math.round(lab.nowUs()) - 500_000);
   };
   const heading = (name) => page.getByRole('heading', { name }).waitFor();
-  wait(2);
+  // A page knows less about a round from before it was opened, so both pages must see a new one.
+  wait(3);
   for (const [button, during, after] of [
     [/^Scramble/i, /apart/i, /^The clocks agree/i],
     [/^Kill the leader$/i, /^(There is no|sols is the) leader$/i, /sols won/i],
