@@ -108,7 +108,7 @@ describe('the web UI', () => {
     await page.getByRole('heading', { name: /^Round \d+: master adjusted/ }).waitFor();
     await page.locator('.arithmetic', { hasText: /kmc: .* − .* = / }).waitFor();
     await page.getByRole('button', { name: 'Show Cristian' }).click();
-    await page.getByRole('heading', { name: /(mobile|laptop) read the clock of master/ }).waitFor();
+    await page.getByRole('heading', { name: /(mobile|laptop) seemed .* (ahead of|behind) master/ }).waitFor();
     await page.locator('.arithmetic', { hasText: 'RTT = T1 − T0' }).waitFor();
     await page
       .locator('figure', { hasText: 'within its bound?' })

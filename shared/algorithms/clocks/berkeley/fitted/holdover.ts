@@ -3,7 +3,7 @@
  * new measurements are good enough. A new coordinator assumes that the clocks of its peers still agree with each other.
  */
 import { compareTerms, type Reading } from '../../../../core/protocol.ts';
-import { type Duration, magnitude, none } from '../../../../core/time.ts';
+import { type Duration, magnitude, none, type Ppm } from '../../../../core/time.ts';
 import type { FittedLine } from '../../disciplines/descriptor.ts';
 import {
   type ClockEstimate,
@@ -63,6 +63,18 @@ export function groupClock(
   // time was short, the new readings will contradict the predicted group clock, and get more weight than it.
   const evidence = evidenceOf({ period, perPeriod: probes }, Number.POSITIVE_INFINITY, began);
   return { group: medianEstimate(estimates, now.raw), evidence, adopted: true };
+}
+
+/**
+ * The group keeps its rate until most peers have been read this often, which takes 26 s by default. That is shorter than
+ * the rest of the holdover, because the previous coordinator may have had only seconds to measure the rate.
+ */
+const exchangesForRate = 64;
+
+/** The group's rate under the previous coordinator, or `undefined` if the new one can compute its own. */
+export function heldRate(held: GroupClock | undefined, peers: readonly TrackedPeer[]): Ppm | undefined {
+  const wellKnown = peers.filter(({ track }) => track.exchanges.length >= exchangesForRate);
+  return 2 * wellKnown.length > peers.length ? undefined : held?.group.rate;
 }
 
 /**

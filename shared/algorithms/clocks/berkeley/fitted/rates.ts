@@ -5,8 +5,13 @@ import type { SteadyBound } from '../../sync-state.ts';
 import type { Rates } from '../method.ts';
 import type { Config, PeerReading, SteadyReading, Voter } from '../types.ts';
 
-export function planRates(config: Config, readings: readonly PeerReading[], voters: readonly Voter[]): Rates {
-  const common = commonRate(config, readings, voters);
+export function planRates(
+  config: Config,
+  readings: readonly PeerReading[],
+  voters: readonly Voter[],
+  held: Ppm | undefined,
+): Rates {
+  const common = commonRate(config, readings, voters, held);
   return {
     common,
     forPeer({ rate, steady }, limit) {
@@ -23,13 +28,17 @@ export function planRates(config: Config, readings: readonly PeerReading[], vote
 /**
  * The group's rate relative to the coordinator's raw clock: the mean rate of the averaged clocks, including the
  * coordinator's. Any common rate would work. But it shares the limit `policy.leader` with the coordinator's slews, so
- * it may use only half of that limit. After a change of leader, the readings begin at the rates that the previous
- * coordinator measured (holdover), so the mean needs no holdover of its own.
+ * it may use only half of that limit. Just after a change of leader, the group keeps its previous rate, `held`.
  */
-function commonRate({ policy }: Config, readings: readonly PeerReading[], voters: readonly Voter[]): Ppm {
+function commonRate(
+  { policy }: Config,
+  readings: readonly PeerReading[],
+  voters: readonly Voter[],
+  held: Ppm | undefined,
+): Ppm {
   const rates = readings.filter(({ of }) => voters.some((voter) => voter.of === of)).map(({ rate }) => rate);
   const mean = rates.reduce((sum, rate) => sum + rate, 0) / (rates.length + 1);
-  return ppm(Math.min(Math.max(mean, -policy.leader / 2), policy.leader / 2));
+  return ppm(Math.min(Math.max(held ?? mean, -policy.leader / 2), policy.leader / 2));
 }
 
 /**

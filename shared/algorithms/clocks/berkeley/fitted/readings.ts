@@ -13,7 +13,7 @@ import { targetOf } from '../../sync-state.ts';
 import type { Report } from '../messages.ts';
 import type { Measurement } from '../method.ts';
 import type { Config, PeerReading, State } from '../types.ts';
-import { type GroupClock, groupClock, groupOffset } from './holdover.ts';
+import { type GroupClock, groupClock, groupOffset, heldRate } from './holdover.ts';
 import { planRates } from './rates.ts';
 import type { TrackedPeer } from './types.ts';
 
@@ -63,12 +63,13 @@ export function readPeers(config: Config, discipline: DisciplineDescriptor, stat
   const held = groupClock(config, state, measured, now);
   const fits = measured.map(({ of, peer, line }) => readPeer(config, discipline, of, peer, line, held, now));
   const readings = fits.map(({ reading }) => reading);
+  const peers = measured.map(({ peer }) => peer);
   const isAdopting = held?.adopted === true;
   return {
     readings,
     isAdopting,
     ownOffset: (peerOffsets) => (isAdopting ? groupOffset(config, peerOffsets) : none),
-    planRates: (voters) => planRates(config, readings, voters),
+    planRates: (voters) => planRates(config, readings, voters, heldRate(held, peers)),
     events: fits.map(({ reading, line, newExchanges }) => fittedEvent(reading.of, line, newExchanges)),
     followed: storeFits(state.followed, fits),
   };
