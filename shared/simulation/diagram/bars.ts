@@ -125,7 +125,7 @@ export class Bars {
     const { node, kind, trueUs } = event;
     if (!isNote(kind)) this.#noteEvent(node, trueUs);
     if (
-      (!isNote(kind) && kind !== 'node.started' && kind !== 'node.stopped' && !this.#wasWithheld(event)) ||
+      (!isNote(kind) && kind !== 'node.started' && kind !== 'node.stopped' && !this.#canBeInPause(event)) ||
       kind === 'node.heard'
     )
       this.markUp(node, event.incarnation, trueUs);
@@ -204,11 +204,15 @@ export class Bars {
     this.#push({ kind: 'stalled', node, ...longest, label: 'stalled' });
   }
 
-  /** The last events before a pause are reported only after it. They do not show that the pause had ended. */
-  #wasWithheld({ node, kind, incarnation, trueUs }: BarEvent): boolean {
+  /**
+   * The last events before a pause are reported only after it, and the simulator records injected faults also for a
+   * paused node. Neither shows that the pause had ended.
+   */
+  #canBeInPause({ node, kind, incarnation, trueUs }: BarEvent): boolean {
     const run = this.bars(node, 'up').findLast((bar) => bar.toUs < trueUs);
     if (run?.incarnation !== incarnation || kind === 'heartbeat.stalled') return false;
-    return isSilent(run.stateAfter) && trueUs - run.toUs < maxReportLagUs;
+    const isInjected = kind === 'link.shaped' || kind === 'clock.fault' || kind === 'node.lies';
+    return isSilent(run.stateAfter) && (isInjected || trueUs - run.toUs < maxReportLagUs);
   }
 
   /** A node that emits an event is up. */

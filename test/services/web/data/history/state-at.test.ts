@@ -112,3 +112,10 @@ it('knows the lock except between its last event and the bars of a backlog', () 
   store.lanes.resumeLockAt(10e6);
   expect([0.5e6, 5e6, 11e6].map((atUs) => store.lanes.lockSinceUs(atUs))).toEqual([0, undefined, 10e6]);
 });
+
+it('does not take a fault that is injected into a paused node for the end of the pause', () => {
+  add(2, 'node.silent', { state: 'paused' });
+  add(10, 'link.shaped', { verb: 'partition', how: '', to: [2] });
+  add(15, 'node.heard');
+  expect([nodesAt(12), nodesAt(16)]).toEqual(['paused', 'running']);
+});
