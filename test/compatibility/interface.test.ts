@@ -105,7 +105,7 @@ describe.each(Object.keys(checks).filter((section) => recordsOf(section).length 
 
 describe('the records', () => {
   it('include every release', () => {
-    const files = releases.map(({ commit }) => join(commit, 'surface.json'));
+    const files = releases.map(({ commit }) => `${commit}/surface.json`);
     expect(records.map(({ file }) => file)).toEqual(expect.arrayContaining(files));
   });
 
