@@ -24,10 +24,11 @@ export const probeCheckAndGrade = () =>
     const student = join(folder, 'class/student');
     writeProgram(student);
     const program = '--seed 1 --seeds 1 --json -- node bully.mjs';
-    const [list, check, grade] = await Promise.all([
+    const [list, check, grade, single] = await Promise.all([
       run('check --json'),
       runJson(`check bully --stage restarts --gradescope results.json ${program}`, {}, student),
       runJson(`grade bully class --csv scores.csv ${program}`, {}, folder),
+      runJson(`grade bully class/student --layout single ${program}`, {}, folder),
     ]);
     return {
       programJsonKeys: {
@@ -35,6 +36,7 @@ export const probeCheckAndGrade = () =>
         'check ASSIGNMENT --json': check.keys,
         'check --gradescope': keyPaths(JSON.parse(readFileSync(join(student, 'results.json'), 'utf8'))),
         'grade --json': grade.keys,
+        'grade --layout single --json': single.keys,
       },
       gradeColumns: readFileSync(join(folder, 'scores.csv'), 'utf8').split(/\r?\n/)[0].split(','),
       failureFiles: [
