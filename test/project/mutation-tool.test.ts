@@ -44,13 +44,14 @@ it('keeps the precedence, and leaves out wording and other lines', () => {
   expect(selected.map((one) => applyMutant(source, one))).toEqual(["true;\n(a || b) && c;\n'a b';"]);
 });
 
-it('chooses the tests that load a file or have its name, closest first', () => {
+it('chooses the tests that load a file or have its name, closest first, but none that reads the lists', () => {
   const load = (name) => ['import', `'../shared/a/${name}.ts';`].join(' ');
   const tests = {
     'test/far.slow.test.ts': load('user'),
     'test/far.test.ts': load('user'),
     'test/far.integration.test.ts': load('b'),
     'test/unrelated.test.ts': '',
+    'test/reads-lists.test.ts': [load('b'), load('list').replace('../shared/a', './tools/mutation')].join('\n'),
     'test/shared/a.slow.test.ts': '',
     'test/shared/a/b.test.ts': '',
   };

@@ -46,7 +46,10 @@ export function chooseTests(
   const countSharedNames = (test: string): number =>
     [...nameOf(file).split('/'), ''].findIndex((name, i) => name !== nameOf(test).split('/')[i]);
   const distanceOf = (test: string): number => distances.get(test) ?? distances.size + 1;
+  // A test that compares the mutation lists with the source fails for every mutant in them.
+  const listReaders = distancesTo('test/tools/mutation/list.ts', importers);
   const related = tests
+    .filter((test) => !listReaders.has(test))
     .filter((test) =>
       test.includes('.integration.')
         ? hasSameName(test)
