@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { parse } from 'yaml';
 import { parts } from '../tools/long/parts.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -134,8 +135,11 @@ describe('test:long', () => {
     expect(days.flatMap(({ shareOfDay }) => shareOfDay([1, 2, 3, 4, 5, 6], 2)).toSorted()).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  it('has each part in docs/contributing/testing.md', () => {
-    const page = read('docs/contributing/testing.md');
-    expect(parts.map(({ name }) => name).filter((name) => !page.includes(`\n| \`${name}\` |`))).toEqual([]);
+  it('has each part in docs/contributing/testing.md, and the nightly limit leaves three times its minutes', () => {
+    const rows = read('docs/contributing/testing.md').matchAll(/^\| `([\w-]+)` \| (\d+) \|/gm);
+    const minutes = new Map(Array.from(rows, ([, name, text]) => [name, Number(text)]));
+    expect([...minutes.keys()]).toEqual(parts.map(({ name }) => name));
+    const { jobs } = parse(read('.github/workflows/nightly.yml'));
+    expect(jobs.part['timeout-minutes']).toBeGreaterThanOrEqual(3 * Math.max(...minutes.values()));
   });
 });
