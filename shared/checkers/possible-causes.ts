@@ -37,7 +37,7 @@ export function listPossibleCauses(
   const behindCause = traceBack(cause, at, records);
   const all = [...behindCause, ...others.flatMap((broken) => traceBack(broken, at, records))].sort(byStart);
   const spread = records.faults.isComplete ? 0 : maxCommandSpread;
-  const distinct = all.filter((one, i) => all.findIndex((other) => isSameFault(one, other, spread)) === i);
+  const distinct = withoutRepeats(all, spread);
   if (distinct.length < 2) return [];
   const probable = behindCause.find((fault) => namesFault(cause, fault)) ?? behindCause[0] ?? cause;
   const rest = distinct.filter((one) => !isSameFault(probable, one, spread) && !isSameFault(one, probable, spread));
@@ -68,8 +68,21 @@ function traceBack(broken: BrokenAssumption, at: TrueTime, records: Records): re
     .sort((a, b) => byStart(b, a));
 }
 
-/** One command can affect many links, and each node records its own part. A fault that is repeated counts once too. */
-function isSameFault(a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean {
-  if (isDescribedAlike(a, b)) return true;
-  return a.fault === b.fault && (Math.abs(a.from - b.from) <= spread || a.of.every((id) => b.of.includes(id)));
+/** One command can affect many links, and each node records its own part. */
+const isSameCommand = (a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean =>
+  a.fault === b.fault && (Math.abs(a.from - b.from) <= spread || a.of.every((id) => b.of.includes(id)));
+
+/** A fault that is repeated counts once too. */
+const isSameFault = (a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean =>
+  isDescribedAlike(a, b) || isSameCommand(a, b, spread);
+
+/** Each lost message adds its faults to the list again, so `isSameFault` for every pair would be too slow. */
+function withoutRepeats(faults: readonly BrokenAssumption[], spread: number): readonly BrokenAssumption[] {
+  const descriptions = new Set<string>();
+  return faults.filter((fault, i) => {
+    const description = String(fault.description);
+    if (descriptions.has(description)) return false;
+    descriptions.add(description);
+    return !faults.slice(0, i).some((earlier) => isSameCommand(fault, earlier, spread));
+  });
 }

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { BrokenAssumptions, withReason } from '../../../shared/checkers/broken-assumptions.ts';
 import { Findings } from '../../../shared/checkers/findings.ts';
 import { clockAssumptions } from '../../../shared/checkers/invariant-assumptions.ts';
@@ -45,6 +45,13 @@ it.each([
 ])('lists the causes for %s', (_, cause, others, names) =>
   expect(namesOf(listPossibleCauses(cause, others, 9e6, recordsOf([])))).toBe(names),
 );
+
+it('does not write the descriptions of every pair, if many effects have the same faults', () => {
+  const toText = vi.fn(() => 'c');
+  const others = [a, broken('c', 5, { description: { toString: toText } })].flatMap((one) => Array(100).fill(one));
+  expect(listPossibleCauses(a, others, 9e6, recordsOf([]))).toHaveLength(2);
+  expect(toText.mock.calls.length).toBeLessThan(others.length);
+});
 
 it('allows for the time that one command needs to reach real nodes', () =>
   expect(listPossibleCauses(a, [broken('c', 1.001, otherLink)], 9e6, recordsOf([], false))).toEqual([]));
