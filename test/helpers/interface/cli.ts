@@ -1,6 +1,6 @@
 /** Runs the command line as a process, through the entry point that package.json names. */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -54,14 +54,23 @@ export async function inTemporaryFolder(use) {
   }
 }
 
+/** Writes a correct Cristian that prints its old time after `adjust`, so that its result has `outputRemark`. */
+function writeOldTimeProgram(folder) {
+  copyReleasedFolder('6ff4177/programs/javascript', folder);
+  const program = readFileSync(join(folder, 'cristian.mjs'), 'utf8');
+  const printing = program.replace(/this\.adjust\(.*\);/, "$& console.log('New time:', this.clock);");
+  writeFileSync(join(folder, 'old-time.mjs'), printing);
+}
+
 /**
- * Runs a command line that needs no cluster. The line may name `history.jsonl`, the program `cristian.mjs` and the
- * folder `checkout`.
+ * Runs a command line that needs no cluster. The line may name `history.jsonl`, the programs `cristian.mjs` and
+ * `old-time.mjs`, and the folder `checkout`.
  */
 export const runStandalone = (line) =>
   inTemporaryFolder(async (folder) => {
     if (line.includes('history.jsonl')) await run('run split-classic --history history.jsonl', {}, folder);
     if (line.includes('cristian.mjs')) copyReleasedFolder('6ff4177/programs/javascript', folder);
+    if (line.includes('old-time.mjs')) writeOldTimeProgram(folder);
     if (line.includes('checkout')) symlinkSync(root, join(folder, 'checkout'), 'junction');
     return runJson(line, {}, folder);
   });

@@ -1,6 +1,6 @@
 /** The files that a running cluster writes: the state of each kind of node, and a history. */
 import { randomUUID } from 'node:crypto';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatCommand } from '../../../services/common/program/command.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from '../../../services/lab/client/console-client.ts';
@@ -52,17 +52,32 @@ export async function recordCluster(folder: RecordFolder): Promise<void> {
 }
 
 async function recordHistory(folder: RecordFolder, cluster: Launcher): Promise<void> {
-  const waitForStatus = (status: string): Promise<unknown> =>
-    waitFor(cluster, `kmc to be ${status}`, ({ nodes: [kmc] }) => kmc.clock.status === status);
-  await waitForStatus('synchronized');
+  const waitUntilSynchronised = (): Promise<unknown> =>
+    waitFor(cluster, 'kmc to be synchronised', ({ nodes: [kmc] }) => kmc.clock.status === 'synchronized');
+  await waitUntilSynchronised();
   await send(cluster, 'enter', 'mit');
   await waitFor(cluster, 'a write to the ledger', ({ ledger }) => ledger?.value > 0);
   await send(cluster, 'step', 'kmc', '25min');
-  await waitForStatus('disrupted');
-  await waitForStatus('synchronized');
-  const words = ['export', '--jsonl', '--to', folder.path('history-live-stepped-clock.jsonl')];
+  // The status `disrupted` lasts for one round at most, so a busy machine can miss it. The history keeps the step.
+  await until('the step to be undone', async () => isStepUndone(await exportHistory(folder, cluster)), 120_000, 2_000);
+  await waitUntilSynchronised();
+  await exportHistory(folder, cluster);
+}
+
+async function exportHistory(folder: RecordFolder, cluster: Launcher): Promise<readonly string[]> {
+  const name = 'history-live-stepped-clock.jsonl';
+  rmSync(folder.path(name), { force: true });
+  const words = ['export', '--jsonl', '--to', folder.path(name)];
   const { code, err } = await run(words, { CONSOLE_PORT: new URL(cluster.consoleUrl).port });
   if (code !== 0) throw new Error(err);
+  return folder.lines(name);
+}
+
+function isStepUndone(lines: readonly string[]): boolean {
+  const events = lines.map((line) => JSON.parse(line));
+  const step = events.find(({ kind }) => kind === 'clock.fault');
+  const latest = step && events.findLast(({ node }) => node === step.node);
+  return latest !== undefined && Math.abs(latest.clockUs - latest.trueUs) < step.by / 2;
 }
 
 async function stopAndReadState(cluster: Launcher, node: string): Promise<string> {
