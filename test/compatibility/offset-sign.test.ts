@@ -1,8 +1,8 @@
 /** Every kind of output shows a clock that is ahead with a positive offset, and the history keeps the opposite sign. */
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
+import { eventLogger } from '../../services/common/event-log/event-log.ts';
 import { formatStatusTable, plain } from '../../services/lab/terminal/table.ts';
-import { eventLogger } from '../../services/node/log/event-log.ts';
 import { explainEvent } from '../../services/web/data/analysis/explanations.ts';
 import { createStore } from '../../services/web/data/state/store.ts';
 import { toLogSentence } from '../../services/web/text/event-sentences.ts';

@@ -15,8 +15,8 @@ import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { type EventSentence, type SaidKind, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { readingFailures } from '../../../shared/runtime/sentences/reasons.ts';
-import { formatForLog, type LogFormat, routineLevel } from '../../common/log.ts';
-import { sanitise } from '../../common/log-text.ts';
+import { formatForLog, type LogFormat, routineLevel } from '../log.ts';
+import { sanitise } from '../log-text.ts';
 
 export type NameOf = (id: number) => string;
 

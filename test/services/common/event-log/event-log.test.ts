@@ -1,7 +1,7 @@
 /** The log lines that a node derives from its events. */
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
-import { eventLogger } from '../../../../services/node/log/event-log.ts';
+import { eventLogger } from '../../../../services/common/event-log/event-log.ts';
 import { initialSyncState, withLeader } from '../../../../shared/algorithms/clocks/sync-state.ts';
 import { electionNames, isElectionKind } from '../../../../shared/algorithms/elections/index.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';

@@ -8,8 +8,8 @@
 
 import { fullNameOf } from '../../../shared/core/message-names.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
-import { firstRoundExplainer } from '../../common/first-round.ts';
-import type { LogFormat, Logger } from '../../common/log.ts';
+import { firstRoundExplainer } from '../first-round.ts';
+import type { LogFormat, Logger } from '../log.ts';
 import { ClockStory } from './clock-story.ts';
 import { LastingConditions } from './conditions.ts';
 import {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { eventLogger } from '../../../../services/node/log/event-log.ts';
+import { eventLogger } from '../../../../services/common/event-log/event-log.ts';
 import { parseHistory } from '../../../helpers/released-history.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 
