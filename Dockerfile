@@ -2,24 +2,27 @@
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
 ARG NODE_IMAGE=node:24.22.3-trixie-slim
 
-# Builds the web UI and the programs; the build tools stay in this stage. A checkout may be readable by its owner alone (umask 077), so this
-# stage also makes its files readable for the user `node`. The last stage copies only from this one, which keeps these modes.
-FROM ${NODE_IMAGE} AS sources
+# The build tools stay in this stage and the next two. BuildKit runs those two side by side.
+FROM ${NODE_IMAGE} AS tools
 WORKDIR /app
 COPY package.json package-lock.json ./
 COPY services/lab/*.cjs ./services/lab/
 COPY services/lab/install ./services/lab/install
 # This step fails if a download is missing, so that Docker does not keep an incomplete layer.
-RUN node services/lab/install.cjs --build-only && npm cache clean --force --loglevel error
+RUN npm_config_update_notifier=false node services/lab/install.cjs --build-only && rm -rf /root/.npm
 COPY tsconfig.json LICENSE ./
 COPY shared ./shared
 COPY services ./services
+
+# A checkout may be readable by its owner alone (umask 077). So each stage that copies from it makes the files readable for the user `node`.
+FROM tools AS page
 COPY docs ./docs
-RUN npm run build:page && npm run build:programs
-# Compose files and manifests start a program by the name of its source, so that name becomes a link to the bundle.
-RUN for program in node/main node/key node/targets console/main lab/main; do ln -sf /app/dist/program/services/$program.js services/$program.ts; done
+RUN node --run build:page && find dist ! -perm -044 -exec chmod a+rX {} +
+
+FROM tools AS programs
+RUN node --run build:programs
 COPY grafana ./grafana
-RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX LICENSE package.json shared services grafana dist
+RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX grafana
 
 FROM ${NODE_IMAGE} AS runtime
 # Debian packages for users' own programs, such as python3 (docs/deploy/own-program.md). The default image has none.
@@ -36,18 +39,23 @@ ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-
 # Nodes redial peers by name until they answer. The name of a stopped container is forwarded to the host's DNS servers, which may not
 # respond. That takes ten seconds by default, and four such lookups would block all threads, so no running peer could be resolved.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
-COPY --from=sources /app/LICENSE /app/package.json ./
-COPY --from=sources /app/shared ./shared
-COPY --from=sources /app/services ./services
-COPY --from=sources /app/grafana ./grafana
-COPY --from=sources /app/dist ./dist
+COPY LICENSE package.json ./
+COPY shared ./shared
+COPY services ./services
+# Compose files and manifests start a program by the name of its source, so that name becomes a link to the bundle.
+# `chmod` would copy each file that it touches into this layer, so it gets only those that need it.
+RUN for program in node/main node/key node/targets console/main lab/main; do ln -sf /app/dist/program/services/$program.js services/$program.ts; done \
+ && find . \( -type f ! -perm -044 -o -type d ! -perm -055 \) -exec chmod a+rX {} +
+COPY --from=programs /app/grafana ./grafana
+COPY --from=programs /app/dist ./dist
+USER node
+# Fills the compile cache. Each program runs until it exits for lack of settings (78).
+RUN for program in node console; do node services/$program/main.ts 2>/dev/null; test $? = 78 || exit 1; done
+COPY --from=page /app/dist ./dist
 ARG VERSION=dev
 LABEL org.opencontainers.image.title="Lockstep" \
       org.opencontainers.image.description="A lab for clock synchronisation, leader election and mutual exclusion, on a real cluster and in a simulator" \
       org.opencontainers.image.licenses="MIT" \
       org.opencontainers.image.version="${VERSION}"
-USER node
-# Fills the compile cache. Each program runs until it exits for lack of settings (78).
-RUN for program in node console; do node services/$program/main.ts 2>/dev/null; test $? = 78 || exit 1; done
 EXPOSE 4100
 CMD ["node", "services/node/main.ts"]
