@@ -27,11 +27,14 @@ const withoutExtension = (path: string): string => normalizePath(path).replace(/
  */
 const keepModuleUrls: Plugin = {
   name: 'keep-module-urls',
-  transform(code, id) {
-    const path = withoutExtension(relative(root, id));
-    if (!path.startsWith('services/') || !code.includes('import.meta.url')) return undefined;
-    const url = String.raw`import.meta.url.replace(/(.*\/dist\/program\/).*/, "$1${path}.js")`;
-    return { code: code.replaceAll('import.meta.url', () => url), map: null };
+  transform: {
+    filter: { code: 'import.meta.url' },
+    handler(code, id) {
+      const path = withoutExtension(relative(root, id));
+      if (!path.startsWith('services/')) return undefined;
+      const url = String.raw`import.meta.url.replace(/(.*\/dist\/program\/).*/, "$1${path}.js")`;
+      return { code: code.replaceAll('import.meta.url', () => url), map: null };
+    },
   },
 };
 
@@ -42,8 +45,8 @@ const keepModuleUrls: Plugin = {
 const lazyHttp: Plugin = {
   name: 'lazy-http',
   enforce: 'pre',
-  resolveId: (id) => (id === 'node:http' ? '\0http.cjs' : undefined),
-  load: (id) => (id === '\0http.cjs' ? 'module.exports = process.getBuiltinModule("node:http");' : undefined),
+  resolveId: { filter: { id: /^node:http$/ }, handler: () => '\0http.cjs' },
+  load: { filter: { id: /^\0http\.cjs$/ }, handler: () => 'module.exports = process.getBuiltinModule("node:http");' },
 };
 
 const outDir = join(process.argv[2] ?? root, 'dist', 'program');

@@ -70,11 +70,14 @@ function forbidZod(): Plugin {
     buildStart({ input }) {
       isProgramWorker = Object.values(input).some((path) => path.includes('program-worker'));
     },
-    resolveId(id, importer) {
-      if (id === 'zod' && !isProgramWorker)
-        this.error(
-          `The worker must not load zod, but it loads ${importer}. Import only types from a module that builds schemas.`,
-        );
+    resolveId: {
+      filter: { id: /^zod$/ },
+      handler(_, importer) {
+        if (!isProgramWorker)
+          this.error(
+            `The worker must not load zod, but it loads ${importer}. Import only types from a module that builds schemas.`,
+          );
+      },
     },
   };
 }
@@ -100,6 +103,7 @@ export default defineConfig(({ mode }) => ({
     emptyOutDir: true,
     assetsInlineLimit: 0,
     cssCodeSplit: false,
+    reportCompressedSize: false,
     // The Code view's chunk has CodeMirror, and is loaded on demand.
     chunkSizeWarningLimit: 800,
     modulePreload: { polyfill: false },
