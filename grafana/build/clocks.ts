@@ -13,7 +13,7 @@ import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import { algorithmOf, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { commandToTry, stat, timeline, timeSeries } from './panels.ts';
+import { commandsToTry, stat, timeline, timeSeries } from './panels.ts';
 import { presentOffsets } from './present-offsets.ts';
 import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
@@ -190,8 +190,11 @@ const containment = timeSeries({
   limit: 1,
 });
 
-const left = { x: 0, w: 16 };
-const right = { x: 16, w: 8, h: 3 };
+const scrambleCommand = commandsToTry(
+  40,
+  { 'To set the clocks apart': 'docker compose run --rm lockstep scramble' },
+  'below',
+);
 
 export const clocks = dashboard({
   uid: 'lockstep-clocks',
@@ -203,19 +206,15 @@ export const clocks = dashboard({
     id: 35,
     title: 'Do the clocks agree?',
     tiles: [
-      { panel: presentOffsets, ...left, h: 3 },
-      { panel: errors, ...left, h: 7 },
-      { panel: leadership, ...left, h: 6 },
-      { panel: spread, ...right },
-      { panel: lastEvent(38), ...right },
-      { panel: leader(1), ...right, w: 5 },
-      { panel: bugs, ...right, x: 21, w: 3 },
-      { panel: down(39), ...right },
-      {
-        panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble', 'below'),
-        ...right,
-        h: 4,
-      },
+      { panel: presentOffsets, x: 0, w: 14, h: 3 },
+      { panel: errors, x: 0, w: 14, h: 7 },
+      { panel: spread, x: 14, w: 7, h: 3 },
+      { panel: bugs, x: 21, w: 3, h: 3 },
+      { panel: leadership, x: 14, w: 10, h: 7 },
+      { panel: leader(1), x: 0, w: 4, h: 3 },
+      { panel: down(39), x: 4, w: 5, h: 3 },
+      { panel: lastEvent(38), x: 9, w: 7, h: 3 },
+      { panel: scrambleCommand, x: 16, w: 8, h: 3 },
     ],
   },
   details: [
@@ -228,8 +227,8 @@ export const clocks = dashboard({
       id: 10,
       title: 'Offsets and corrections',
       tiles: [
-        { panel: trueOffsets, ...left, h: 8 },
-        { panel: furthestAhead, ...right, h: 8 },
+        { panel: trueOffsets, x: 0, w: 16, h: 8 },
+        { panel: furthestAhead, x: 16, w: 8, h: 8 },
         ...sideBySide(8, offsets, spreadOverTime, rounds),
       ],
     },

@@ -26,7 +26,7 @@ const NODES = 'label_values(up{job="lockstep",role=~"member|device"}, node)';
 /** The URL of the web UI, as the console reports it. */
 const CONSOLE = 'label_values(lockstep_console_info, url)';
 /** The URL of the web UI until Grafana has run the query `CONSOLE`. */
-const LOCAL = 'http://localhost:8080';
+const LOCAL = 'http://127.0.0.1:8080';
 
 /**
  * The regular expression that "All" stands for in each selector. Without such an expression, Grafana uses the values

@@ -3,7 +3,7 @@ import { coloursByName, electionKindOverrides } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import { exactIncrease, kindOf, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { absent, commandToTry, stat, timeline, timeSeries } from './panels.ts';
+import { absent, commandsToTry, stat, timeline, timeSeries } from './panels.ts';
 import { leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
 /** Turns NaN into `absent`. While the console is down, there is no value at all. */
@@ -97,6 +97,11 @@ const terms = timeSeries({
   decimals: 0,
 });
 
+const killCommand = commandsToTry(23, {
+  'To start an election': 'docker compose kill master',
+  'To bring master back': 'docker compose start master',
+});
+
 export const elections = dashboard({
   uid: 'lockstep-elections',
   title: 'Elections',
@@ -107,9 +112,8 @@ export const elections = dashboard({
     title: 'Who won the last election, and what did it cost?',
     tiles: [
       ...sideBySide(3, leader(1), duration, cost, prediction),
-      ...sideBySide(5, leadership),
-      ...sideBySide(5, messages),
-      ...sideBySide(2, commandToTry(23, 'To start an election', 'docker compose kill master')),
+      ...sideBySide(8, leadership, messages),
+      ...sideBySide(2, killCommand),
     ],
   },
   details: [

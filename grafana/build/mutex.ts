@@ -133,11 +133,7 @@ export const mutex = dashboard({
   answer: {
     id: 19,
     title: 'Did only one member hold the lock at a time?',
-    tiles: [
-      ...sideBySide(3, ...headline),
-      ...sideBySide(10, overlaps, entries),
-      ...sideBySide(2, partitionCommand(30)),
-    ],
+    tiles: [...sideBySide(3, ...headline), ...sideBySide(8, overlaps, entries), ...sideBySide(2, partitionCommand(30))],
   },
   details: [
     { id: 20, title: 'Cost of an entry', tiles: sideBySide(8, cost, waits) },

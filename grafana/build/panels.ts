@@ -240,21 +240,19 @@ export const dashed = (names: string): Override => ({
 });
 
 /**
- * A command that the reader can select and copy. In a section's title, a click on it would collapse the section. In a
- * narrow panel it stands below as bold text, because Grafana cuts inline code off, and breaks a block of code in a word.
+ * Commands that the reader can select and copy, each after its purpose. In a section's title, a click on one would
+ * collapse the section. In a narrow panel it stands below as bold text, because Grafana cuts inline code off, and breaks
+ * a block of code in a word.
  */
-export const commandToTry = (
+export function commandsToTry(
   id: number,
-  purpose: string,
-  command: string,
+  commands: Readonly<Record<string, string>>,
   place: 'beside' | 'below' = 'beside',
-): Panel => ({
-  id,
-  type: 'text',
-  title: '',
-  targets: [],
-  options: {
-    mode: 'markdown',
-    content: place === 'beside' ? `${purpose}: \`${command}\`` : `${purpose}:\n\n**${command}**`,
-  } satisfies Options<'text'>,
-});
+): Panel {
+  const lines = Object.entries(commands).flatMap(([purpose, command]) =>
+    place === 'beside' ? [`${purpose}: \`${command}\``] : [`${purpose}:`, `**${command}**`],
+  );
+  // In Markdown, two spaces at the end of a line break it.
+  const options: Options<'text'> = { mode: 'markdown', content: lines.join('  \n') };
+  return { id, type: 'text', title: '', targets: [], options };
+}

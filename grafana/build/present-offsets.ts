@@ -6,11 +6,13 @@ import { numberRow } from './panels.ts';
 const latest = (gauge: string): string => `(${gauge} @ end() or ${gauge} @ end() offset 1s)`;
 const targetsOf = (role: string): string => `max by (node) (up{job="lockstep",role="${role}",${node}} @ end())`;
 
-const ofMembers = byPeer(latest('lockstep_console_clock_ahead_seconds'));
-
 /** 1 for each node, with the id of the leader that it follows as the label `leader`. */
 const follows = `count_values by (node) ("leader", ${latest('lockstep_election_leader_id')})`;
 const leads = `(${follows} and on (node) ${latest('lockstep_election_is_leader')} == 1)`;
+
+/** While the console is down, each node says how far its leader is ahead. These offsets have one origin only if one node leads. */
+const ownOffsets = `0 - max by (node) (${latest('lockstep_clock_true_offset_seconds')}) and on () count(${leads}) == 1`;
+const ofMembers = `(${byPeer(latest('lockstep_console_clock_ahead_seconds'))} or (${ownOffsets}))`;
 const ofLeaders = `max by (leader) (${leads} * on (node) group_left () ${ofMembers})`;
 /** A device exports how far its own leader is ahead of it. */
 const ofDevices = `(${follows} * on (leader) group_left () ${ofLeaders} - on (node) ${latest('lockstep_clock_true_offset_seconds')})`;
@@ -21,7 +23,7 @@ export const presentOffsets = numberRow({
   description:
     "Each node's clock minus the leader's clock, as it really is. If no node leads, or several do, the mean of all clocks takes the leader's place. The members come first, and then the devices. A node that does not run has a dash, and so has a device without a leader.",
   queries: [
-    `1000 * ${ofMembers} and ${targetsOf('member')}`,
+    `1000 * ${ofMembers} and ${targetsOf('member')} or ${targetsOf('member')} * NaN`,
     `1000 * ${ofDevices} and ${targetsOf('device')} or ${targetsOf('device')} * NaN`,
   ].map((expr) => ({ expr, legend: '{{node}}' })),
   // With a unit after each number, those of ten members would be too small to read.

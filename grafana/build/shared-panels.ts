@@ -1,7 +1,7 @@
 /** Panels that appear on several dashboards. Each function takes the panel's id on its dashboard. */
 import { nodeStates } from '../../shared/core/node-state.ts';
 import { downTargets, fromConsole, labelled, node, notRunning, orNone, verdictsOn } from './expressions.ts';
-import { absent, commandToTry, type Query, stat, timeline } from './panels.ts';
+import { absent, commandsToTry, type Query, stat, timeline } from './panels.ts';
 import type { Panel } from './schema.ts';
 
 /** The console knows all nodes at one instant. While it is down, each node answers for itself. */
@@ -120,4 +120,7 @@ export const verdicts = (id: number, invariants: string): Panel =>
   });
 
 export const partitionCommand = (id: number): Panel =>
-  commandToTry(id, 'To cut the network', 'docker compose run --rm lockstep partition "kmc,mit,tapmi/sols,master"');
+  commandsToTry(id, {
+    'To cut the network': 'docker compose run --rm lockstep partition "kmc,mit,tapmi/sols,master"',
+    'To repair it': 'docker compose run --rm lockstep heal',
+  });

@@ -59,7 +59,7 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
   const [heading, ...rest] = dashboard.panels;
   const open = rest.filter(({ type }) => type !== 'row');
 
-  test('begins with a question and a command to try, and collapses what does not fit into 768 pixels', () => {
+  test('begins with a question and a command to try, and collapses what does not fit into a window of 657 pixels', () => {
     expect(heading).toMatchObject({
       type: 'row',
       collapsed: false,
@@ -69,10 +69,20 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
     // Grafana cuts off inline code that is wider than its panel.
     const command = texts[0].gridPos.w === 24 ? /`docker compose .+`$/ : /\n\*\*docker compose [^`]+\*\*$/;
     expect(texts).toMatchObject([{ options: { content: expect.stringMatching(command) } }]);
-    // 17 grid units are 638 pixels. Grafana's own bars take about 110.
-    const maxUnits = dashboard.uid === 'lockstep-clocks' ? 17 : 16;
-    expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(maxUnits);
+    // Grafana's own bars take 104 pixels, and a grid unit takes 38.
+    expect(104 + 38 * Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(657);
     for (const row of rest.slice(open.length)) expect(row).toMatchObject({ type: 'row', collapsed: true });
+  });
+
+  test('says how to undo a kill or a cut', () => {
+    const { content } = open.find(({ type }) => type === 'text').options;
+    expect(content.includes('compose start master')).toBe(content.includes('kill master'));
+    expect(content.includes('lockstep heal')).toBe(content.includes('partition'));
+  });
+
+  test('leaves each graph room for its lines', () => {
+    for (const { title, gridPos } of open.filter(({ type }) => type === 'timeseries'))
+      expect(gridPos.h, title).toBeGreaterThanOrEqual(7);
   });
 
   test('has three controls, and no annotations that could cover a graph', () => {
@@ -84,7 +94,7 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
 });
 
 describe('the home dashboard', () => {
-  const [, numbers, offsets, roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
+  const [, numbers, offsets, , , roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
 
   test('calls clocks in sync within the same limit as the console', () =>
     expect(maxInSyncSeconds * 1e6).toBe(maxInSyncUs));
@@ -108,15 +118,10 @@ describe('the home dashboard', () => {
     });
   });
 
-  test('gives the graph more height than the roles', () => {
-    expect(offsets.gridPos.h).toBeGreaterThanOrEqual(7);
-    expect(offsets.gridPos.h).toBeGreaterThan(roles.gridPos.h);
-  });
-
-  test('has the roles under the offsets, on the same time axis', () => {
+  test('has the roles beside the graph, which is wider', () => {
     const { x, w, y, h } = offsets.gridPos;
-    expect(roles).toMatchObject({ type: 'state-timeline', gridPos: { x, w, y: y + h } });
-    expect(roles.fieldConfig.defaults.custom.axisWidth).toBe(offsets.fieldConfig.defaults.custom.axisWidth);
+    expect(roles).toMatchObject({ type: 'state-timeline', gridPos: { x: x + w, y, h } });
+    expect(w).toBeGreaterThan(roles.gridPos.w);
   });
 });
 

@@ -340,7 +340,26 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     };
     const members = queryOf('Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)');
     const kmc = { '{node="kmc"}': 250 };
-    expect(checkResults(members, scrapes, { '3s': kmc, '5s': kmc, '7s': {} })).toBe('ok');
+    expect(checkResults(members, scrapes, { '3s': kmc, '5s': kmc })).toBe('ok');
+    expect(checkResults(`(${members}) > -Inf`, scrapes, { '7s': {} })).toBe('ok');
+  });
+
+  test("shows the members' own offsets while the console is down, unless two of them lead", () => {
+    const scrapes = {
+      'lockstep_clock_true_offset_seconds{node="kmc"}': '0.25x10',
+      'lockstep_election_leader_id{node="kmc"}': '5x4 1x5',
+      'lockstep_election_is_leader{node="kmc"}': '0x4 1x5',
+      'up{job="lockstep",node="kmc",role="member"}': '1x10',
+      'lockstep_clock_true_offset_seconds{node="master"}': '0x10',
+      'lockstep_election_leader_id{node="master"}': '5x10',
+      'lockstep_election_is_leader{node="master"}': '1x10',
+      'up{job="lockstep",node="master",role="member"}': '1x10',
+    };
+    const members = queryOf('Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)');
+    expect(checkResults(members, scrapes, { '3s': { '{node="kmc"}': -250, '{node="master"}': 0 } })).toBe('ok');
+    // Both keep their place, with a dash.
+    expect(checkResults(`count(${members})`, scrapes, { '8s': { '{}': 2 } })).toBe('ok');
+    expect(checkResults(`(${members}) > -Inf`, scrapes, { '8s': {} })).toBe('ok');
   });
 
   test("adds a device's offset to that of its own leader in a split", () => {
