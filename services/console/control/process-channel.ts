@@ -39,24 +39,32 @@ export interface ProcessChannel {
   handleClose(): void;
 }
 
-const replyTimeoutMs = 15_000;
+/** The time in which the receiver must begin a command. */
+const beginWithinMs = 15_000;
+/** A command that has begun gets longer than the receiver's own limits, so that its real result arrives. */
+export const finishWithinMs = 75_000;
 
 /** `receiver` names the other side in error messages. */
 export function createProcessChannel(receiver: string, send: (message: ConsoleMessage) => void): ProcessChannel {
-  const pending = new Map<number, { readonly timeout: NodeJS.Timeout; finish(result: Result): void }>();
+  const pending = new Map<number, { waitFor(ms: number): void; finish(result: Result): void }>();
   let requestCount = 0;
   return {
     act: (verb, node, lasts) =>
       new Promise((resolve) => {
         requestCount += 1;
         const id = requestCount;
-        const timeout = setTimeout(() => finish({ ok: false, error: `${receiver} does not answer` }), replyTimeoutMs);
+        let timeout: NodeJS.Timeout | undefined;
+        const waitFor = (ms: number): void => {
+          clearTimeout(timeout);
+          timeout = setTimeout(() => finish({ ok: false, error: `${receiver} does not answer` }), ms);
+        };
         const finish = (result: Result): void => {
           clearTimeout(timeout);
           pending.delete(id);
           resolve(result);
         };
-        pending.set(id, { timeout, finish });
+        pending.set(id, { waitFor, finish });
+        waitFor(beginWithinMs);
         send({ type: 'act', id, verb, node, confirms: true, ...(lasts === undefined ? {} : { lasts }) });
       }),
     handleMessage(data) {
@@ -64,7 +72,7 @@ export function createProcessChannel(receiver: string, send: (message: ConsoleMe
       if (message.id === undefined) return;
       const request = pending.get(message.id);
       if (message.type === 'confirm') {
-        request?.timeout.refresh();
+        request?.waitFor(finishWithinMs);
         send({ type: 'confirmed', id: message.id, isWanted: request !== undefined });
       } else if (message.type === 'acted' && message.ok !== undefined) {
         const { ok, error } = message;

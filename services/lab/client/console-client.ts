@@ -5,6 +5,7 @@ import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Command } from '../../console/control/commands.ts';
+import { finishWithinMs } from '../../console/control/process-channel.ts';
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';
 
@@ -14,10 +15,8 @@ import { type HttpRequestOptions, type HttpResponse, sendRequest } from './reque
  */
 const requestTimeoutMs = (): number => 10 * (Number(process.env.PING_MS) || 500);
 const pageSize = 1_000;
-/**
- * This timeout is long, because the console answers a `restart` command only when the node listens on its port again.
- */
-const commandTimeoutMs = 20_000;
+/** The console answers a `restart` only when the node listens on its port again, which may take a minute. */
+const timeoutMsOf = ({ verb }: Command): number => (verb === 'restart' ? finishWithinMs : 20_000);
 
 export interface ConsoleEndpoint {
   readonly consoleUrl: string;
@@ -108,7 +107,7 @@ export interface CommandReply extends Result {
 export async function sendCommand(
   endpoint: ConsoleEndpoint,
   command: Command,
-  timeoutMs: number = commandTimeoutMs,
+  timeoutMs: number = timeoutMsOf(command),
 ): Promise<CommandReply> {
   const headers = { ...bearer(endpoint), 'content-type': 'application/json' };
   const { status, body } = await requestConsole(endpoint, '/api/commands', {

@@ -4,16 +4,15 @@
  */
 import { parseJson } from '../../../shared/core/json.ts';
 import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
+import { finishWithinMs } from '../../console/control/process-channel.ts';
 import { Failure } from '../failure.ts';
 import type { LauncherRequest } from '../launcher/control-server.ts';
 import { sendRequest } from './request.ts';
 import type { RunFile } from './run-file.ts';
 import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
 
-/**
- * This timeout is long, because the launcher answers a `restart` command only when the node listens on its port again.
- */
-const timeoutMs = 30_000;
+/** The launcher answers a `restart` only when the node listens on its port again, which may take a minute. */
+const timeoutMsOf = ({ verb }: LauncherRequest): number => (verb === 'restart' ? finishWithinMs : 30_000);
 
 /**
  * The launcher, not this client, ends each fault after its duration. Only the launcher also knows the faults that came
@@ -45,7 +44,7 @@ async function send(
     method: 'POST',
     headers,
     body: JSON.stringify(request),
-    timeoutMs,
+    timeoutMs: timeoutMsOf(request),
   }).catch(() => {
     throw new Failure(`the \`lockstep up\` process of the cluster does not answer at ${controlUrl}`);
   });

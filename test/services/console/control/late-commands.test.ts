@@ -30,6 +30,20 @@ describe('a command for the launcher or the agent', () => {
     expect(execute.mock.calls).toEqual(ok ? [['kill', 'kmc']] : []);
   });
 
+  it('gets its result even if a node needs the whole minute to start', async () => {
+    const { channel } = connect(0, taking(60_000));
+    const result = channel.act('restart', 'kmc');
+    await vi.runAllTimersAsync();
+    expect(await result).toEqual({ ok: true });
+  });
+
+  it('fails if it has begun and never ends', async () => {
+    const { channel } = connect(0, () => new Promise(() => undefined));
+    const result = channel.act('restart', 'kmc');
+    await vi.runAllTimersAsync();
+    expect(await result).toEqual({ ok: false, error: 'the launcher does not answer' });
+  });
+
   it('is dropped if it has failed while it waited for another', async () => {
     const { channel, execute } = connect(0, taking(20_000));
     void channel.act('restart', 'kmc');
