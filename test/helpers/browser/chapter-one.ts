@@ -73,7 +73,7 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   expect(await summaryOf('election.agreement')).toMatch(/(?:Cause|Probable cause): .*the link .* was cut/);
   await photograph('partitioned');
   await faults.getByRole('button', { name: /^Undo all/ }).click();
-  await page.getByText('Fault undone (cut off: sols, master)').first().waitFor();
+  await page.getByText('Undoing all faults').first().waitFor();
   await expect.poll(story, { timeout: 60_000 }).toMatch(/The network was partitioned.*The links were restored/s);
   await expect.poll(() => faults.getByRole('button').count()).toBe(0);
   await heading(/^All \d+ invariants hold/);

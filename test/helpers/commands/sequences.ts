@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import type { CommandRequest, CommandResponse } from '../../../services/web/data/connection/api.ts';
 import * as page from '../../../services/web/data/control/commands.ts';
 import { pick, type Random, stream } from '../../../shared/core/random.ts';
-import type { FaultView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 
 /** The default cluster, simulated or real. */
 export interface OperatedCluster {
@@ -120,9 +120,8 @@ async function injectLinkFault(turn: Turn, command: page.OperatorCommand): Promi
   await turn.press({ verb: 'heal', args: [fault] }, `there is no active fault with the number ${fault}`);
 }
 
-async function undoAll({ cluster, model }: Turn, faults: readonly FaultView[]): Promise<void> {
-  const commands = page.undoAllCommands(faults, true);
-  expect(await cluster.send(...commands)).toMatchObject(commands.map(() => ({ ok: true })));
+async function undoAll({ cluster, model }: Turn): Promise<void> {
+  expect(await cluster.send(page.calmCommand)).toMatchObject([{ ok: true }]);
   model.faults = [];
 }
 
@@ -133,7 +132,7 @@ async function runTimeline(turn: Turn, command: page.OperatorCommand): Promise<v
   const { faults } = await cluster.state();
   // It has undone the earlier faults.
   expect(faults[0]).toMatchObject({ verb: command.verb, args: [`${command.args[0]}`] });
-  await undoAll(turn, faults);
+  await undoAll(turn);
   // Its later faults never come.
   await turn.settle();
   await cluster.wait(3);
@@ -241,7 +240,7 @@ const moves: Readonly<Record<string, (turn: Turn) => Promise<unknown> | false>> 
     end(model, [fault.verb], target);
     return press(page.undoCommandOf(fault, true));
   },
-  'undo all': (turn) => turn.state.faults.length > 0 && undoAll(turn, turn.state.faults),
+  'undo all': (turn) => turn.state.faults.length > 0 && undoAll(turn),
   nemesis: (turn) => runTimeline(turn, page.nemesisCommand(Math.floor(100 * turn.random()), '2min')),
   scenario: (turn) => runTimeline(turn, page.scenarioCommand('coordinator-killed')),
 };

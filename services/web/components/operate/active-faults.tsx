@@ -1,7 +1,7 @@
 /** Lists the active faults. Each is a button that shows the remaining time and undoes the fault. */
 
 import type { FaultView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { type OperatorCommand, undoAllCommands, undoCommandOf } from '../../data/control/commands.ts';
+import { calmCommand, undoCommandOf } from '../../data/control/commands.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
 import { describeFault } from '../../text/faults.ts';
@@ -9,9 +9,6 @@ import { Menu } from '../widgets/menu.tsx';
 import { SendButton } from '../widgets/send-button.tsx';
 
 const canResume = (): boolean => operatorCapabilities.peek()?.resume !== 'line';
-
-export const undoShownFaultsCommands = (): readonly OperatorCommand[] =>
-  undoAllCommands(store.known.peek()?.faults ?? [], canResume());
 
 /** Shows the newest fault. The others are in a menu, so that the toolbar fits in one row. */
 export function ActiveFaultList() {
@@ -28,7 +25,7 @@ export function ActiveFaultList() {
         </Menu>
       )}
       {faults.length > 0 && (
-        <SendButton commands={undoShownFaultsCommands()} aria-keyshortcuts="b">
+        <SendButton commands={[calmCommand]} aria-keyshortcuts="b">
           Undo all <kbd>b</kbd>
         </SendButton>
       )}

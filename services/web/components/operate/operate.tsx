@@ -6,6 +6,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import {
+  calmCommand,
   electCommand,
   enterCommand,
   faultDurations,
@@ -30,7 +31,7 @@ import { store, view } from '../../data/state/model.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { Menu } from '../widgets/menu.tsx';
 import { SendButton } from '../widgets/send-button.tsx';
-import { ActiveFaultList, undoShownFaultsCommands } from './active-faults.tsx';
+import { ActiveFaultList } from './active-faults.tsx';
 import { AlgorithmsDialog } from './algorithms.tsx';
 import { ClockDialog } from './clock.tsx';
 import { listenToOperateKeys } from './keys.ts';
@@ -52,7 +53,7 @@ export function Operate() {
         e: () => requestAll(electionCommands()),
         n: () => requestCommand(enterCommand(selectedNode())),
         p: () => (openDialog.value = { kind: 'partition' }),
-        b: () => requestAll(undoShownFaultsCommands()),
+        b: () => requestAll(store.known.peek()?.faults.length ? [calmCommand] : []),
       }),
     [],
   );

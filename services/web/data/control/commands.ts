@@ -179,20 +179,13 @@ export function switchCommand(
   return { verb: 'switch', args, summary: `Switched to ${args.join(', ')}`, guarded: 'always', undo };
 }
 
-const calmCommand: OperatorCommand = { verb: 'calm', args: [], summary: 'All faults were undone' };
+/** The fault of a node that is paused or stalled stays listed, and ends when that node runs again. */
+export const calmCommand: OperatorCommand = { verb: 'calm', args: [], summary: 'Undoing all faults' };
 const undoAllFaults: OperatorCommand['undo'] = { label: 'Undo all', command: calmCommand };
 
 /** Returns the command that ends a fault now, or `undefined` for a pause that the console cannot end. */
 export const undoCommandOf = ({ undo, ...fault }: FaultView, canResume: boolean): OperatorCommand | undefined =>
   undo.verb === 'resume' && !canResume ? undefined : { ...undo, summary: `Fault undone (${describeFault(fault)})` };
-
-export function undoAllCommands(faults: readonly FaultView[], canResume: boolean): readonly OperatorCommand[] {
-  // `calm` also undoes the other faults. Their own commands would then fail, or restart a node twice.
-  if (faults.some(({ undo }) => undo.verb === calmCommand.verb)) return [calmCommand];
-  const commands = faults.flatMap((fault) => undoCommandOf(fault, canResume) ?? []);
-  // A node must run to answer the other commands.
-  return commands.toSorted((a, b) => Number(b.verb === 'resume') - Number(a.verb === 'resume'));
-}
 
 /** Injects random faults. The same seed gives the same faults. */
 export const nemesisCommand = (seed: number, duration: string): OperatorCommand => ({

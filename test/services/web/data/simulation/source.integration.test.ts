@@ -50,14 +50,14 @@ describe('a simulated cluster', () => {
   it("undoes a fault of the scenario's own timeline", async () => {
     const cluster = await openSimulated({ scenario: 'split-classic', edits: [] });
     expect(faults()).toMatchObject([{ verb: 'partition' }]);
-    await send(...page.undoAllCommands(faults(), true));
+    await send(page.calmCommand);
     await cluster.wait(2);
     expect(store.shown.peek().nodes.filter(({ name, leader }) => name === leader)).toHaveLength(1);
   });
 
   it("cancels the nemesis of a stored run, and undoes every fault when the console's nemesis ends", async () => {
     await openSimulated({ ...small, edits: ['1s nemesis 7 15s'] });
-    await send(...page.undoAllCommands(faults(), true), page.nemesisCommand(3, '5s'), page.freezeCommand('kmc'));
+    await send(page.calmCommand, page.nemesisCommand(3, '5s'), page.freezeCommand('kmc'));
     await seek(9.9e6);
     expect(listed()).toEqual(expect.arrayContaining(['nemesis 3', 'freeze kmc']));
     for (let atUs = 10.1e6; atUs < 16e6; atUs += 0.5e6) {
