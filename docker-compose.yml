@@ -1,7 +1,7 @@
 # The cluster: five members, two devices, the ledger that critical sections write to, the console that monitors them, and
 # Prometheus and Grafana.
 #
-#   docker compose up                 then http://127.0.0.1:8080 and http://localhost:3000
+#   docker compose up                 then http://127.0.0.1:8080 and http://127.0.0.1:3000
 #   docker compose kill master        crashes the leader; `docker compose start master` brings it back
 #   docker compose run --rm lockstep status           any `lockstep` command, without Node on the host
 #   docker compose down -v            deletes all state, including the cluster key
@@ -110,7 +110,8 @@ services:
     # reject that key, and newer ones ignore it.
     pull_policy: build
     restart: "no"
-    command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep && node services/node/targets.ts /etc/lockstep/prometheus/targets.json"]
+    # `up` and `start` run this service, and `restart` does not. The console tells them apart by the key's modification time.
+    command: ["bash", "-c", "node services/node/key.ts && touch /run/lockstep/cluster.key && cp -r grafana/. /etc/lockstep && node services/node/targets.ts /etc/lockstep/prometheus/targets.json"]
     environment:
       CLUSTER: *cluster
       LOG_FORMAT: "${LOG_FORMAT:-text}"
@@ -197,8 +198,8 @@ services:
       TOKEN_FILE: /var/lib/lockstep/token
       # The URLs at which a browser reaches the published ports: on this host, or through a proxy.
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
-      GRAFANA_URL: "${GRAFANA_URL:-http://localhost:${GRAFANA_PORT:-3000}}"
-      PROMETHEUS_URL: "${PROMETHEUS_URL:-http://localhost:${PROMETHEUS_PORT:-9090}}"
+      GRAFANA_URL: "${GRAFANA_URL:-http://127.0.0.1:${GRAFANA_PORT:-3000}}"
+      PROMETHEUS_URL: "${PROMETHEUS_URL:-http://127.0.0.1:${PROMETHEUS_PORT:-9090}}"
       # For a classroom: the access control for viewers, and the host names under which the web UI is served.
       OPERATOR_TOKEN:
       VIEWER_TOKEN:

@@ -16,6 +16,14 @@ let host: string | undefined;
 
 export const trueNow = (): TrueTime => (Number(process.hrtime.bigint() / 1_000n) + zeroUs) as TrueTime;
 
+let startUs: number | undefined;
+
+/** When this process began, before it had loaded any code. Each call returns the same value. */
+export function processStartUs(): number {
+  startUs ??= Math.round(trueNow() - process.uptime() * 1e6);
+  return startUs;
+}
+
 /** Sets the origin of true time, and the name that `bootId` returns. Call it once, before any time is measured. */
 export function setTrueTimeOrigin(originUs: number, hostId: string): void {
   zeroUs = originUs;

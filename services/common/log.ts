@@ -14,12 +14,12 @@ export type { Logger };
 
 export type LogFormat = 'text' | 'json';
 
-/** Logs to standard output. `name` is the value of the key `node` in every line. */
-export function createLog(name: string, level: string, format: LogFormat): Logger {
+/** Logs to standard output. `name` is the value of the key `node` in every line, and `wallMs` gives its time. */
+export function createLog(name: string, level: string, format: LogFormat, wallMs: () => number = Date.now): Logger {
   const options = {
     level,
     base: { node: name },
-    timestamp: pino.stdTimeFunctions.isoTime,
+    timestamp: () => `,"time":"${new Date(wallMs()).toISOString()}"`,
     formatters: { level: (label: string) => ({ level: label }) },
   };
   return pino(options, new Printer(1, undefined, format === 'text' ? formatLogLine : undefined));

@@ -9,7 +9,8 @@
  *
  * Frames are timestamped when they arrive, but decoded together just before the next snapshot, which takes much less
  * CPU time than decoding each one at once. The result of a command does not wait. Nor does the first frame of a
- * connection: it reports a restart or a kill, and would otherwise end a fault that was injected after it arrived.
+ * connection: it reports a restart or a kill, and would otherwise end a fault that was injected after it arrived. Nor
+ * do the frames of a node whose lines the console prints, because the other nodes' answers would be printed first.
  */
 
 import type { RawData, WebSocket } from 'ws';
@@ -25,6 +26,7 @@ import { connectTimeoutMs, payloadLimits } from '../common/net/socket-limits.ts'
 import type { Ticker } from '../common/ticker.ts';
 import { createNodeCommands } from './control/node-commands.ts';
 import type { SendCommand } from './control/process-control.ts';
+import type { LogRelay } from './log-relay/log-relay.ts';
 import { createNodeDialler, type NodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
@@ -52,6 +54,7 @@ export interface CollectorOptions {
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Logs a routine warning: a connection to a node has closed. */
   logLostConnection?(fields: Readonly<Record<string, unknown>>, message: string): void;
+  readonly relay?: LogRelay | undefined;
   /** Called when a node has connected or reconnected and can receive commands. */
   onConnected?(node: NodeRecord): void;
   /** Called when a node that has connected reports that its links have faults. */
@@ -169,6 +172,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
       if (!isClosed) handleWaitingFrames();
       if (connections.get(node) === socket) {
         connections.delete(node);
+        options.relay?.handleClose(node, code);
         if (!isClosed)
           logLostConnection?.(
             { peer: node.name, code },
@@ -204,8 +208,8 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
       const arrivedUs = nowUs();
       waiting.push(() => handleFrame(data, binary, arrivedUs));
       waitingBytes += (data as Buffer).length + frameOverheadBytes;
-      if (ticker === undefined || isFirst || commands.awaitsResult() || waitingBytes > maxWaitingBytes)
-        handleWaitingFrames();
+      const isUrgent = isFirst || commands.awaitsResult() || options.relay?.isRelayed(node);
+      if (ticker === undefined || isUrgent || waitingBytes > maxWaitingBytes) handleWaitingFrames();
       isFirst = false;
     });
 
@@ -246,6 +250,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
             return;
           }
         } else if (frame.type === 'upto') charsSinceWatermark.delete(node);
+        options.relay?.handleFrame(node, frame);
         monitor.handleFrame(
           node,
           frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame,

@@ -35,14 +35,18 @@ z.config({ jitless: true });
 export interface Config {
   readonly cluster: Cluster;
   readonly key: Buffer;
+  readonly keyFile: string;
   readonly listenHost: string;
   readonly consolePort: number;
   readonly metricsPort: number;
   /** `docker` stands for all containers, also on Kubernetes. */
   readonly runtime: 'processes' | 'docker';
   readonly orchestrator: Orchestrator | undefined;
+  readonly isCompose: boolean;
   /** The assumptions under which clocks are checked. */
   readonly clocks: ClockAssumptions;
+  /** The averaging method of the Berkeley algorithm. */
+  readonly average: string;
   readonly election: ElectionConfig;
   /** The configured links. */
   readonly faults: FaultPlan;
@@ -165,7 +169,7 @@ export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
   if (!parsed.ok || typeof key === 'string' || typeof links === 'string' || errors.length > 0)
     return { ok: false, errors };
   const OPERATOR_TOKEN = values.OPERATOR_TOKEN ?? token.safeParse(readTokenFile(env)).data;
-  return { ok: true, config: buildConfig({ ...values, OPERATOR_TOKEN }, parsed.cluster, key, links) };
+  return { ok: true, config: { ...buildConfig({ ...values, OPERATOR_TOKEN }, parsed.cluster, key, links), keyFile } };
 }
 
 function buildConfig(
@@ -173,7 +177,7 @@ function buildConfig(
   cluster: Cluster,
   key: Buffer,
   links: readonly LastingLinkFault<string>[],
-): Config {
+): Omit<Config, 'keyFile'> {
   // Not `localhost`: the URL carries the token, and `localhost` may resolve to another program on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
   const member = protocolConfig(values, 'member', cluster);
@@ -197,6 +201,8 @@ function buildConfig(
     metricsPort: values.METRICS_PORT,
     runtime: values.RUNTIME,
     orchestrator,
+    isCompose,
+    average: member.berkeley.average,
     clocks: nodeClockAssumptionsOf(member, prometheusWait),
     election,
     faults: {
@@ -223,8 +229,8 @@ function buildConfig(
       viewerToken: values.VIEWER_TOKEN,
     },
     publicUrl,
-    grafanaUrl: values.GRAFANA_URL ?? (isCompose ? 'http://localhost:3000' : null),
-    prometheusUrl: values.PROMETHEUS_URL ?? (isCompose ? 'http://localhost:9090' : null),
+    grafanaUrl: values.GRAFANA_URL ?? (isCompose ? 'http://127.0.0.1:3000' : null),
+    prometheusUrl: values.PROMETHEUS_URL ?? (isCompose ? 'http://127.0.0.1:9090' : null),
     pingMs: values.PING_MS,
     trueTime: values.TRUE_TIME,
     logLevel: values.LOG_LEVEL,

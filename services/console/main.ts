@@ -27,6 +27,7 @@ import { connectToLauncher } from './control/launcher-channel.ts';
 import { LinkFaults } from './control/link-faults.ts';
 import { createProcessControl } from './control/process-control.ts';
 import { runnableScenarios } from './control/timelines.ts';
+import { createLogRelay } from './log-relay/log-relay.ts';
 import { progressLogger } from './progress-log.ts';
 import { webUiUrl } from './report.ts';
 import { createHealthPort } from './server/health.ts';
@@ -62,6 +63,7 @@ async function run(config: Config): Promise<void> {
     faults: config.faults,
   });
   const ticker = new Ticker(tickOffsetMs);
+  const relay = createLogRelay(config);
   const collector = startCollector(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),
@@ -71,6 +73,7 @@ async function run(config: Config): Promise<void> {
     random: Math.random,
     pingMs: config.pingMs,
     ticker,
+    relay,
     warn: (fields, message) => log.warn(fields, message),
     logLostConnection: (fields, message) => log[routineLevel(config.logFormat, 'warn')](fields, message),
     onConnected: (node) => void links.syncNode(node),
@@ -91,7 +94,7 @@ async function run(config: Config): Promise<void> {
   const processControl = createProcessControl(
     monitor,
     nowUs,
-    collector.sendCommand,
+    relay?.watchCommands(collector.sendCommand) ?? collector.sendCommand,
     launcher?.act,
     () => agent.act,
     orchestrator,

@@ -13,6 +13,8 @@ export interface HelloFrame {
   readonly role: string;
   readonly incarnation: number;
   readonly trueUs: number;
+  /** When the node's process began. A killed node may wait in that process before its incarnation begins. */
+  readonly processUs?: number;
   readonly setup?: SetupView;
   readonly generation?: number;
   /** The node's state at `trueUs`, if the node will leave out events that the console lacks. */
@@ -31,7 +33,7 @@ export type NodeFrame =
   | HelloFrame
   | { readonly type: 'events'; readonly events: readonly HistoryEvent[]; readonly unreadable?: readonly Unreadable[] }
   | ({ readonly type: 'upto' } & Watermark)
-  | { readonly type: 'down'; readonly forUs: number }
+  | { readonly type: 'down'; readonly forUs: number; readonly processUs?: number }
   | ({ readonly type: 'failed' } & ProgramFailureView)
   | { readonly type: 'result'; readonly id: string; readonly ok: boolean; readonly error?: string };
 

@@ -2,7 +2,6 @@
  * The cluster as a user starts it, with `docker compose up`: real containers and real kills. The tests share one
  * cluster and depend on their order, because starting it is slow.
  */
-import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { startChromium } from '../helpers/browser/chromium.ts';
 import { readLeaders, readVerdicts } from '../helpers/browser/past.ts';
@@ -16,6 +15,7 @@ import {
   json,
   loggedErrors,
   named,
+  pressButton,
   type Running,
   report,
   since,
@@ -286,14 +286,7 @@ test('a reloaded page shows the same past as one that watched, also after a rest
 });
 
 describe('the console, without access to the engine', () => {
-  const sendCommand = async (verb: string, ...args: readonly string[]): Promise<void> => {
-    const [, token] = /#token=([0-9a-f]{32})/.exec(await here.compose('logs', '--no-log-prefix', 'console')) ?? [];
-    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-    const body = JSON.stringify({ id: randomUUID(), verb, args });
-    expect(await (await fetch(`${here.console}/api/commands`, { method: 'POST', headers, body })).json()).toMatchObject(
-      { ok: true },
-    );
-  };
+  const sendCommand = (verb: string, ...args: readonly string[]) => pressButton(here, verb, ...args);
 
   test('pauses a member for five seconds', async () => {
     const first = observed.answers.length;

@@ -148,7 +148,7 @@ test('the lab starts, and suggests commands for Kubernetes', async () => {
     (text) => text.includes('Try:'),
   );
   expect(log).toMatch(/Try: {2}kubectl -n lockstep exec node-\d -- /);
-  expect(log).toContain('Grafana       http://localhost:3000');
+  expect(log).toContain('Grafana       http://127.0.0.1:3000');
   expect(log).not.toContain('docker');
 });
 

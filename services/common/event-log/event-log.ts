@@ -30,6 +30,7 @@ interface Broadcast {
 
 /**
  * Returns the function to call with each event. `average` is the configured averaging method of the Berkeley algorithm.
+ * `afterStep` must run its argument when all events of the present step have been logged.
  */
 export function eventLogger(
   log: Logger,
@@ -37,6 +38,7 @@ export function eventLogger(
   average: string,
   format: LogFormat,
   isAbsent: LineContext['isAbsent'] = () => false,
+  afterStep: (flush: () => void) => void = queueMicrotask,
 ): (event: HistoryEvent) => void {
   let wasCorrected = false;
   const clockStory = new ClockStory();
@@ -57,7 +59,7 @@ export function eventLogger(
     if (pending?.description !== description) {
       flush();
       pending = { kind: fullNameOf(message), description, to: [] };
-      queueMicrotask(flush);
+      afterStep(flush);
     }
     pending.to.push(nameOf(to));
   }

@@ -2,8 +2,10 @@
  * The server of a node that counts as down although its process runs: the node was killed by a command, or the user's
  * program has failed. The server answers only health checks and the console, which can restart the node.
  */
+import type { WebSocket } from 'ws';
 import { consoleId, fingerprint } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
+import { closeCodes } from '../../common/net/close-codes.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../common/net/handshake.ts';
 import { createHostCheck } from '../../common/net/host-header.ts';
 import { serve } from '../../common/net/http.ts';
@@ -23,6 +25,8 @@ interface DownReason {
 export interface DownServer {
   /** Resolves with a reason when the operator restarts the node, or if the port cannot be opened. */
   readonly released: Promise<string>;
+  /** Tells the consoles that this process was asked to stop. */
+  leave(): void;
   /** Resolves when the port is free. */
   close(): Promise<unknown>;
 }
@@ -34,6 +38,7 @@ export function serveWhileDown(
   const released = Promise.withResolvers<string>();
   const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
   const seen = new SeenNonces();
+  const consoles = new Set<WebSocket>();
   const { server, closeConnections } = serve(
     createHostCheck(cluster, namespace),
     { missing: () => [reason.missing()] },
@@ -45,6 +50,8 @@ export function serveWhileDown(
         ({ ok }) => {
           if (!ok) return;
           admit();
+          consoles.add(socket);
+          socket.on('close', () => consoles.delete(socket));
           keepAlive(socket, slowKeepAlive(pingMs));
           socket.send(JSON.stringify(reason.frame()));
           socket.on('message', (data, binary) => {
@@ -65,6 +72,9 @@ export function serveWhileDown(
   server.listen(self.port, listenHost, reason.onListening);
   return {
     released: released.promise,
+    leave() {
+      for (const socket of consoles) socket.close(closeCodes.leaving, 'this node is leaving');
+    },
     close() {
       const closed = new Promise((resolve) => server.close(resolve));
       closeConnections();

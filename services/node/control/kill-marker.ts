@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/core/time.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
-import { bootId, trueNow } from '../../common/clock.ts';
+import { bootId, processStartUs, trueNow } from '../../common/clock.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import { removeFile } from '../../common/held-files.ts';
 import type { Logger } from '../../common/log.ts';
@@ -58,6 +58,7 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
   // A user who stops the container by hand expects the node to run on the next start.
   const onTerminate = (): void => {
     removeMarker(stateDir, log);
+    server.leave();
     process.exit(0);
   };
   process.once('SIGTERM', onTerminate);
@@ -65,7 +66,7 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
   const server = serveWhileDown(config, {
     missing: () =>
       `a restart: the operator killed this node, and it starts again in ${Math.ceil(remainingUs() / 1e6)} s`,
-    frame: () => ({ type: 'down', forUs: remainingUs() }),
+    frame: () => ({ type: 'down', forUs: remainingUs(), processUs: processStartUs() }),
     refusal: `${self.name} was killed by the operator: restart it first`,
   });
   log.warn(

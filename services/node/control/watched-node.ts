@@ -1,7 +1,7 @@
 /** What a node tells a console about itself, and how it executes the console's commands. */
 import { entryRefusalOf } from '../../../shared/runtime/view.ts';
 import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
-import { bootId } from '../../common/clock.ts';
+import { bootId, processStartUs } from '../../common/clock.ts';
 import { type NodeCommand, parseNodeCommand } from '../../common/control/commands.ts';
 import type { NodeContext } from '../context.ts';
 import { generationOf, setupOf } from '../metrics/state-response.ts';
@@ -37,6 +37,7 @@ export function toWatchedNode(
       name: self.name,
       role: self.role,
       incarnation: identity.incarnation,
+      processUs: processStartUs(),
       ...setupOf(runtime().snapshot()),
       ...generationOf(runtime().snapshot()),
     }),

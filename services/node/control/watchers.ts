@@ -16,8 +16,8 @@ import type { MessageCount } from '../../../shared/runtime/history.ts';
 import type { Choice } from '../../../shared/runtime/node/node.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { HostClock } from '../../common/host-clock.ts';
+import { closeCodes } from '../../common/net/close-codes.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
-import { closeCodes } from '../mesh/link.ts';
 import { TokenBucket } from '../mesh/rate-limit.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
 import type { History } from './history.ts';
@@ -30,6 +30,8 @@ export interface NodeHello {
   readonly name: string;
   readonly role: string;
   readonly incarnation: number;
+  /** When this process began. */
+  readonly processUs: number;
   /** The algorithms that a member currently runs, and the number of the switch that selected them. */
   readonly setup?: Choice & { readonly number: number };
   /** The generation of the member's lock: the number of the switch that started this lock. */

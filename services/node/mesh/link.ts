@@ -8,6 +8,7 @@ import type { RawData, WebSocket } from 'ws';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import { decode, type Frame } from '../../../shared/runtime/wire/wire.ts';
 import { trueNow } from '../../common/clock.ts';
+import { closeCodes } from '../../common/net/close-codes.ts';
 import type { Session } from '../../common/net/handshake.ts';
 import { fastKeepAlive, keepAlive } from '../../common/net/liveness.ts';
 import type { Inbox, TokenBucket } from './rate-limit.ts';
@@ -26,12 +27,6 @@ export interface LinkHandlers {
   onConfirmed(): void;
   onClosed(reason: string): void;
 }
-
-/**
- * WebSocket close codes. `superseded` is Lockstep's own: a later incarnation of the connecting node is already
- * connected.
- */
-export const closeCodes = { leaving: 1001, policy: 1008, slow: 1013, superseded: 4409 } as const;
 
 const maxMalformedFrames = 3;
 const maxQueueBytes = 1024 * 1024;

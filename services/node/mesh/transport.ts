@@ -17,6 +17,7 @@ import { encode, type Frame, findImplausibility, type Roles } from '../../../sha
 import { trueNow, wallNow } from '../../common/clock.ts';
 import { type Cluster, consoleId, type Peer, rolesOf } from '../../common/cluster.ts';
 import { type Caller, hasName, requestAddresses, sendAddresses } from '../../common/net/addresses.ts';
+import { closeCodes } from '../../common/net/close-codes.ts';
 import { dial } from '../../common/net/dial.ts';
 import {
   createAcceptor,
@@ -30,7 +31,7 @@ import {
 } from '../../common/net/handshake.ts';
 import { connectTimeoutMs } from '../../common/net/socket-limits.ts';
 import { announce } from './announce.ts';
-import { closeCodes, Link, type LinkHandlers, type RejectedFrame } from './link.ts';
+import { Link, type LinkHandlers, type RejectedFrame } from './link.ts';
 import { Outbox, type OutgoingFrame } from './outbox.ts';
 import { Inbox, TokenBucket } from './rate-limit.ts';
 import { type NextDial, Redial } from './redial.ts';

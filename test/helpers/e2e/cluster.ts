@@ -3,7 +3,8 @@
  * other cluster. A watcher polls the console's state several times a second for the whole run, so that tests can check
  * every error bound.
  */
-import { execFile } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -28,6 +29,8 @@ export interface Cluster {
   compose(...args: readonly string[]): Promise<string>;
   /** Like `compose`, with additional variables. */
   composeWith(more: Readonly<Record<string, string>>, ...args: readonly string[]): Promise<string>;
+  /** Starts `docker compose` on this project, and does not wait for its end. */
+  spawnCompose(...args: readonly string[]): ChildProcess;
   docker(...args: readonly string[]): Promise<string>;
 }
 
@@ -59,6 +62,8 @@ export async function cluster(settings: Readonly<Record<string, string>> = {}): 
     image: `lockstep/${settings.PROGRAM_COMMAND === undefined ? 'node' : 'python'}:${version}`,
     compose: (...args) => docker('compose', '--progress', 'quiet', '-p', name, ...args),
     composeWith: (more, ...args) => runDocker(more)(['compose', '--progress', 'quiet', '-p', name, ...args]),
+    spawnCompose: (...args) =>
+      spawn('docker', ['compose', '-p', name, ...args], { cwd: root, env, stdio: ['ignore', 'pipe', 'ignore'] }),
     docker,
   };
 }
@@ -90,6 +95,15 @@ export async function json<T>(url: string): Promise<T> {
   const response = await fetch(url, { signal: AbortSignal.timeout(30_000) });
   if (!response.ok) throw new Error(`${url} answered ${response.status}`);
   return (await response.json()) as T;
+}
+
+/** Gives the console a command, as a button of the web UI does. Throws if it fails. */
+export async function pressButton(here: Cluster, verb: string, ...args: readonly string[]): Promise<void> {
+  const [, token] = /#token=([0-9a-f]{32})/.exec(await here.compose('logs', '--no-log-prefix', 'console')) ?? [];
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  const body = JSON.stringify({ id: randomUUID(), verb, args });
+  const { ok, error } = await (await fetch(`${here.console}/api/commands`, { method: 'POST', headers, body })).json();
+  if (!ok) throw new Error(`${verb} failed: ${error}`);
 }
 
 /** The lines at level error or above: in Lockstep's JSON, or in the logfmt of Prometheus and Grafana. */

@@ -179,7 +179,7 @@ it.each([{ RUNTIME: 'processes' }, { WORLD: 'processes' }, { RUNTIME: 'processes
 );
 
 it.each([
-  [{}, undefined, 'http://localhost:3000'],
+  [{}, undefined, 'http://127.0.0.1:3000'],
   [{ SWARM_STACK: 'lab' }, { name: 'swarm', stack: 'lab' }, null],
   [{ KUBERNETES_NAMESPACE: 'lab' }, { name: 'kubernetes', namespace: 'lab', pods: { kmc: 'node-0' } }, null],
   [{ KUBERNETES_NAMESPACE: 'lab', RUNTIME: 'processes' }, undefined, null],

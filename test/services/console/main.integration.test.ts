@@ -69,7 +69,7 @@ describe('the console', () => {
     expect(report).toEqual([
       '  Ready: all nodes are up, and their clocks are synchronised.',
       '  Web UI        http://classroom:9000/#token=token-token-token',
-      '  Grafana       http://localhost:3000     Prometheus  http://localhost:9090',
+      '  Grafana       http://127.0.0.1:3000     Prometheus  http://127.0.0.1:9090',
       '  Leader kmc (term 1)   spread not known yet',
       last,
     ]);

@@ -1,0 +1,104 @@
+/**
+ * Prints the lines of each node whose own output no longer reaches the terminal of `docker compose up`. They come from
+ * the node's events, as in its own log, and have the time of the event.
+ */
+import { statSync } from 'node:fs';
+import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { NodeFrame } from '../../../shared/monitor/types.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { trueNow } from '../../common/clock.ts';
+import { eventLogger } from '../../common/event-log/event-log.ts';
+import { createLog, type Logger } from '../../common/log.ts';
+import { closeCodes } from '../../common/net/close-codes.ts';
+import { WallAnchor } from '../../common/wall-anchor.ts';
+import type { Config } from '../config.ts';
+import type { SendCommand } from '../control/process-control.ts';
+import { ProcessTracker } from './process-tracker.ts';
+
+export interface LogRelay {
+  isRelayed(node: NodeRecord): boolean;
+  /** Call this before the monitor gets the frame. */
+  handleFrame(node: NodeRecord, frame: NodeFrame): void;
+  /** Call this with the close code of each connection to a node. */
+  handleClose(node: NodeRecord, code: number): void;
+  /** Returns a function that also notes when a node has agreed to end its own process. */
+  watchCommands(send: SendCommand): SendCommand;
+}
+
+type RelayConfig = Pick<Config, 'isCompose' | 'logFormat' | 'logLevel' | 'cluster' | 'average' | 'keyFile'>;
+/** `atUs` gives the true time of the line that is being written. */
+type OpenLog = (name: string, atUs: () => number) => Logger;
+type PrintEvents = (events: readonly HistoryEvent[]) => void;
+
+interface RelayedNode {
+  readonly process: ProcessTracker;
+  /** Whether the node was killed, and waits in a new process. A restart then happens within that process. */
+  isWaiting: boolean;
+  print: PrintEvents | undefined;
+}
+
+/** Returns `undefined` if nobody needs the lines. A collector of JSON logs reads every container, and would get them twice. */
+export function createLogRelay(
+  config: RelayConfig,
+  openLog: OpenLog = (name, atUs) => openTextLog(name, config.logLevel, atUs),
+): LogRelay | undefined {
+  if (!config.isCompose || config.logFormat !== 'text') return undefined;
+  const lastComposeStart = (): number | undefined => statSync(config.keyFile, { throwIfNoEntry: false })?.mtimeMs;
+  const nodes = new Map<NodeRecord, RelayedNode>();
+
+  function stateOf(node: NodeRecord): RelayedNode {
+    const state = nodes.get(node) ?? {
+      process: new ProcessTracker(lastComposeStart),
+      isWaiting: false,
+      print: undefined,
+    };
+    nodes.set(node, state);
+    return state;
+  }
+
+  return {
+    isRelayed: (node) => stateOf(node).print !== undefined,
+    handleFrame(node, frame) {
+      const state = stateOf(node);
+      if (frame.type === 'events') state.print?.(frame.events.filter(({ seq }) => seq > node.seq));
+      if (frame.type !== 'hello' && frame.type !== 'down') return;
+      if (frame.processUs !== undefined) state.process.recordProcess(frame.processUs);
+      state.isWaiting = frame.type === 'down';
+      if (frame.type === 'hello' && frame.incarnation !== node.incarnation)
+        state.print = state.process.isHidden ? createPrinter(node.name, config, openLog) : undefined;
+    },
+    handleClose(node, code) {
+      if (code === closeCodes.leaving) stateOf(node).process.recordStop(trueNow());
+    },
+    watchCommands: (send) => async (node, verb, args) => {
+      const { process, isWaiting } = stateOf(node);
+      const reply = await send(node, verb, args);
+      if (reply.ok && !isWaiting && (verb === 'kill' || verb === 'restart')) process.recordOwnEnd();
+      return reply;
+    },
+  };
+}
+
+function openTextLog(name: string, level: string, atUs: () => number): Logger {
+  const anchor = new WallAnchor();
+  return createLog(name, level, 'text', () => (anchor.now() + atUs()) / 1_000);
+}
+
+/** Returns the function that prints the events of one incarnation. */
+function createPrinter(name: string, { cluster, average }: RelayConfig, openLog: OpenLog): PrintEvents {
+  let stepUs = 0;
+  let endStep = (): void => undefined;
+  const log = openLog(`${name} (via console)`, () => stepUs);
+  const nameOf = (id: number): string => cluster.find((peer) => peer.id === id)?.name ?? `node ${id}`;
+  const logEvent = eventLogger(log, nameOf, average, 'text', undefined, (flush) => {
+    endStep = flush;
+  });
+  return (events) => {
+    for (const event of events) {
+      if (event.trueUs !== stepUs) endStep();
+      stepUs = event.trueUs;
+      logEvent(event);
+    }
+    endStep();
+  };
+}

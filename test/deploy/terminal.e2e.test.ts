@@ -1,0 +1,88 @@
+/**
+ * The terminal of a plain `docker compose up`, through kills and starts. Each node's own log says what the terminal must
+ * have. The tests share one cluster and depend on their order.
+ */
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
+import { type Cluster, cluster, eventually, inStep, json, named, pressButton } from '../helpers/e2e/cluster.ts';
+
+const MEMBERS = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
+const DEADLINE = 90_000;
+
+let here: Cluster;
+let up: ChildProcess;
+let ended: Promise<unknown>;
+let terminal = '';
+/** An older Compose shows every node's own lines, so those of the console are repeats. */
+let showsRepeats: boolean;
+
+beforeAll(async () => {
+  here = await cluster({ LOG_FORMAT: '', WAIT_FOR_PROMETHEUS: 'off', SETTLE_MS: '500' });
+  const version = (await here.compose('version', '--short')).trim();
+  showsRepeats = version.localeCompare('2.39.2', 'en', { numeric: true }) < 0;
+  up = here.spawnCompose('up', '--no-color');
+  ended = once(up, 'close');
+  up.stdout.setEncoding('utf8').on('data', (text) => {
+    terminal += text;
+  });
+  await eventually(
+    'Ready',
+    500_000,
+    () => terminal.slice(-2_000),
+    () => terminal.includes('Ready:'),
+  );
+}, 600_000);
+
+afterAll(async () => {
+  await here.compose('down', '--volumes', '--timeout', '2');
+  up.kill();
+  await ended;
+  await here.docker('image', 'rm', here.image);
+}, 120_000);
+
+const state = () => json<StateView>(`${here.console}/api/state`);
+const waitFor = (what: string, isMet: (state: StateView) => boolean) => eventually(what, DEADLINE, state, isMet, 250);
+
+/** The members' steps in elections, and their first corrections. A message to several nodes counts once for each. */
+function stepsIn(log: string): string[] {
+  const lines = log.matchAll(/^.*\| [\d:.]+ \w+ +(\w+)(?: \(via console\))?: (.*)$/gm);
+  return [...lines].flatMap(([, node, text]) => {
+    if (!MEMBERS.includes(node)) return [];
+    const [, message, recipients] = /^(sends .*) to (.*)/.exec(text) ?? [];
+    if (message !== undefined) return recipients.split(', ').map((to) => `${node}: ${message} to ${to}`);
+    return /^started|election|the leader \(term|^first clock correction/.test(text) ? [`${node}: ${text}`] : [];
+  });
+}
+
+async function expectWholeStory(): Promise<void> {
+  const compare = async () => {
+    const own = stepsIn(await here.compose('logs', '--no-color', ...MEMBERS));
+    const extra = stepsIn(terminal);
+    const missing = own.filter((step) => !extra.includes(step) || !extra.splice(extra.indexOf(step), 1));
+    return { missing, repeated: showsRepeats ? [] : extra };
+  };
+  await expect.poll(compare, { timeout: 20_000, interval: 500 }).toEqual({ missing: [], repeated: [] });
+}
+
+async function killAndStart(name: string, leader: string, by: 'Compose' | 'the web UI'): Promise<void> {
+  const count = (text: string) => stepsIn(terminal).filter((step) => step.startsWith(`${name}: ${text}`)).length;
+  const corrections = count('first clock correction');
+  await (by === 'Compose' ? here.compose('kill', name) : pressButton(here, 'kill', name));
+  await waitFor(`${leader} leads without ${name}`, (now) => !named(now, name).up && now.leader === leader);
+  await (by === 'Compose' ? here.compose('start', name) : pressButton(here, 'restart', name));
+  await waitFor('master leads, and all are in step', (now) => now.leader === 'master' && inStep(now));
+  await expect.poll(() => count('first clock correction'), { timeout: 20_000 }).toBeGreaterThan(corrections);
+  await expectWholeStory();
+}
+
+test.each([
+  ['master', 'Compose', 'sols'],
+  ['mit', 'Compose', 'master'],
+  // Now mit takes part in an election, and Compose shows master's own lines again.
+  ['master', 'the web UI', 'sols'],
+] as const)('has each step once, after %s was killed and started by %s', async (name, by, leader) => {
+  await killAndStart(name, leader, by);
+  expect(stepsIn(terminal)).toContain('sols: sends COORDINATOR to kmc');
+});

@@ -1,0 +1,108 @@
+/** Which of a node's processes the console speaks for, and what it prints. */
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import pino from 'pino';
+import { afterAll, expect, it } from 'vitest';
+import { trueNow } from '../../../../services/common/clock.ts';
+import { createLogRelay } from '../../../../services/console/log-relay/log-relay.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-relay-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const keyFile = join(folder, 'cluster.key');
+writeFileSync(keyFile, '');
+
+const cluster = ['kmc', 'mit', 'tapmi'].map((name, i) => ({ id: i + 1, name }));
+const config = { isCompose: true, logFormat: 'text', logLevel: 'info', cluster, average: 'gamma', keyFile };
+const sent = (to, kind, trueUs) => ({ kind: 'message.sent', to, message: { kind }, trueUs });
+let composeStarts = 0;
+let processes = 0;
+
+/** A node whose first process runs, and the steps that can happen to it. */
+function watchNode() {
+  const lines: string[] = [];
+  const relay = createLogRelay(config, (name, atUs) =>
+    pino({}, { write: (line) => lines.push(`${atUs()} ${name}: ${JSON.parse(line).msg}`) }),
+  );
+  const node = { name: 'kmc', incarnation: undefined, seq: 0 };
+  let processUs = 0;
+  const newProcess = (afterS) => {
+    processUs = trueNow() + afterS * 1e6 + ++processes;
+  };
+  const hello = (incarnation = (node.incarnation ?? 0) + 1) => {
+    relay.handleFrame(node, { type: 'hello', incarnation, processUs });
+    if (incarnation !== node.incarnation) Object.assign(node, { incarnation, seq: 0 });
+  };
+  const order = (verb, ok = true) => relay.watchCommands(async () => ({ ok }))(node, verb, []);
+  const steps = {
+    'is killed': () => relay.handleClose(node, 1006),
+    'is stopped': () => relay.handleClose(node, 1001),
+    'compose start runs': () => utimesSync(keyFile, 0, ++composeStarts),
+    'obeys kill': () => order('kill'),
+    'refuses kill': () => order('kill', false),
+    'obeys restart': () => order('restart'),
+    'obeys pause': () => order('pause'),
+    'has a new process at once': () => newProcess(0),
+    'has a new process later': () => newProcess(60),
+    waits: () => relay.handleFrame(node, { type: 'down', forUs: 1, processUs }),
+    runs: () => hello(),
+    reconnects: () => hello(node.incarnation),
+  };
+  hello();
+  function record(...events) {
+    const numbered = events.map((event, i) => ({ node: 1, seq: i + 1, ...event }));
+    relay.handleFrame(node, { type: 'events', events: numbered });
+    node.seq = numbered.length;
+  }
+  async function play(story: string) {
+    for (const step of story.split(', ')) await steps[step]();
+  }
+  return { lines, play, record };
+}
+
+const killAndStart = 'is killed, compose start runs, has a new process later, runs';
+const killButton = 'obeys kill, is killed, has a new process at once, waits';
+
+it.each([
+  ['a lost connection', 'is killed, reconnects', false],
+  ['kill and start', killAndStart, true],
+  ['kill and start, and a lost connection', `${killAndStart}, is killed, reconnects`, true],
+  ['kill and restart', 'is killed, has a new process at once, runs', true],
+  ['restart', 'is stopped, has a new process at once, runs', false],
+  ['kill, start and restart', `${killAndStart}, is stopped, has a new process at once, runs`, false],
+  ['stop and start at once', 'is stopped, compose start runs, has a new process at once, runs', true],
+  ['stop and start without Compose', 'is stopped, has a new process later, runs', true],
+  ['the buttons Kill and Restart', `${killButton}, obeys restart, runs`, false],
+  ['the button Restart, with a long backoff', 'obeys restart, is killed, has a new process later, runs', false],
+  ['kill, start and the buttons', `${killAndStart}, ${killButton}, obeys restart, runs`, false],
+  ['the buttons, kill and start', `${killButton}, obeys restart, runs, ${killAndStart}`, true],
+  ['the button Kill and restart', `${killButton}, is stopped, has a new process at once, runs`, false],
+  [
+    'the button Kill, kill, start and the button Restart',
+    `${killButton}, is killed, has a new process later, waits, obeys restart, runs`,
+    true,
+  ],
+  ['a refused button, kill and start', `refuses kill, ${killAndStart}`, true],
+  ['a pause, kill and start', `obeys pause, ${killAndStart}`, true],
+])('after %s (%s), it prints the lines of the node: %s', async (_, story, isRelayed) => {
+  const { lines, play, record } = watchNode();
+  await play(story);
+  record(sent(2, 'bully.ok', 7));
+  expect(lines).toEqual(isRelayed ? ['7 kmc (via console): sends OK to mit'] : []);
+});
+
+it('gives each step its own line and time, also if the events arrive together or twice', async () => {
+  const { lines, play, record } = watchNode();
+  await play(killAndStart);
+  const events = [sent(2, 'bully.election', 10), sent(3, 'bully.election', 10), sent(3, 'bully.election', 500)];
+  record(...events);
+  record(...events);
+  expect(lines).toEqual([
+    '10 kmc (via console): sends ELECTION to mit, tapmi',
+    '500 kmc (via console): sends ELECTION to tapmi',
+  ]);
+});
+
+it.each([{ logFormat: 'json' }, { isCompose: false }])('prints nothing with %j', (settings) => {
+  expect(createLogRelay({ ...config, ...settings })).toBeUndefined();
+});
