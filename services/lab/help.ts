@@ -17,7 +17,7 @@ const mainCommands: Readonly<Record<string, readonly string[]>> = {
   'Getting started:': ['up', 'demo', 'status', 'exercise', 'doctor'],
   'Change the running cluster:': ['kill', 'restart', 'partition', 'heal', 'elect', 'enter', 'switch'],
   'Run scenarios:': ['scenarios', 'run', 'compare', 'export'],
-  'Write your own algorithm:': ['new', 'check', 'grade'],
+  'Write your own algorithm:': ['new', 'check', 'grade', 'sockets'],
 };
 
 const examples = `Examples:

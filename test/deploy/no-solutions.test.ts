@@ -26,7 +26,9 @@ const shipped = [...new Set(['README.md', ...inPackage, ...inContext])]
 
 /** The libraries, and Lockstep's own scripts that are not TypeScript. */
 const isLockstep = (path: string): boolean =>
-  /\.(?:ts|d\.cts|sh|cjs)$|\/(?:lockstep|python-host|build-package)\.[\w.]+$/.test(path);
+  /\.(?:ts|d\.cts|sh|cjs)$|\/(?:lockstep|python-host|build-package)\.[\w.]+$|^services\/lab\/sockets\/python\//.test(
+    path,
+  );
 
 /**
  * A program passes no stage unless it names a leader, enters, adjusts a clock or reports a timestamp. A skeleton

@@ -50,6 +50,7 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['new', async () => (await import('./programs/new.ts')).registerNew],
     ['check', async () => (await import('./programs/check.ts')).registerCheck],
     ['grade', async () => (await import('./programs/grade.ts')).registerGrade],
+    ['sockets', async () => (await import('./programs/sockets.ts')).registerSockets],
   ],
   'Model checking and mutation testing': [
     ['search', async () => (await import('./experiments/search.ts')).registerSearch],

@@ -1,0 +1,70 @@
+/** `lockstep sockets`: runs Python socket programs unchanged, each with its own wrong clock. */
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Duration, explainDuration, milliseconds, parseDuration, seconds } from '../../../../shared/core/time.ts';
+import { exitCodes } from '../../failure.ts';
+import { createInterruptSignal } from '../../interrupts.ts';
+import { parseDurationOption, parseTimeoutOption } from '../../options.ts';
+import { findPython, readPrograms } from '../../sockets/programs.ts';
+import { formatEnd, formatLine, formatStart, toJson } from '../../sockets/report.ts';
+import { type Line, SocketRun } from '../../sockets/run.ts';
+
+const examples = `
+Examples:
+  npx lockstep sockets server.py "client.py KMC" "client.py MIT"
+  npx lockstep sockets server.py client.py --offsets "0s,-4s" --delay 250ms
+  npx lockstep sockets server.py client.py --for 30s > output.txt
+
+This is no sandbox: run only programs that you trust.
+`;
+
+interface Options {
+  readonly offsets?: readonly Duration[];
+  readonly delay: Duration;
+  readonly for: number;
+  readonly python: string;
+  readonly json?: boolean;
+}
+
+function parseOffsets(text: string, earlier: readonly Duration[] = []): readonly Duration[] {
+  const offsets = text.split(',').map((word) => {
+    const offset = parseDuration(word);
+    if (offset !== undefined && Math.abs(offset) <= seconds(86_400)) return offset;
+    const cause = explainDuration(word);
+    throw new InvalidArgumentError(`Give durations of up to 24h, such as "0s,4s,-1.5s"${cause ? ` (${cause})` : ''}.`);
+  });
+  return [...earlier, ...offsets];
+}
+
+export function registerSockets(program: Command): void {
+  program
+    .command('sockets')
+    .description('run your Python socket programs, each with its own wrong clock')
+    .argument('<file...>', 'one process: a Python file, in quotes with its arguments; name the server first')
+    .addHelpText('before', examples)
+    .option('--offsets <times>', 'how far each clock is ahead (default: 1s,4s,10s,19s and so on)', parseOffsets)
+    .addOption(
+      new Option('--delay <time>', 'how long a message takes in one direction')
+        .argParser(parseDurationOption)
+        .default(milliseconds(100), '100ms'),
+    )
+    .addOption(
+      new Option('--for <time>', 'stop this long after the last process has started')
+        .argParser(parseTimeoutOption)
+        .default(12_000, '12s'),
+    )
+    .option('--python <command>', 'the Python that runs the programs', 'python3')
+    .option('--json', 'print one JSON object')
+    .action(runSockets);
+}
+
+async function runSockets(files: readonly string[], options: Options): Promise<void> {
+  const programs = readPrograms(files, options.offsets);
+  const setup = { programs, python: findPython(options.python), delayUs: options.delay, forMs: options.for };
+  const lines: Line[] = [];
+  if (!options.json) console.log(formatStart(setup).join('\n'));
+  const run = new SocketRun(setup, (line) => (options.json ? lines.push(line) : console.log(formatLine(line, setup))));
+  const outcome = await run.run(createInterruptSignal());
+  console.log(options.json ? JSON.stringify(toJson(setup, outcome, lines)) : formatEnd(setup, outcome).join('\n'));
+  if (outcome.endedBy === 'interrupt') process.exitCode = exitCodes.interrupted;
+  else if (outcome.hasCrash) process.exitCode = exitCodes.failed;
+}

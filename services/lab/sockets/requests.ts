@@ -1,0 +1,66 @@
+/** The server on loopback that answers `ask` of python/lockstep_link.py. Each request and each answer is a line of JSON. */
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { z } from 'zod';
+
+const socket = { protocol: z.enum(['tcp', 'udp']), real: z.int() };
+const request = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('start') }),
+  z.object({ kind: z.literal('look-up'), host: z.string() }),
+  z.object({ kind: z.literal(['bind', 'route']), ...socket, host: z.string(), port: z.int() }),
+  z.object({ kind: z.literal('listen'), ...socket, backlog: z.int() }),
+  z.object({ kind: z.literal(['name', 'close']), ...socket }),
+  z.object({ kind: z.literal('late'), lateUs: z.int() }),
+  z.object({
+    kind: z.literal(['note', 'crash']),
+    cause: z.enum([
+      'sets-clock',
+      'bypasses-sockets',
+      'not-delayed',
+      'short-timeout',
+      'missing-module',
+      'refused',
+      'crash',
+    ]),
+    subject: z.string(),
+  }),
+]);
+export type Request = z.infer<typeof request>;
+const signedRequest = request.and(z.object({ key: z.string() }));
+
+/** Returns `undefined` unless the line is JSON of this form. */
+export function parseLine<T>(schema: z.ZodType<T>, line: string): T | undefined {
+  try {
+    return schema.parse(JSON.parse(line));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Each process has a secret in `keys`, so that no other user of the computer can join the run. */
+export async function serveRequests(
+  keys: readonly string[],
+  answer: (process: number, request: Request) => unknown,
+): Promise<{ readonly port: number; close(): void }> {
+  const connections = new Set<Socket>();
+  const server = createServer({ noDelay: true }, (connection) => {
+    connections.add(connection.once('close', () => connections.delete(connection)));
+    createInterface(connection)
+      .on('error', () => connection.destroy())
+      .on('line', (line) => {
+        const parsed = parseLine(signedRequest, line);
+        if (parsed === undefined || !keys.includes(parsed.key)) connection.destroy();
+        else connection.write(`${JSON.stringify(answer(keys.indexOf(parsed.key), parsed) ?? null)}\n`);
+      });
+    connection.on('error', () => undefined);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return {
+    port: (server.address() as AddressInfo).port,
+    close() {
+      server.close();
+      for (const connection of connections) connection.destroy();
+    },
+  };
+}

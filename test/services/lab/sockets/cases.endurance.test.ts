@@ -1,0 +1,141 @@
+/**
+ * Six programs whose results were worked out by hand, and the ways in which a run ends. The offsets are minutes here, and
+ * the results are rounded to half a minute, so that speed does not matter. A delay has only a lower bound.
+ */
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { isRunning } from '../../../helpers/integration/is-running.ts';
+import {
+  canIsolate,
+  isolated,
+  runSockets,
+  socketsCommand,
+  startSockets,
+  writePrograms,
+} from '../../../helpers/integration/lab/sockets.ts';
+import { hasTerminals, openTerminal } from '../../../helpers/integration/lab/terminal.ts';
+
+/** Stops the run when each of `last` has appeared. */
+async function play(name, args, ...last) {
+  const folder = join(import.meta.dirname, '../../../programs/sockets', name);
+  const { child, out, ended } = startSockets(folder, args, { TZ: 'America/St_Johns' });
+  for (const pattern of last) await expect.poll(out).toMatch(pattern);
+  child.kill('SIGINT');
+  return (await ended).out;
+}
+
+/** The distances of the lines with `label` from the first clock, in minutes. */
+const minutesIn = (out, label) =>
+  [...out.matchAll(new RegExp(`${label}.*\\[(\\S+) s from`, 'g'))].map(([, s]) => Math.round(s / 30) / 2 + 0);
+const numberAfter = (out, label) => Number(new RegExp(`${label} ([-+\\d.]+)`).exec(out)[1]);
+const times = (count, text) => new RegExp(`(?:${text}[^]*){${count}}`);
+
+describe.runIf(canIsolate)('the program', () => {
+  it('with a right Cristian over TCP prints the clock of the server', async () => {
+    const out = await play(
+      '1-cristian-tcp-no-request',
+      ['server.py', 'client.py', '--offsets', '-2min,3min'],
+      /new time/,
+    );
+    expect(['server said', 'own clock', 'new time'].map((label) => minutesIn(out, label))).toEqual([[0], [5], [0]]);
+    expect(/server said.*\[(\S+)/.exec(out)[1] * 1).toBeLessThanOrEqual(-0.099);
+  });
+
+  it('that adds the whole round trip is ahead of the time that it was told by two delays', async () => {
+    const args = ['server.py', 'client.py', '--offsets', '-2min,3min'];
+    const out = await play('2-cristian-udp-whole-trip', args, times(3, 'new time'));
+    expect(minutesIn(out, 'new time')).toEqual([0, 0, 0]);
+    expect(numberAfter(out, 'round trip')).toBeGreaterThanOrEqual(0.2);
+  });
+
+  it.each([
+    [['member.py a', 'member.py b', '--offsets', '1min,4min,10min'], 2, -6],
+    [['member.py a c d b', '--offsets', '1min,4min'], 4, -3],
+    [['member.py a', 'member.py b', '--offsets', '0min,4min,-4min'], 2, 0],
+  ])('with the wrong sign, and %j', async (args, members, minutes) => {
+    const round = new RegExp(`(?:with ${members} members[^]*){2}at b`);
+    const out = await play('3-berkeley-tcp-wrong-sign', ['master.py', ...args], round);
+    expect(minutesIn(out, 'agreed time').at(-1)).toBe(minutes);
+    expect(out.includes('4 connections to port 8080')).toBe(members === 4);
+  });
+
+  it('that leaves out the master agrees on +7, and not on +5', async () => {
+    const args = ['member.py 7001', 'member.py 7002', 'master.py 7001 7002', '--offsets', '4min,10min,1min'];
+    const out = await play('4-berkeley-udp-master-left-out', args, /All programs/);
+    expect(minutesIn(out, ' now')).toEqual([3, 3, 3]);
+  });
+
+  it('with a right Berkeley over XML-RPC prints the mean', async () => {
+    const args = ['member.py 8001', 'member.py 8002', 'master.py 8001 8002', '--offsets', '4min,10min,1min'];
+    const out = await play('5-berkeley-xmlrpc-right', args, times(3, ' now'));
+    expect(minutesIn(out, ' now')).toEqual([1, 1, 1]);
+  });
+
+  it('with Bully has three leaders if it waits for less than six delays, and else one', async () => {
+    const nodes = (wait) => [...[3, 2, 1].map((id) => `node.py ${id} ${wait}`), '--delay', '200ms'];
+    await play('6-bully-tcp-short-wait', nodes(0.3), /1 is the leader/, /2 is the leader/, /3 is the leader/);
+    const out = await play('6-bully-tcp-short-wait', nodes(8), /1 follows 3/, /2 follows 3/, /4 is down/);
+    expect(new Set(out.match(/\d is the leader/g))).toEqual(new Set(['3 is the leader']));
+  });
+});
+
+describe.runIf(canIsolate)('a run', () => {
+  it('ends after --for, even if a program prints without end', async () => {
+    const { out, ended } = startSockets(writePrograms({ 'loop.py': 'while True: print(1)' }), [
+      'loop.py',
+      '--for',
+      '2s',
+    ]);
+    expect((await ended).code).toBe(0);
+    expect(out()).toContain('stopped loop after 2 s');
+    expect(out().split('\n').length).toBeLessThan(2_030);
+  });
+
+  it('leaves no process behind if Lockstep is killed', async () => {
+    const folder = writePrograms({ 'one.py': 'import os\nprint("pid", os.getpid())\nwhile True: pass' });
+    const { child, out } = startSockets(folder, ['one.py']);
+    await expect.poll(out).toMatch(/pid \d+/);
+    child.kill('SIGKILL');
+    await expect.poll(() => isRunning(numberAfter(out(), 'pid'))).toBe(false);
+  });
+
+  it.each(['fork', 'spawn'])('shares the clock and the network with a child process (%s)', async (method) => {
+    const program = `
+      import multiprocessing, socket, time
+      def tell():
+          socket.socket(type=socket.SOCK_DGRAM).sendto(b"%f" % time.time(), ("10.0.0.1", 7))
+      if __name__ == "__main__":
+          box = socket.socket(type=socket.SOCK_DGRAM)
+          box.bind(("10.0.0.1", 7))
+          multiprocessing.get_context("${method}").Process(target=tell).start()
+          print(0.1 <= -float(box.recv(99)) + time.time() < 1000)`;
+    const { said } = await runSockets({ 'one.py': program }, ['one.py', '--offsets', '1h']);
+    expect(said('one')).toEqual(['True']);
+  });
+
+  it("shows a traceback that ends at the program's own line", async () => {
+    const program = 'import socket\nsocket.socket().connect(("localhost", 1))';
+    const { code, said, causes } = await runSockets({ 'one.py': program }, ['one.py']);
+    expect([code, causes]).toEqual([1, ['one-process', 'refused']]);
+    expect(said('one').filter((text) => text.includes('File'))).toEqual([expect.stringContaining('one.py", line 2')]);
+  });
+
+  it('does not start with a Python that would ignore the clock', async () => {
+    const folder = writePrograms({ 'one.py': 'print("ran")', isolated: '#!/bin/sh\nexec python3 -I "$@"' });
+    const { ended } = startSockets(folder, ['one.py', '--python', './isolated']);
+    expect(await ended).toEqual({ code: 2, out: expect.stringMatching(/^\S+ ignores PYTHONPATH.*\n$/) });
+  });
+
+  it.runIf(hasTerminals)('gives a typed line to the process that asks', async () => {
+    const folder = writePrograms({ 'ask.py': 'import sys\nprint("got", input(sys.argv[1] + "? "))' });
+    const words = [...isolated, process.execPath, ...socketsCommand, `${folder}/ask.py a`, `${folder}/ask.py b`];
+    const script = `process.exit(child_process.spawnSync('unshare', ${JSON.stringify(words.slice(1))}, { stdio: 'inherit' }).status)`;
+    const terminal = await openTerminal(['-e', script]);
+    for (const name of ['a', 'b']) {
+      await expect.poll(terminal.output).toContain(`line for ask ${name}`);
+      await terminal.act('type', `${name}é\n`);
+      await expect.poll(terminal.output).toContain(`ask ${name} | got ${name}é`);
+    }
+    expect(await terminal.ended()).toMatchObject({ code: 0 });
+  });
+});

@@ -1,0 +1,43 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { readPrograms } from '../../../../services/lab/sockets/programs.ts';
+import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
+
+function writeFiles(...names) {
+  const folder = temporaryFolder();
+  return names.map((name) => {
+    writeFileSync(join(folder, name), '');
+    return join(folder, name);
+  });
+}
+
+it('splits each process into its file and arguments, and names it', () => {
+  const [server, client] = writeFiles('my server.py', 'client.py');
+  const texts = [`${server} 80`, `${client} 'a b' c.py`, client, client];
+  expect(readPrograms(texts, undefined)).toEqual([
+    { name: 'my server', file: server, args: ['80'], clockErrorUs: 1e6 },
+    { name: 'client a b c.py', file: client, args: ['a b', 'c.py'], clockErrorUs: 4e6 },
+    { name: 'client #3', file: client, args: [], clockErrorUs: 10e6 },
+    { name: 'client #4', file: client, args: [], clockErrorUs: 19e6 },
+  ]);
+});
+
+it.each([
+  [['missing.py'], /no file missing\.py/],
+  [['Client.java'], /not Python/],
+  [['java Client'], /not Python/],
+  [['KMC'], /pair of quotes/],
+  [['python3 client.py'], /Leave out python3/],
+  [['--offsets', '1s,-2s'], /2 values for 1 process/],
+  [['--offsets', '4'], /unit is missing/],
+  [['--offsets', '25h'], /up to 24h/],
+  [['--python', 'no-such-python'], /no-such-python does not start a Python.*--python/],
+  [['--python', process.execPath], /does not start a Python/],
+])('refuses %j', async (args, message) =>
+  expect(await lockstep('sockets', ...writeFiles('server.py'), ...args)).toEqual({
+    code: 2,
+    out: '',
+    err: expect.stringMatching(message),
+  }),
+);
