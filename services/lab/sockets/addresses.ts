@@ -27,6 +27,8 @@ const anyHost = '0.0.0.0';
 const loopback = '127.0.0.1';
 /** The address of `gethostname()`. As with `anyHost`, every process may bind the same port on it. */
 const ownHost = '127.0.1.1';
+/** Processes that have the same port and name no address get one here. */
+const givenNetwork = '127.0.2.';
 const isLocal = (host: string): boolean => [anyHost, loopback, ownHost].includes(host);
 const isGroup = (host: string): boolean => isIP(host) === 4 && /^2(?:2[4-9]|3\d)\.|\.255$/.test(host);
 
@@ -62,7 +64,8 @@ export function lookUp(name: string, computerName: string): string | undefined {
 export class AddressBook {
   /** A closed socket stays until its real port is used again, because its messages may be on their way. */
   readonly #endpoints = new Map<string, Endpoint>();
-  readonly #owners = new Map<string, number>();
+  /** The address of each process that has one. Processes with different ports may have the same. */
+  readonly #hosts = new Map<number, string>();
   readonly #processCount: number;
 
   constructor(processCount: number) {
@@ -84,32 +87,33 @@ export class AddressBook {
       other.host === host && (other.process === process || (host !== anyHost && host !== ownHost));
     if (port !== 0 && this.#listOnPort(protocol, port).some(isTaken)) return false;
     this.#endpoints.set(`${protocol} ${real}`, { process, protocol, host, port: port || real, real, isOpen: true });
-    if (!isLocal(host)) this.#owners.set(host, process);
+    if (!isLocal(host) && !this.#hosts.has(process)) this.#hosts.set(process, host);
     return true;
   }
 
   /** No target means that nothing listens there. */
   route(sender: number, protocol: Protocol, host: string, port: number): Route {
     const found = (targets: readonly Endpoint[]): Route => ({ kind: 'found', targets });
-    const listeners = this.#listOnPort(protocol, port).filter(({ backlog }) => protocol === 'udp' || backlog);
-    if (protocol === 'udp' && isGroup(host)) return found(listeners);
-    const unnamed = listeners.filter((each) => isLocal(each.host));
-    const ownedBy = (owner: number | undefined): readonly Endpoint[] =>
-      unnamed.filter(({ process }) => process === owner).slice(0, 1);
-    if (this.#owners.has(host)) {
-      const exact = listeners.filter((each) => each.host === host);
-      return found(exact.length > 0 ? exact : ownedBy(this.#owners.get(host)));
+    const listens = ({ isOpen, backlog }: Endpoint): boolean => isOpen && (protocol === 'udp' || backlog !== undefined);
+    const onPort = [...this.#endpoints.values()].filter((each) => each.protocol === protocol && each.port === port);
+    if (protocol === 'udp' && isGroup(host)) return found(onPort.filter(listens));
+    const unnamed = onPort.filter((each) => listens(each) && isLocal(each.host));
+    if (isLocal(host)) {
+      const own = unnamed.find(({ process }) => process === sender);
+      if (own !== undefined) return found([own]);
+      return unnamed.length > 1 ? { kind: 'unclear-address' } : found(unnamed);
     }
-    if (isPublic(host) && !isLocal(host)) return { kind: 'public-host' };
-    if (isLocal(host) && ownedBy(sender).length > 0) return found(ownedBy(sender));
+    const known = onPort.filter((each) => (isLocal(each.host) ? this.#hosts.get(each.process) : each.host) === host);
+    if (known.length > 0 || host.startsWith(givenNetwork)) return found(known.filter(listens).slice(0, 1));
+    const isNew = ![...this.#hosts.values()].includes(host);
+    if (isNew && isPublic(host)) return { kind: 'public-host' };
     const [only, second] = unnamed;
-    if (second !== undefined) return { kind: 'unclear-address' };
-    if (only === undefined || isLocal(host)) return found(unnamed);
-    // The address may belong to a process that does not listen yet.
-    if (this.#addressOf(only.process) !== undefined || (only.process === sender && this.#processCount > 1))
-      return { kind: 'unclear-address' };
-    this.#owners.set(host, only.process);
-    return found(unnamed);
+    if (only === undefined) return found([]);
+    // If only the sender listens, the address may belong to a process that has not started.
+    const mayBeOther = isNew && only.process === sender && this.#processCount > 1;
+    if (second !== undefined || this.#hosts.has(only.process) || mayBeOther) return { kind: 'unclear-address' };
+    this.#hosts.set(only.process, host);
+    return found([only]);
   }
 
   /** The address that a receiver sees. A reply to it reaches the sender's process. */
@@ -118,17 +122,12 @@ export class AddressBook {
     if (sender === undefined) return [loopback, real];
     const { process, host, port } = sender;
     if (host !== anyHost && host !== ownHost) return [host, port];
-    if (this.#addressOf(process) === undefined && this.#sharesPort(process))
-      this.#owners.set(`127.0.2.${process + 1}`, process);
-    return [this.#addressOf(process) ?? (host === anyHost ? loopback : host), port];
+    if (!this.#hosts.has(process) && this.#sharesPort(process)) this.#hosts.set(process, givenNetwork + (process + 1));
+    return [this.#hosts.get(process) ?? (host === anyHost ? loopback : host), port];
   }
 
   #listOnPort(protocol: Protocol, port: number): readonly Endpoint[] {
     return this.listOpen().filter((each) => each.protocol === protocol && each.port === port);
-  }
-
-  #addressOf(process: number): string | undefined {
-    return [...this.#owners].find(([, owner]) => owner === process)?.[0];
   }
 
   #sharesPort(process: number): boolean {

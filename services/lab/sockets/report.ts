@@ -70,6 +70,8 @@ function describeEnd({ programs, forMs }: Setup, { endedBy, exits }: Outcome): s
 }
 
 export function formatEnd(setup: Setup, outcome: Outcome): readonly string[] {
+  // The cause of the crash should be the last thing that the user reads.
+  if (outcome.hasCrash && !outcome.hasPrintedTime) return ['', describeEnd(setup, outcome)];
   const { cristian, berkeley, normalErrorUs, handshakeErrorUs } = computeExpected(setup, outcome);
   const lines = [
     '',

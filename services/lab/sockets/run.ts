@@ -40,6 +40,7 @@ export interface Outcome {
   /** For each process that was started: its exit code or signal, or `null` if Lockstep has stopped it. */
   readonly exits: readonly (number | string | null)[];
   readonly hasCrash: boolean;
+  readonly hasPrintedTime: boolean;
   readonly usesTcp: boolean;
   /** The most by which a message has exceeded its delay. */
   readonly lateUs: number;
@@ -57,6 +58,7 @@ export class SocketRun {
   readonly #keyboard = new Keyboard();
   readonly #guard = startGuard();
   readonly #startUs = wallNow();
+  #hasPrintedTime = false;
   #usesTcp = false;
   #lateUs = 0;
   #isStopping = false;
@@ -95,7 +97,7 @@ export class SocketRun {
     server.close();
     await this.#guard.close();
     const facts = { hasCrash: this.#crashed.size > 0, usesTcp: this.#usesTcp, lateUs: this.#lateUs };
-    return { endedBy, exits: await Promise.all(exits), ...facts };
+    return { endedBy, exits: await Promise.all(exits), hasPrintedTime: this.#hasPrintedTime, ...facts };
   }
 
   #start(index: number, program: Program, settings: string): RunningProgram {
@@ -160,7 +162,8 @@ export class SocketRun {
       case 'note':
         if (this.#isStopping) return undefined;
         if (request.kind === 'crash') this.#crashed.add(process);
-        return this.#note(process, request.cause, request.subject);
+        // The traceback was written before this request, but its pipe may be read after it.
+        return void setImmediate(() => this.#note(process, request.cause, request.subject));
     }
   }
 
@@ -177,6 +180,7 @@ export class SocketRun {
     const { programs } = this.#setup;
     const offsets = programs.map(({ clockErrorUs }) => clockErrorUs);
     const times = kind === 'output' ? findPrintedTimes(text, moment, offsets) : [];
+    this.#hasPrintedTime ||= times.length > 0;
     this.#onLine({ kind, process: programs[index]?.name ?? '', atUs: moment.atUs - this.#startUs, text, times, cause });
   }
 }

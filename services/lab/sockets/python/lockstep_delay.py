@@ -5,6 +5,7 @@ from __future__ import annotations
 import _thread
 import atexit
 import os
+import sys
 import threading
 import warnings
 from collections import deque
@@ -25,6 +26,9 @@ worst_lateness = 0.0
 
 def post(sender: object, sent_at: float, delivery: Delivery) -> None:
     """The deliveries of one sender keep their order."""
+    if sys.is_finalizing():
+        # Python may have stopped the delivering thread while it held the lock.
+        return
     with changed:
         queues.setdefault(sender, deque()).append((sent_at + DELAY, delivery))
         changed.notify()

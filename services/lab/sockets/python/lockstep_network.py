@@ -112,7 +112,7 @@ class Wire(_socket.socket):
     def deliver(self, data: bytearray) -> bool:
         try:
             if select.select([], [self], [], 0)[1]:
-                del data[: self.send(data)]
+                del data[: self.send(data, getattr(socket, "MSG_DONTWAIT", 0))]
         except BlockingIOError:
             pass
         except (OSError, ValueError) as error:
@@ -331,6 +331,7 @@ def install() -> None:
     pair = socket.socketpair
     socket.socketpair = types.FunctionType(pair.__code__, dict(vars(socket)), pair.__name__, pair.__defaults__)
     socket.socket = Socket
+    Socket.__module__ = Socket.__qualname__ = "socket"
     socket.getaddrinfo = getaddrinfo
     socket.gethostbyname = look_up
     socket.gethostbyname_ex = socket.gethostbyaddr = lambda host: (host, [], [look_up(host)])

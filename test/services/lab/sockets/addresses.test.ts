@@ -34,6 +34,18 @@ it.each([
   expect(reach(bookOf(hosts), sender, host)).toEqual(expected),
 );
 
+it('lets processes with different ports have one address', () => {
+  const book = bookOf(['0.0.0.0']);
+  book.bind({ process: 1, protocol: 'udp', host: '0.0.0.0', port: 5001, real: 40_001 });
+  expect([5000, 5001].map((port) => reach(book, 1, '10.0.0.1', port))).toEqual([[0], [1]]);
+});
+
+it('does not give the address of a closed socket to another process', () => {
+  const book = bookOf(['10.0.0.1', '0.0.0.0']);
+  book.find('udp', 40_000).isOpen = false;
+  expect(reach(book, 2, '10.0.0.1')).toEqual([]);
+});
+
 it('does not give one process a second address', () => {
   const book = bookOf(['0.0.0.0']);
   const hosts = ['10.0.0.1', '10.0.0.2', '10.0.0.1'];
