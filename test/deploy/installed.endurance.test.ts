@@ -114,6 +114,13 @@ it.each(cases)(
   },
 );
 
+it.each(['tarball', 'git'])('from the %s source, gives a Python program its own clock', async (source) => {
+  const { folder, run } = await install(source, 24, 12);
+  writeFileSync(join(folder, 'clock.py'), 'import time\nprint(time.time())\n');
+  const { stdout } = await run('npx', '--no', 'lockstep', 'sockets', 'clock.py', 'clock.py', '--offsets', '0s,1h');
+  expect(stdout).toMatch(/^clock #2 \| .*\[\+3[56]\d\d\.\d+ s from clock #1/m);
+});
+
 it.each(['tarball', 'git'])(
   'from the %s source, serves the exercises and the chapters',
   { timeout: 600_000 },

@@ -151,6 +151,13 @@ describe.each([
   });
 });
 
+it('gives each socket program its own clock, and stops it', async () => {
+  write('clock.py', 'import os, time\nprint(time.time(), "pid", os.getpid())\ntime.sleep(600)\n');
+  const { code, out } = await lockstep('sockets clock.py clock.py --offsets "0s,1h" --for 5s');
+  expect([code, out]).toEqual([0, expect.stringMatching(/^clock #2 \| .*\[\+3[56]\d\d\.\d+ s from clock #1/m)]);
+  expect(await listRunning(out.match(/(?<=pid )\d+/g).map(Number))).toEqual([]);
+});
+
 it('grades a class', async () => {
   for (const name of ['bully.py', 'lockstep.py']) write(`my class/amal/${name}`, read(`my python/${name}`));
   write('my class/bea/bully.py', 'syntax error');

@@ -1,5 +1,6 @@
 /** Gives each line of standard input to a process that waits for one. */
 import { createInterface, type Interface } from 'node:readline';
+import { isatty } from 'node:tty';
 import { isInteractive } from '../terminal/terminal.ts';
 
 export interface Reader {
@@ -10,13 +11,13 @@ export interface Reader {
 }
 
 export class Keyboard {
-  readonly isTerminal = isInteractive(process.stdin.isTTY ?? false, {});
+  readonly isTerminal = isInteractive(isatty(0), {});
   /** The last one gets the next line, because its prompt is the last on the screen. */
   #readers: Reader[] = [];
   readonly #lines: string[] = [];
   #input: Interface | undefined;
   /** The system would stop a process in the background that reads the terminal. */
-  #hasEnded = process.stdin.isTTY === true && !this.isTerminal;
+  #hasEnded = isatty(0) && !this.isTerminal;
 
   request(reader: Reader): void {
     this.#readers.push(reader);

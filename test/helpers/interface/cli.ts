@@ -63,19 +63,20 @@ function writeOldTimeProgram(folder) {
 }
 
 /**
- * Runs a command line that needs no cluster. The line may name `history.jsonl`, the programs `cristian.mjs` and
- * `old-time.mjs`, and the folder `checkout`.
+ * Runs a command line that needs no cluster. The line may name `history.jsonl`, the programs `cristian.mjs`,
+ * `old-time.mjs` and `clock.py`, and the folder `checkout`.
  */
 export const runStandalone = (line) =>
   inTemporaryFolder(async (folder) => {
     if (line.includes('history.jsonl')) await run('run split-classic --history history.jsonl', {}, folder);
     if (line.includes('cristian.mjs')) copyReleasedFolder('6ff4177/programs/javascript', folder);
     if (line.includes('old-time.mjs')) writeOldTimeProgram(folder);
+    if (line.includes('clock.py')) writeFileSync(join(folder, 'clock.py'), 'import time\nprint(time.time())\n');
     if (line.includes('checkout')) symlinkSync(root, join(folder, 'checkout'), 'junction');
     return runJson(line, {}, folder);
   });
 
-const isQuick = (line) => /^(?:simulate|run|scenarios|doctor|replay|diff|exercise|check)\b/.test(line);
+const isQuick = (line) => /^(?:simulate|run|scenarios|doctor|replay|diff|exercise|check|sockets)\b/.test(line);
 const isSlow = (line) => /^(?:bench|compare|demo|mutants|search)\b/.test(line);
 
 /** The recorded command lines that need no cluster. All others belong in `cluster-tour.ts`. */

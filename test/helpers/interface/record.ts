@@ -118,7 +118,7 @@ export async function recordSurface(additions: readonly string[]) {
   delete live.scrapedSeries.nodejs_active_requests;
   delete live.scrapedLabelValues['lockstep_console_last_event_age_seconds{event}'];
   const jsonKeys = { ...live.jsonKeys, ...(await injectFaults()).jsonKeys };
-  for (const line of new Set([...quickCommandLines, ...slowCommandLines, ...newLines])) {
+  for (const line of new Set([...quickCommandLines, ...slowCommandLines, ...newLines, 'sockets clock.py --json'])) {
     const { keys, note } = await runStandalone(line);
     if (keys.length === 0) throw new Error(note);
     jsonKeys[line] = keys;

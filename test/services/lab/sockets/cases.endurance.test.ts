@@ -41,7 +41,7 @@ describe.runIf(canIsolate)('the program', () => {
     expect(/server said.*\[(\S+)/.exec(out)[1] * 1).toBeLessThanOrEqual(-0.099);
   });
 
-  it('that adds the whole round trip is ahead of the time that it was told by two delays', async () => {
+  it('with Cristian over UDP measures two delays, and prints the clock of the server', async () => {
     const args = ['server.py', 'client.py', '--offsets', '-2min,3min'];
     const out = await play('2-cristian-udp-whole-trip', args, times(3, 'new time'));
     expect(minutesIn(out, 'new time')).toEqual([0, 0, 0]);
