@@ -9,7 +9,9 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { formatCommand } from '../../services/common/program/command.ts';
 import { applyMethods, chapters, followChapter, type Reader } from '../helpers/docs/chapters.ts';
+import { canIsolate, isolated } from '../helpers/integration/lab/sockets.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 
 const withoutNumbers = (text: string): string => text.replaceAll(/[-+]?\d[\d.]*/g, '0').replaceAll(/ +/g, ' ');
@@ -43,7 +45,8 @@ function createReader(): Reader & { readonly outputs: string[] } {
 
   const type = (command: string): Promise<{ code: number; out: string }> =>
     new Promise((done) => {
-      exec(command, { cwd, env }, (error, out, err) => done({ code: error ? (error.code ?? -1) : 0, out: out + err }));
+      const line = command.startsWith('npx lockstep sockets') ? `${formatCommand(isolated)} ${command}` : command;
+      exec(line, { cwd, env }, (error, out, err) => done({ code: error ? (error.code ?? -1) : 0, out: out + err }));
     });
 
   /** A reader waits for the cluster before the next command. */
@@ -70,6 +73,7 @@ function createReader(): Reader & { readonly outputs: string[] } {
         cwd = join(cwd, command.slice(3));
         return { code: 0, out: '' };
       }
+      if (command.startsWith('npx lockstep sockets') && !canIsolate) return undefined;
       const result = await type(command);
       outputs.push(result.out);
       if (/^npx lockstep (kill|restart|heal|pause)/.test(command)) await waitForLeader();

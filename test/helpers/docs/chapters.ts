@@ -6,6 +6,8 @@
  * | a `sh` block, `npx lockstep ...` in the text, or `npm start` in a table | commands to run |
  * | a `yaml` block | a scenario, which is saved under its name |
  * | a `python` block | the reader's program, or methods that replace its own |
+ * | a `python` block that begins with `# NAME.py` | a file of that name |
+ * | a `diff` block that begins with `# NAME.py` | one line of that file, and its replacement |
  * | `<!-- output -->` and a `text` block | the whole last output |
  * | `<!-- output: PATTERN -->` and a `text` block | the parts of the last output that the regular expression matches |
  * | `<!-- live output -->` and a `text` block | lines of the last output, apart from their numbers |
@@ -45,6 +47,13 @@ export function applyMethods(source, code) {
       method(name).test(text) ? text.replace(method(name), definition) : text.replace(/\n\nrun\(/, `\n${definition}$&`),
     source,
   );
+}
+
+function applyDiff(path: string, diff: string): string {
+  const [, before, after] = /^-(.*)\n\+(.*)/m.exec(diff);
+  const text = readFileSync(path, 'utf8');
+  expect(text).toContain(before);
+  return text.replace(before, after);
 }
 
 /** GitHub does not wrap a code block, and a sentence can have 200 characters. */
@@ -102,7 +111,11 @@ export async function followChapter(path: string, reader: Reader): Promise<void>
       if (result !== undefined) expect(result.code, `${command}\n${output}`).toBe(/^FAIL /m.test(output) ? 1 : 0);
     }
     if (language === 'yaml') writeFileSync(join(reader.folder(), `${/^name: (.*)/m.exec(code)?.[1]}.yaml`), code);
-    if (language === 'python') reader.editProgram?.(code);
+    const [, file] = /^# (\w+\.py)\n/.exec(code ?? '') ?? [];
+    if (file !== undefined) {
+      const saved = join(reader.folder(), file);
+      writeFileSync(saved, language === 'diff' ? applyDiff(saved, code) : code);
+    } else if (language === 'python') reader.editProgram?.(code);
     if (language === 'text') expect(marker, `This output has no marker, so nothing tests it:\n${code}`).toBeDefined();
     const show = (shown: string): void => {
       updated += `${page.slice(position, index)}<!-- ${marker} -->\n\`\`\`text\n${shown}\n\`\`\``;
