@@ -30,7 +30,7 @@ function parseOffsets(text: string, earlier: readonly Duration[] = []): readonly
     const offset = parseDuration(word);
     if (offset !== undefined && Math.abs(offset) <= seconds(86_400)) return offset;
     const cause = explainDuration(word);
-    throw new InvalidArgumentError(`Give durations of up to 24h, such as "0s,4s,-1.5s"${cause ? ` (${cause})` : ''}.`);
+    throw new InvalidArgumentError(`Give durations such as 0s,4s,-1.5s, up to 24h${cause ? ` (${cause})` : ''}.`);
   });
   return [...earlier, ...offsets];
 }
