@@ -36,7 +36,7 @@ export function formatStart(setup: Setup): readonly string[] {
       row('the mean', mean(offsets)),
     ]),
     `A message takes ${describeDuration(setup.delayUs, 1)} in each direction. Python is ${setup.python.version}.`,
-    '[Brackets] compare a printed time with the clocks at that moment.',
+    '[Brackets] compare a printed time with these uncorrected clocks at that moment.',
     '',
   ];
 }
@@ -84,7 +84,7 @@ export function formatEnd(setup: Setup, outcome: Outcome): readonly string[] {
       ],
       { leftColumns: 3 },
     ),
-    `An error of up to ${formatSeconds(normalErrorUs).slice(1)} is normal. A time that waits before it is printed falls behind.`,
+    `An error of up to ${formatSeconds(normalErrorUs).slice(1)} is normal, if a time is printed as soon as it is computed.`,
   ];
   if (handshakeErrorUs > 0)
     lines.push(
