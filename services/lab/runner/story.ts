@@ -54,6 +54,11 @@ interface Step {
 }
 
 const sameTimeUs = 300_000;
+/**
+ * Entries follow one another, so a shared line would look like a violation. A fair lock serves requests in their order,
+ * so they share a line only within the millisecond that it shows.
+ */
+const sharedWithinUs: Partial<Record<Topic, number>> = { entries: 0, requests: 1_000 };
 /** More steps of a topic than any terminal shows. Later ones are only counted. */
 const maxSteps = 200;
 
@@ -143,8 +148,8 @@ export class Story {
     const text = say({ subjects: [], objects: [] });
     const atUs = Math.max(0, trueUs - this.#run.from);
     const last = this.#steps.findLast((step) => step.text === text && `${step.objects}` === `${objects}`);
-    // Entries follow one another, so a shared line would look like a violation.
-    if (last !== undefined && atUs - last.atUs < sameTimeUs && topic !== 'entries' && !last.subjects.includes(node)) {
+    const withinUs = sharedWithinUs[topic] ?? sameTimeUs;
+    if (last !== undefined && atUs - last.atUs < withinUs && !last.subjects.includes(node)) {
       last.subjects.push(node);
       return;
     }

@@ -76,3 +76,18 @@ it('tells a refused Berkeley round, but not its repetitions', async () => {
   const { out } = await run('span: 20s\ntimeline: [5s step kmc 1ms, 6s kill kmc, 6s kill mit]');
   expect(out.match(/tapmi corrects no clock, because no peer answered/g), out).toHaveLength(1);
 });
+
+it('keeps the order of requests, and joins only those of the same time', async () => {
+  const { out } = await run(`
+span: 6s
+mutex: { algorithm: central, think: 'off', hold: 300ms }
+delay: 10ms
+timeline: [3s enter mit, 3.1s enter kmc, 3.2s enter tapmi, 5s enter mit, 5s enter kmc]`);
+  expect(out.match(/\d\.\d+ s .*requests? the lock|3\.0.*enters/g)).toEqual([
+    '3.000 s  mit requests the lock',
+    '3.020 s  mit enters',
+    '3.100 s  kmc requests the lock',
+    '3.200 s  tapmi requests the lock',
+    '5.000 s  kmc and mit request the lock',
+  ]);
+});
