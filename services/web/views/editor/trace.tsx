@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { chooseFirstSteps } from '../../../../shared/teaching/assignments/letters.ts';
 import {
   describeNote,
   type StepRow,
@@ -10,7 +11,6 @@ import {
   tabulateTrace,
 } from '../../../../shared/teaching/assignments/trace-table.ts';
 import type { Failure } from '../../../../shared/teaching/assignments/types.ts';
-import { chooseFirstSteps } from './letters.ts';
 
 /** A gap can have many thousands of steps. */
 const maxStepsPerClick = 100;

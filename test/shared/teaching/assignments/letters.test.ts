@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chooseFirstSteps } from '../../../services/web/views/editor/letters.ts';
+import { chooseFirstSteps } from '../../../../shared/teaching/assignments/letters.ts';
 
 const stepsWith = (count) => ['A', '', 'B', 'C'].map((mark) => ({ mark, actions: Array(count).fill('to n1: ok') }));
 const mark = (letter) => ({ text: `(${letter})`, letter });
