@@ -9,7 +9,7 @@ import { milliseconds, seconds, sum } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import type { Node } from '../../runtime/node/node.ts';
 import { formatMutexSheet } from '../../simulation/scenario/catalog/mutex/sheet.ts';
-import type { Run } from '../../simulation/scenario/scenario.ts';
+import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, deliveriesOf, eventsOf, messageEventsOf, processName, processNode } from './cluster.ts';
 import { formatLength, formatTotal, messageName, toTable, toWorking } from './format.ts';
 import { describeIds, idToJson, type Namer, processNamer } from './processes.ts';
@@ -17,6 +17,7 @@ import { readQuestion } from './reader/index.ts';
 import { type MutexQuestion, readMutex } from './reader/mutex.ts';
 import { restateMutex } from './sentences/readings.ts';
 import type { RemarkDetail } from './sentences/remarks.ts';
+import { withSlowFirstPass, withTokenAtLowest } from './token-start.ts';
 import type { Answer, Exercise } from './types.ts';
 
 const title = 'Mutual exclusion';
@@ -62,6 +63,23 @@ export const mutex: Exercise = {
         (algorithm === 'token-ring' || question.isLine ? 40 * ids.length : 200),
     );
     const when = gapMs === 0 ? 'at the same time' : `${gapMs} ms apart`;
+    const scenario: Scenario = {
+      ...baseScenario('mutex', title),
+      nodes: ids.map(processNode),
+      election: { begins: 'when-told' },
+      mutex: {
+        algorithm,
+        tree: treeOf(question),
+        workload: { think: 'off', shortest: holdTime, longest: holdTime },
+      },
+      timeline: inOrder.map((id, i) => ({
+        at: sum(requestsAt, milliseconds(i * gapMs)),
+        verb: 'enter',
+        node: processName(id),
+      })),
+      span: sum(requestsAt, isRealTime ? realSpan : simulatedSpan),
+    };
+    const isRing = algorithm === 'token-ring';
     return {
       input,
       remarks: [...remarks, ...listAssumptions(question).map((each) => ({ flag: 'algorithm' as const, ...each }))],
@@ -72,22 +90,8 @@ export const mutex: Exercise = {
         ['Requests', `${listed.join(', ')}, ${when}; each stays inside for ${formatLength(holdTime)}`],
         ['Network', 'a message takes 10 ms'],
       ],
-      scenario: {
-        ...baseScenario('mutex', title),
-        nodes: ids.map(processNode),
-        election: { begins: 'when-told' },
-        mutex: {
-          algorithm,
-          tree: treeOf(question),
-          workload: { think: 'off', shortest: holdTime, longest: holdTime },
-        },
-        timeline: inOrder.map((id, i) => ({
-          at: sum(requestsAt, milliseconds(i * gapMs)),
-          verb: 'enter',
-          node: processName(id),
-        })),
-        span: sum(requestsAt, isRealTime ? realSpan : simulatedSpan),
-      },
+      scenario: isRing && isRealTime ? withSlowFirstPass(scenario, requestsAt) : scenario,
+      ...(isRing && { adaptProtocol: (protocol) => withTokenAtLowest(protocol, requestsAt) }),
       ...(question.areLetters && { programError: { flag: 'requests', kind: 'program-letters' } }),
       ...(timestamps !== undefined && {
         adaptProtocol: (protocol) => withTimestamps(protocol, timestamps),
@@ -202,16 +206,22 @@ function explainQuorums({ algorithm, ids, requesters }: MutexQuestion, nameOf: N
   };
 }
 
-/** The ring's token travels before the requests too, so the order of entry depends on where it is by then. */
+type Pass = EventOf<'message.received'>;
+
+/** Where the run had the token at the time of the requests. On a busy machine, real nodes may miss the lowest process. */
 function locateToken(
   [turn]: readonly Turn[],
-  [pass]: readonly { node: NodeId; trueUs: number }[],
+  [pass]: readonly Pass[],
+  early: Pass | undefined,
   nameOf: Namer,
 ): readonly string[] {
   if (turn === undefined) return [];
-  return pass === undefined || turn.entered.trueUs < pass.trueUs
-    ? [`When the processes request, process ${nameOf(turn.entered.node)} has the token.`]
-    : [`The token is always travelling. After the requests, it first reaches process ${nameOf(pass.node)}.`];
+  if (early !== undefined)
+    return [
+      `When the processes request, the token is on its way to process ${nameOf(early.node)}. That pass is not counted.`,
+    ];
+  const holder = pass === undefined || turn.entered.trueUs < pass.trueUs ? turn.entered.node : pass.from;
+  return [`When the processes request, process ${nameOf(holder)} has the token.`];
 }
 
 function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
@@ -223,8 +233,11 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
   const fromUs = Math.min(...turns.map(({ requested }) => requested.trueUs));
   const untilUs =
     algorithm === 'token-ring' ? Math.max(...turns.map(({ entered }) => entered.trueUs)) : Number.POSITIVE_INFINITY;
+  const early = deliveriesOf(run.history, 'token-ring.token').find(
+    ({ trueUs, delayUs }) => trueUs - delayUs < fromUs && trueUs >= fromUs,
+  );
   const events = messageEventsOf(run.history, kindsOf(algorithm)).filter(
-    ({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs,
+    (event) => event.trueUs >= fromUs && event.trueUs <= untilUs && event !== early,
   );
   const counts = kindsOf(algorithm)
     .map((kind) => [kind, deliveriesOf(events, kind).length] as const)
@@ -237,7 +250,8 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
     .replace(`process ${ids.length}`, `process ${nameOf(Math.max(...ids))}`);
   const stamps = turns.map(({ requested }) => `(${requested.timestamp}, ${nameOf(requested.node)})`).join(' < ');
   const total = counts.reduce((all, [, count]) => all + count, 0);
-  const token = algorithm === 'token-ring' ? locateToken(turns, deliveriesOf(events, 'token-ring.token'), nameOf) : [];
+  const token =
+    algorithm === 'token-ring' ? locateToken(turns, deliveriesOf(events, 'token-ring.token'), early, nameOf) : [];
   const { grid, quorums } = explainQuorums(question, nameOf);
   return {
     summary: [

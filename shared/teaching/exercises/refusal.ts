@@ -16,7 +16,10 @@ function findTyped(found: string, typed: string): string {
   return new RegExp(words.join(String.raw`[^\p{L}\d]+`), 'iu').exec(typed)?.[0] || typed;
 }
 
-function attempt<T>(read: (input: Input) => T, input: Input): { value: T; mistake?: never } | { mistake: Mistake } {
+export function attempt<T>(
+  read: (input: Input) => T,
+  input: Input,
+): { value: T; mistake?: never } | { mistake: Mistake } {
   try {
     return { value: read(input) };
   } catch (error) {

@@ -27,6 +27,7 @@ it.each([
   ['bully --nodes 6 --down 4,6 --initiator 2', { winner: 5 }],
   ['ring --order 3,5,0,1,4 --down 5 --initiator 0', { winner: 4 }],
   ['mutex', { total: 16 }],
+  ['mutex --algorithm token-ring --nodes 0-5 --requests 1,4', { order: [1, 4], total: 4 }],
   [
     'cristian --round-trip 900ms,100ms --server-time 3:00,3:05 --t0 9:00,9:05',
     { exchange: 2, adjustmentUs: aboutSeconds(-6 * 3_600) },

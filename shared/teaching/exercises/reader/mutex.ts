@@ -2,6 +2,7 @@
 import { type BuiltInLock, lockNames, locks } from '../../../algorithms/locks/index.ts';
 import type { NodeId } from '../../../core/protocol.ts';
 import { ascending, formatNodes, type Processes, processNamer } from '../processes.ts';
+import { attempt } from '../refusal.ts';
 import { type Form, InputError, maxNodes, mismatch, type Read, textOr } from './form.ts';
 import { type Entry, findPairs, insideBrackets, isArrow, splitEntries, splitList, unwrap } from './list.ts';
 import { checkProcesses, idRange, parseAlgorithm, parseIds, readProcesses, requireKnown } from './processes.ts';
@@ -33,9 +34,14 @@ function splitRequest(form: Form, { label, text }: Entry): readonly [id: string,
   return [second, first];
 }
 
-function readRequests(form: Form, typed: string, isOrdered = false): Processes & Pick<MutexQuestion, 'timestamps'> {
+/** The brackets of a single pair must not be taken for those of the list. */
+function wrapOnePair(typed: string): string {
   const isOnePair = /^[(<⟨]/.test(typed) && splitList(insideBrackets(typed) ?? '').length === 2;
-  const text = isOnePair ? `{${typed}}` : typed;
+  return isOnePair ? `{${typed}}` : typed;
+}
+
+function readRequests(form: Form, typed: string, isOrdered = false): Processes & Pick<MutexQuestion, 'timestamps'> {
+  const text = wrapOnePair(typed);
   const entries = splitEntries(unwrap(text));
   const items = splitList(unwrap(text)).map((item) => item.text);
   if (items.some((item) => otherNotation.test(item)) && !/^\w+ - \d+$/.test(text))
@@ -61,7 +67,7 @@ function assumeProcesses(form: Form, { ids, areLetters }: Processes): Processes 
   return all;
 }
 
-export function readMutex(form: Form): Read<MutexQuestion> {
+function readLockQuestion(form: Form): Read<MutexQuestion> {
   const { nodes, requests: typed } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ricart-agrawala'), lockNames);
   const given = typed === undefined ? undefined : readRequests(form, typed, ordered.includes(algorithm));
@@ -91,4 +97,29 @@ export function readMutex(form: Form): Read<MutexQuestion> {
       requests: requesters.map((id) => (timestamps ? `${nameOf(id)}=${timestamps.get(id)}` : nameOf(id))).join(),
     },
   };
+}
+
+/** Reads `(1, 34), (2, 41)` with the id first, and returns `1=34,2=41`. Undefined unless all requests are such pairs. */
+function swapPairs(typed: string): string | undefined {
+  const pairs = splitEntries(unwrap(wrapOnePair(typed))).map(({ text }) =>
+    splitList(insideBrackets(text) ?? '').map((item) => item.text),
+  );
+  const areNumbers = pairs.every((pair) => pair.length === 2 && pair.every((item) => /^\d+$/.test(item)));
+  return areNumbers ? pairs.map((pair) => pair.join('=')).join() : undefined;
+}
+
+/** Books write a pair in either order. So a refusal of pairs names the order, and offers the other one if it fits. */
+export function readMutex(form: Form): Read<MutexQuestion> {
+  const read = (typed: Form['typed']): Read<MutexQuestion> => readLockQuestion({ ...form, typed });
+  const outcome = attempt(read, form.typed);
+  if (outcome.mistake === undefined) return outcome.value;
+  const { mistake } = outcome;
+  const isAboutIds = mistake.flag === 'requests' && mistake.kind !== 'unordered-lock';
+  const requests = isAboutIds ? swapPairs(form.typed.requests ?? '') : undefined;
+  if (requests === undefined) throw new InputError(mistake.flag, mistake);
+  const other = attempt(read, { ...form.typed, requests });
+  throw new InputError('requests', {
+    ...mistake,
+    pairs: { swapped: other.mistake === undefined ? requests : undefined },
+  });
 }

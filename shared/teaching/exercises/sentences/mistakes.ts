@@ -20,6 +20,9 @@ type Plain = { isPlain: boolean };
 const describeMismatch = ({ found, expected }: Found & { expected: Expected }, voice: Voice): string =>
   `found ${found === '' ? 'nothing' : quote(found)}, expected ${expectations(voice)[expected]}`;
 
+/** Set if the requests are pairs of two numbers. `swapped` has the id first, if the question is then accepted. */
+type InPairs = { readonly pairs?: { readonly swapped: string | undefined } };
+
 /** The texts of the readings that the field would refuse. They are not offered. */
 type Refused = { refused?: readonly string[] };
 
@@ -210,11 +213,11 @@ const onProcesses = {
   'event-words': ({ found, words }: Found & { words: readonly string[] }, { literal }: Voice) =>
     `${quote(found)} may be one event or ${words.length}: write one name, such as ${literal(words.find((word) => word.includes('(')) ?? words.join('_').slice(0, 12))}, or write ${literal(words.join(', '))}`,
   'unknown-process'(
-    { id, isLetter, all, source }: { id: number; isLetter: boolean; all: Processes; source: Flag },
+    { id, isLetter, all, source, pairs }: { id: number; isLetter: boolean; all: Processes; source: Flag } & InPairs,
     { setting }: Voice,
   ) {
     const problem = `there is no process ${processNamer({ areLetters: isLetter })(id)}: the processes are ${describeIds(all)}`;
-    if (isLetter !== all.areLetters) return problem;
+    if (isLetter !== all.areLetters || pairs?.swapped !== undefined) return problem;
     const nameOf = processNamer(all);
     const lowest = Math.min(id, ...all.ids);
     const highest = Math.max(id, ...all.ids);
@@ -271,8 +274,13 @@ const onRuntimes = {
 
 const writers = { ...onLists, ...onTimes, ...onClocks, ...onProcesses, ...onRuntimes };
 
-export type MistakeDetail = DetailOf<typeof writers>;
+export type MistakeDetail = DetailOf<typeof writers> & InPairs;
 export type Mistake = MistakeDetail & { readonly flag: Flag };
 
-export const describeMistake = (mistake: Mistake, voice: Voice): string =>
-  writers[mistake.kind](mistake as never, voice, mistake.flag);
+export function describeMistake(mistake: Mistake, voice: Voice): string {
+  const { kind, flag, pairs } = mistake;
+  const sentence = writers[kind](mistake as never, voice, flag);
+  if (pairs === undefined) return sentence;
+  const advice = pairs.swapped === undefined ? '' : `. If the id comes first, write ${voice.literal(pairs.swapped)}`;
+  return `${sentence}. A pair is read as (timestamp, id)${advice}`;
+}

@@ -102,7 +102,7 @@ const writers = {
   tree: (r: { isLine: boolean; edges: readonly (readonly string[])[] }) =>
     `The processes form a ${r.isLine ? 'line' : 'binary tree'}, with the ${r.edges.length === 1 ? 'edge' : 'edges'} ${formatAll(r.edges.map((edge) => edge.join('-')))}.`,
   'token-ring': (r: { names: readonly string[] }) =>
-    `The token travels in the order of the ids: ${[...r.names, r.names[0]].join(' -> ')}.`,
+    `The lowest process, ${r.names[0]}, has the token when the requests are made. The token travels in the order of the ids: ${[...r.names, r.names[0]].join(' -> ')}.`,
   grid: (r: { width: number }) => `A quorum is a row and a column of a grid with ${r.width} columns.`,
   permissions: () => 'At first, each process has the permission of every higher process.',
   range: ({

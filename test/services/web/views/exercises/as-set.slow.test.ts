@@ -296,8 +296,7 @@ it.each([
   ['cristian', { 'round-trip': '20', 'min-delay': '4' }, { accuracyUs: 6e6 }, /without Tmin.*±10$/m],
   ['drift', { rates: 'loses 2 s a day', interval: '1 week' }, { skewUs: 14e6 }, /./],
   ['bully', { nodes: '1-8', down: '8, 6, 7 after OK', initiator: '3' }, { total: 22 }, /./],
-  // Five passes that end at process 1 reach 2, 3, 4, 5 and 1.
-  ['mutex', { algorithm: 'token-ring' }, { order: [3, 1], total: 5 }, /first reaches process 2/],
+  ['mutex', { algorithm: 'token-ring' }, { order: [1, 3], total: 2 }, /lowest process, 1, has the token/],
   ['berkeley', { clocks: '20, 30', 'round-trip': '0,8' }, { endsAt: '27' }, /^round-trip: .*2 values/],
   ['berkeley', { clocks: '1,1,1,1,1', 'round-trip': '2, 4; 6, 8' }, { endsAt: '3' }, /./],
   ['ntp', { times: '100 150 160 130' }, { adjustmentUs: 40e6, delayUs: 20e6 }, /./],
