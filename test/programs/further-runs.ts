@@ -28,6 +28,16 @@ const mendedLock = [
   ['stamp: this.lamport', 'stamp: this.stamp'],
 ] as const;
 
+/** Mends the idle holder for the requests for which `condition` holds. */
+export const answeringHolder = (condition: string) =>
+  [
+    'should-warn/mutex-idle-holder.mjs',
+    [
+      'this.seen[peer] = number;',
+      `this.seen[peer] = number; if (this.token && !this.isInside && ${condition}) this.passOn();`,
+    ],
+  ] as const;
+
 export const unusualPrograms: readonly (readonly [assignment: string, what: string, path: string, ...Edit[]])[] = [
   ['bully', 'slow timers', 'solutions/bully.mjs', ['ok: 0.1, coordinator: 0.5', 'ok: 2, coordinator: 4.5']],
   [
@@ -74,6 +84,7 @@ export const unusualPrograms: readonly (readonly [assignment: string, what: stri
     ['period = 3', 'period = 1'],
     ['this.adjust(by)', 'this.adjust(by / 2)'],
   ],
+  ['mutex', 'a token that rests until it is asked for', ...answeringHolder('true')],
   ['mutex', 'a node that asks every 10 ms', 'should-pass/mutex-polls.mjs'],
   ['mutex', 'a node that asks every 3 ms', 'should-pass/mutex-polls.mjs', ['0.01', '0.003']],
   ['ricart-agrawala', 'a tie that the higher id wins', ...mendedLock, ['this.id < peer', 'this.id > peer']],

@@ -9,6 +9,7 @@ import { ProgramError } from '../../../shared/runtime/program/process.ts';
 import { type ProgramAction, programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
 import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
 import { createExplanation } from '../../../shared/teaching/assignments/hint.ts';
+import { selectFurtherRuns } from '../../../shared/teaching/assignments/stages/further-runs.ts';
 import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { Child, type ChildFailure } from '../../common/program/child.ts';
 import { planSpawn, type SpawnPlan } from '../../common/program/command.ts';
@@ -19,7 +20,7 @@ import { StartFailure } from '../failure.ts';
 import { type BuildResult, runBuild } from './build.ts';
 import type { Program } from './options.ts';
 import { createPool } from './pool.ts';
-import { type CheckObserver, type CheckPlan, checkStages, countPassed, type StageResult } from './stages.ts';
+import { type CheckObserver, type CheckPlan, checkStages, type StageResult } from './stages.ts';
 
 interface RunOptions extends CheckObserver {
   readonly jobs: number;
@@ -74,11 +75,10 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
     });
     const results = await Promise.race([stages, aborted.promise]);
     if (results === undefined) return false;
-    if (plan.furtherRuns !== undefined && countPassed(results) === results.length) {
-      const further = { ...plan, stages: plan.furtherRuns, seeds: undefined, keepsGoing: false };
-      const onStage = (result: StageResult): void => options.onFurtherRun?.(explain(result));
-      await Promise.race([checkStages(further, pool, { ...options, onStage }), aborted.promise]);
-    }
+    const runs = selectFurtherRuns(plan.furtherRuns ?? [], results.find(({ failure }) => failure)?.failure);
+    const further = { ...plan, stages: runs, seeds: undefined, keepsGoing: false };
+    const onStage = (result: StageResult): void => options.onFurtherRun?.(explain(result));
+    await Promise.race([checkStages(further, pool, { ...options, onStage }), aborted.promise]);
     return true;
   } finally {
     signal.removeEventListener('abort', abort);

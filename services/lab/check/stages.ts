@@ -16,7 +16,7 @@ export interface CheckPlan {
   /** Whether the stages after a failed one are checked too. */
   readonly keepsGoing: boolean;
   readonly shrinks: boolean;
-  /** These are played if every stage passes, until one of them fails. Each has its own number of seeds. */
+  /** `selectFurtherRuns` chooses from these. They are played until one fails. Each has its own number of seeds. */
   readonly furtherRuns?: readonly Stage[];
 }
 

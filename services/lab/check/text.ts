@@ -3,8 +3,10 @@
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printableLines } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
+import { chooseFirstSteps } from '../../../shared/teaching/assignments/letters.ts';
 import { formatPassed } from '../../../shared/teaching/assignments/result-lines.ts';
 import { hasPoints } from '../../../shared/teaching/assignments/text.ts';
+import { formatTrace, tabulateTrace } from '../../../shared/teaching/assignments/trace-table.ts';
 import type { Assignment, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { findUsualMistakes, mistakesHeading } from '../../../shared/teaching/assignments/usual-mistakes.ts';
 import { countPassed, type StageResult, scoreOf } from './stages.ts';
@@ -28,6 +30,22 @@ export const formatStages = ({ stages }: Assignment): readonly string[] =>
     ]),
     { leftColumns: 4 },
   );
+
+/** A step that is further down in the trace does not share a terminal's screen with the hint that names it. */
+const maxLinesToLetter = 12;
+
+/** Repeats the steps with a letter, as the Code view does, if the trace reaches them late. */
+export function formatLetteredSteps(failure: Failure): readonly string[] {
+  const { columns, rows } = tabulateTrace(failure, failure.shown);
+  const steps = rows.filter((row) => row.kind === 'step');
+  const lettered = chooseFirstSteps(steps, failure.facts);
+  const [first] = lettered;
+  if (first === undefined) return [];
+  const linesAbove = formatTrace({ columns, rows: rows.slice(0, rows.indexOf(first)) }).length;
+  return linesAbove <= maxLinesToLetter
+    ? []
+    : ['', 'Steps with a letter:', ...indent(formatTrace({ columns, rows: lettered }))];
+}
 
 export function formatDetails({ scenario, original, trace, output }: Failure): readonly string[] {
   const { nodes, timeline } = scenario;

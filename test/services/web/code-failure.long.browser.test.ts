@@ -1,4 +1,5 @@
 /** What the Code view shows of a failure: the trace on each screen, and Python's output and limits. */
+import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
@@ -22,6 +23,15 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser?.close();
   await site?.stop();
+});
+
+it('warns about a lone request without an answer below a failed stage, whose trace stays', async () => {
+  await code.choose('mutex', 'JavaScript');
+  await code.write(readFileSync('test/programs/should-warn/mutex-idle-holder.mjs', 'utf8').replace(/'\.\..*\//, "'./"));
+  expect(await code.check()).toMatch(/seed \d+ failed/);
+  const trace = await page.getByRole('table', { name: 'Trace' }).textContent();
+  expect(await code.result.getByRole('alert').textContent()).toMatch(/lone-request.*mutex\.progress.*no answer/s);
+  expect(await page.getByRole('table', { name: 'Trace' }).textContent()).toBe(trace);
 });
 
 it.each([

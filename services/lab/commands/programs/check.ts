@@ -39,6 +39,7 @@ import { type CheckPlan, countPassed, initialResults, type StageResult, scoreOf 
 import {
   formatAssignments,
   formatDetails,
+  formatLetteredSteps,
   formatStages,
   formatStep,
   formatSummary,
@@ -240,11 +241,18 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     if (gradescope !== undefined) writeReportFile(gradescope, formatGradescope(report));
   }
 
-  function formatFailure(failure: Failure, { stage }: StageResult): readonly string[] {
+  function formatFailure(failure: Failure, { stage }: StageResult, listsMistakes = true): readonly string[] {
     const files = filesByStage.get(stage);
     return [
-      ...[stage.description, '', ...formatFinding(failure), ...formatDetails(failure), ''],
-      ...formatUsualMistakes(assignment, failure),
+      ...[
+        stage.description,
+        '',
+        ...formatFinding(failure),
+        ...formatLetteredSteps(failure),
+        ...formatDetails(failure),
+        '',
+      ],
+      ...(listsMistakes ? formatUsualMistakes(assignment, failure) : []),
       ...formatStep('Replay it', formatReplayCommand(lockstep, failure, program, path)),
       ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files, path)),
       '',
@@ -284,8 +292,10 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     if (failure === undefined) return;
     showProgress('');
     filesByStage.set(stage, writeFiles(failure));
-    const heading = cannotStart(result) ? [formatStageLine(result, [result])] : ['', formatWarning(stage.name)];
-    if (!json) console.log([...heading, ...formatFailure(failure, result)].join('\n'));
+    const warning = [...(hasPassed() ? [''] : []), formatWarning(stage.name)];
+    const heading = cannotStart(result) ? [formatStageLine(result, [result])] : warning;
+    // A failed stage has listed the usual mistakes already.
+    if (!json) console.log([...heading, ...formatFailure(failure, result, hasPassed())].join('\n'));
   }
 
   function replayToJson({ stage, failure }: StageResult): object | undefined {

@@ -7,7 +7,7 @@ import {
   furtherRunsPassed,
   furtherRunsStopped,
 } from '../../../../shared/teaching/assignments/result-lines.ts';
-import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
+import type { Assignment, Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { inLockstepFolder } from '../../text/commands.ts';
@@ -29,7 +29,8 @@ interface Props {
 
 export function Result({ assignment, argument, task, check, goToLine }: Props) {
   const status = check?.status;
-  const latest = check?.further?.status ?? status;
+  const further = check?.further;
+  const latest = status?.is === 'passed' ? further?.status : status;
   const failure = latest?.is === 'failed' ? latest.failure : undefined;
   const line = check && failure && errorLineOf(failure.output, check.request.program.main.name);
   const [tone, sentence] = summarise(assignment, argument, task, check);
@@ -45,10 +46,14 @@ export function Result({ assignment, argument, task, check, goToLine }: Props) {
         <div>{sentence}</div>
         {status?.is === 'failed' && lineButton}
       </div>
-      {check?.further !== undefined && (
-        <FurtherRuns further={check.further} task={task}>
+      {status?.is === 'passed' && further !== undefined && (
+        <FurtherRuns further={further} task={task}>
           {lineButton}
         </FurtherRuns>
+      )}
+      {status?.is === 'failed' && further?.status.is === 'failed' && (
+        // The trace and the usual mistakes are those of the failed stage, so this text names no step.
+        <Warning failure={{ ...further.status.failure, ...further.status.failure.secret }} task="" />
       )}
       {failure !== undefined && <FailureDetails failure={failure} />}
       {status?.is === 'passed' && <PassedRuns runs={check?.passedRuns ?? []} />}
@@ -69,12 +74,25 @@ function FurtherRuns({ further, task, children }: FurtherProps) {
       <p class="soft">{isRunning(further) ? 'Playing a few further runs, which do not change your mark…' : ending}</p>
     );
   }
-  const { stage, description } = status.failure.trial;
+  return (
+    <Warning failure={status.failure} task={task}>
+      {children}
+    </Warning>
+  );
+}
+
+interface WarningProps extends Pick<Props, 'task'> {
+  readonly failure: Failure;
+  readonly children?: ComponentChildren;
+}
+
+function Warning({ failure, task, children }: WarningProps) {
+  const { stage, description } = failure.trial;
   return (
     <div class="error-box warn" role="alert">
       <div>
         <p>{formatWarning(`“${stage}”`)}</p>
-        <Finding failure={status.failure} task={task}>
+        <Finding failure={failure} task={task}>
           {description}
         </Finding>
       </div>

@@ -7,7 +7,7 @@ import { checkOwnPermission, checkPermission } from '../checks/mutex-algorithm.t
 import { enters } from '../checks/mutex-hints.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
-import { createSetup, request } from './mutex.ts';
+import { createSetup, request, requestInTurn } from './mutex.ts';
 import { crash, type Setup, type StagePlan } from './stage.ts';
 
 const rules = { seeds: 1, checks: [checkExclusion, checkProgress], algorithmChecks: [] } as const;
@@ -17,6 +17,19 @@ const addEntries = (setup: Setup, entries: readonly TimelineEntry[]): Setup => (
   timeline: [...setup.timeline, ...entries].toSorted((a, b) => a.at - b.at),
   span: microseconds(Math.max(...entries.map(endOf)) + recoveryTime + waitLimit),
 });
+
+/**
+ * In the stage `alone`, the holder of a token may make its next request within the time limit, and pass the token on
+ * when it leaves. Here each request is the only one until its limit. A token is usually not at n2 at first. It must then
+ * go to a lower node, go to a higher node, and serve its own holder.
+ */
+export const loneRequest: StagePlan = {
+  name: 'lone-request',
+  description: 'One node wants to enter, and no other node does for more than 5 s.',
+  ...rules,
+  draw: ({ random }) =>
+    createSetup(random, 3, requestInTurn([2, 1, 3, 3], seconds(1), sum(waitLimit, milliseconds(500)))),
+};
 
 const maxStepsInPause = programLimits.stepsPerRun / 4;
 

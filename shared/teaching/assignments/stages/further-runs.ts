@@ -4,10 +4,10 @@
  * task tells the student to expect, or its description says so. Remove a run that a correct program fails.
  */
 
-import type { Assignment, Stage } from '../types.ts';
+import type { Assignment, Failure, Stage } from '../types.ts';
 import { followerDies, leaderChanges } from './further-clock.ts';
 import { candidateRestarts, lastNode, leaderReturns, twoLeadersDie, unnoticedCrash } from './further-election.ts';
-import { longPause, repeatedRequest, waiterRestarts } from './further-mutex.ts';
+import { loneRequest, longPause, repeatedRequest, waiterRestarts } from './further-mutex.ts';
 import type { StagePlan } from './stage.ts';
 
 const plansByAssignment: ReadonlyMap<string, readonly StagePlan[]> = new Map([
@@ -19,9 +19,9 @@ const plansByAssignment: ReadonlyMap<string, readonly StagePlan[]> = new Map([
   ['chang-roberts', [lastNode]],
   ['election', [twoLeadersDie]],
   ['majority-election', [candidateRestarts]],
-  ['ricart-agrawala', [longPause, waiterRestarts, repeatedRequest]],
-  ['mutex', [longPause]],
-  ['token-ring', [longPause]],
+  ['ricart-agrawala', [loneRequest, longPause, waiterRestarts, repeatedRequest]],
+  ['mutex', [loneRequest, longPause]],
+  ['token-ring', [loneRequest, longPause]],
 ]);
 
 const sourceOf = (assignment: string, { name }: StagePlan): string => `further/${assignment}/${name}`;
@@ -43,3 +43,14 @@ export const furtherRunsOf = ({ name, workload, winner = 'any' }: Assignment): r
     isHidden: false,
     rules: { workload, winner, source: sourceOf(name, plan), invariants: [], messages: undefined },
   }));
+
+/**
+ * The further runs to play after the stages, of which `failure` is the first to have failed. A lock that never answers a
+ * lone request often fails a later stage, for a reason that seems to be another. So that run is played after a failure
+ * too, unless the first stage has already shown a lone request without an answer, or a program that does not run.
+ */
+export function selectFurtherRuns(runs: readonly Stage[], failure: Failure | undefined): readonly Stage[] {
+  if (failure === undefined) return runs;
+  const isTold = failure.trial.isFirstStage && ['mutex.progress', 'program.protocol'].includes(failure.invariant);
+  return isTold ? [] : runs.filter(({ name }) => name === loneRequest.name);
+}

@@ -63,7 +63,7 @@ export function createSetup(
 export const request = (id: number, at: Duration): TimelineEntry => ({ at, verb: 'enter', node: nameOf(id) });
 
 /** The nodes request in this order, `gap` apart. */
-const requestInTurn = (ids: readonly number[], from: Duration, gap: Duration): readonly TimelineEntry[] =>
+export const requestInTurn = (ids: readonly number[], from: Duration, gap: Duration): readonly TimelineEntry[] =>
   ids.map((id, i) => request(id, microseconds(from + i * gap)));
 
 function drawAlone(random: Random, count: number): Setup {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
-import { furtherRunsOf } from '../../../../shared/teaching/assignments/stages/further-runs.ts';
+import { furtherRunsOf, selectFurtherRuns } from '../../../../shared/teaching/assignments/stages/further-runs.ts';
 import { assignmentNames, exampleNames } from '../../../../shared/teaching/assignments/types.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
-import { unusualPrograms, warnedPrograms, warningsOf } from '../../../programs/further-runs.ts';
+import { answeringHolder, unusualPrograms, warnedPrograms, warningsOf } from '../../../programs/further-runs.ts';
 import { findFalseStatements } from '../../../programs/hint-oracle.ts';
 
 it.each(warnedPrograms)('%s warns about %s in the run %s', (name, file, run) =>
@@ -44,4 +44,30 @@ it('names the old reading of a node that is down among the usual causes', () => 
   const [failure] = warningsOf('berkeley', launchInProcess('should-warn/berkeley-old-readings.mjs'));
   expect(failure.advice[0].text).toContain('old reading of n1');
   expect(findFalseStatements(failure)).toEqual([]);
+});
+
+it.each([
+  ['any node', 'false'],
+  ['a lower node', 'peer > this.id'],
+  ['a higher node', 'peer < this.id'],
+  ['a node before its own first entry', 'this.seen[this.id] > 0'],
+])('warns about an idle holder that does not answer %s, with every first seed', (_, condition) => {
+  const launch = launchInProcess(...answeringHolder(condition));
+  for (const firstSeed of [1, 101, 402, 903]) {
+    const [failure] = warningsOf('mutex', launch, firstSeed);
+    expect([failure.trial.stage, failure.invariant]).toEqual(['lone-request', 'mutex.progress']);
+    expect(findFalseStatements(failure)).toEqual([]);
+  }
+});
+
+it.each([
+  ['mutex', false, 'mutex.progress', ['lone-request']],
+  ['ricart-agrawala', false, 'program.protocol', ['lone-request']],
+  ['token-ring', true, 'ring.neighbours', ['lone-request']],
+  ['mutex', true, 'mutex.progress', []],
+  ['mutex', true, 'program.protocol', []],
+  ['bully', false, 'election.highest', []],
+])('after a failure of %s (in its first stage: %s) at %s, plays %j', (name, isFirstStage, invariant, names) => {
+  const runs = selectFurtherRuns(furtherRunsOf(loadAssignment(name)), { invariant, trial: { isFirstStage } });
+  expect(runs.map((run) => run.name)).toEqual(names);
 });

@@ -33,7 +33,7 @@ export interface Check {
   /** Only if the request asks for them. */
   readonly report?: CheckReport;
   readonly run?: OwnWork['run'];
-  /** The further runs that follow this check, if it has passed. */
+  /** The further runs that follow this check. */
   readonly further?: Check;
 }
 

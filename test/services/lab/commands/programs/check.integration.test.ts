@@ -51,6 +51,16 @@ it('plays no further run after one stage, or after a failure', async () => {
   expect([code, JSON.parse(out)]).toMatchObject([1, { ok: false, warnings: [] }]);
 });
 
+it('warns about a lone request without an answer after a failed stage too, and keeps the score', async () => {
+  const program = [process.execPath, 'test/programs/should-warn/mutex-idle-holder.mjs'];
+  const flags = ['--seed', '4', '--seeds', '1', '--failures', temporaryFolder(), '--json'];
+  const { code, out } = await lockstep('check', 'mutex', ...flags, '--', ...program);
+  const { score, stages, warnings } = JSON.parse(out);
+  expect([code, stages[0].status]).toEqual([1, 'passed']);
+  expect(score).toBe(stages.filter(({ status }) => status === 'passed').length);
+  expect(warnings).toMatchObject([{ name: 'lone-request', failure: { invariant: 'mutex.progress' } }]);
+});
+
 it("has no further run for a lecturer's folder, even with the name of a built-in assignment", async () => {
   const folder = temporaryFolder();
   await lockstep('new', 'ring', folder, '--copy-for', 'lecturer');
