@@ -101,11 +101,18 @@ export function formatTextReport(whole: Report): string {
   return `${formatOpening(report)}\n${stages.join('')}`;
 }
 
+interface GradescopeResults {
+  readonly output: string;
+  readonly output_format: 'text';
+  readonly stdout_visibility: 'hidden';
+  readonly tests: readonly object[];
+}
+
 /**
  * Gradescope adds up the scores of the tests. The check's standard output shows the seeds, so Gradescope is told to
  * hide it from students. Unless it is told otherwise, it reads the first output as HTML.
  */
-export function formatGradescope(whole: Report): string {
+export function toGradescopeResults(whole: Report): GradescopeResults {
   const report = concealHiddenStages(whole);
   const tests = report.results.map((result) => ({
     name: result.stage.name,
@@ -113,8 +120,11 @@ export function formatGradescope(whole: Report): string {
     max_score: result.stage.points,
     output: describeStage(result, report),
   }));
-  return `${JSON.stringify({ output: formatOpening(report), output_format: 'text', stdout_visibility: 'hidden', tests }, undefined, 2)}\n`;
+  return { output: formatOpening(report), output_format: 'text', stdout_visibility: 'hidden', tests };
 }
+
+export const formatGradescope = (report: Report): string =>
+  `${JSON.stringify(toGradescopeResults(report), undefined, 2)}\n`;
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',

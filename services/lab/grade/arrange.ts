@@ -21,8 +21,10 @@ import { adviseOnLanguage, describeMissingProgram } from './advice.ts';
 import { matchSkeletons, maxSourceBytes } from './by-name.ts';
 import type { Search } from './candidates.ts';
 import { decodeSourceFile, decodeText } from './code-pages.ts';
-import { type Commands, findWantedFile, isLocal, listWords } from './commands.ts';
+import { type Commands, findWantedFile, isLocal, listAllWords, replaceFileName } from './commands.ts';
+import { stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, simplifyName } from './file-names.ts';
+import { findImportedFiles } from './imports.ts';
 import { isSavedList, unpackSavedPrograms } from './saved-work.ts';
 import { type Listing, listSourceFiles } from './source-files.ts';
 
@@ -30,6 +32,8 @@ import { type Listing, listSourceFiles } from './source-files.ts';
 export type Arranged = ({ readonly cwd: string } | { readonly problem: string }) & {
   readonly remarks: readonly string[];
   readonly listing?: Listing;
+  /** Replaces the lecturer's command, if the program has kept its own name. */
+  readonly command?: Commands['command'];
 };
 
 /** A further program of a submission that has been listed. */
@@ -60,7 +64,7 @@ export function arrangeCopy(
 ): Arranged {
   const files = submitted.filter((path) => !isSavedList(path));
   const wanted = findWantedFile(commands);
-  const words = [commands.build ?? [], commands.command].flatMap(listWords);
+  const words = listAllWords(commands);
   const remarks = files.flatMap((path) => convertToUtf8(root, path));
   if (wanted === undefined) {
     const folder = skipOuterFolders(root, words);
@@ -73,7 +77,8 @@ export function arrangeCopy(
   const sourceOf = (path: string): string =>
     statSync(join(root, path)).size > maxSourceBytes ? '' : readFileSync(join(root, path), 'latin1');
   const saved = unpackSavedPrograms(root, submitted, assignment);
-  const search = { files, saved, wanted, assignment, words, sourceOf, isSkeleton: matchSkeletons(skeletons, sourceOf) };
+  const isSkeleton = matchSkeletons(skeletons, sourceOf);
+  const search = { files, saved, wanted, assignment, commands, sourceOf, isSkeleton };
   // A command such as `cd src && python3 bully.py` names the folder of the file apart from the file.
   const named = words
     .filter((word) => word !== '.' && isLocal(word))
@@ -100,11 +105,15 @@ export function arrangeCopy(
   return { problem: missing.problem, listing, remarks: [...remarks, ...missing.remarks] };
 }
 
-/** Gives the file at `path` the name and the folder that the commands expect. */
+/** Gives the file at `path` the name and the folder that the commands expect, but replaces no file that it imports. */
 function placeProgram(root: string, path: string, search: Search, earlierRemarks: readonly string[]): Arranged {
-  const { files, wanted } = search;
+  const { files, wanted, commands, sourceOf } = search;
   const isPattern = wanted.includes('*');
   const folder = posix.dirname(path);
+  const usual = posix.basename(wanted);
+  const [, ...imported] = findImportedFiles([path], files, sourceOf);
+  const keepsName = commands.build === undefined && imported.includes(posix.join(folder, usual));
+  const name = keepsName ? stemOf(posix.basename(path)).replaceAll(/\W/g, '_') + posix.extname(wanted) : usual;
   const beside = files.filter(
     (each) => posix.dirname(each) === folder && !isLibrary(each) && (isPattern || each !== path),
   );
@@ -112,13 +121,14 @@ function placeProgram(root: string, path: string, search: Search, earlierRemarks
   if (isPattern ? folder !== posix.dirname(wanted) : path !== wanted)
     remarks.unshift(isPattern ? `the program was found in ${folder}` : `${path} was used as ${wanted}`);
   if (!isPattern) {
-    const program = join(root, folder, posix.basename(wanted));
+    const program = join(root, folder, name);
     if (isFolder(program)) return { problem: `${wanted} is a folder`, remarks };
     renamePath(join(root, path), program);
     // Zip files from Windows have no permissions.
     chmodSync(program, 0o755);
   }
-  return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks };
+  const cwd = placeFolder(root, folder, posix.dirname(wanted));
+  return { cwd, remarks, ...(keepsName && { command: replaceFileName(commands.command, usual, name) }) };
 }
 
 /** Puts the library beside `program`, if a source file names it. Returns the remarks. */

@@ -99,15 +99,13 @@ function findByName(wanted: string, files: readonly string[], sourceOf: (path: s
   return { candidates: areCopies ? candidates.slice(0, 1) : candidates, unused: [] };
 }
 
-/**
- * For a pattern such as `*.java`, returns one file of each folder that has such files and is not inside another one.
- */
-export function findByExtension(wanted: string, files: readonly string[]): Candidates {
+/** For a pattern such as `*.java`, returns one file of each folder that has such files and is not inside another one. */
+export function findByExtension(wanted: string, files: readonly string[]): readonly string[] {
   const matches = files.filter((path) => posix.extname(path) === posix.extname(wanted));
   const byFolder = new Map(matches.toReversed().map((path) => [posix.dirname(path), path]));
   const inPlace = byFolder.get(posix.dirname(wanted));
   const outermost = [...byFolder].filter(
     ([folder]) => !byFolder.keys().some((other) => other !== folder && isBelow(other, folder)),
   );
-  return { candidates: inPlace === undefined ? outermost.map(([, path]) => path).toSorted() : [inPlace], unused: [] };
+  return inPlace === undefined ? outermost.map(([, path]) => path).toSorted() : [inPlace];
 }

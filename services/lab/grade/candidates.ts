@@ -2,9 +2,10 @@
 import { posix } from 'node:path';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { findByExtension, findOwnProgram } from './by-name.ts';
+import type { Commands } from './commands.ts';
 import { stemOf } from './entries.ts';
 import { simplifyName } from './file-names.ts';
-import { isNamedAfterAnotherLab } from './labs.ts';
+import { isNamedAfterAnotherTask } from './labs.ts';
 import type { SavedPrograms } from './saved-work.ts';
 
 /** A submission, and what is searched in it. */
@@ -14,8 +15,7 @@ export interface Search {
   /** The file in the lecturer's command, such as `bully.py` or `src/*.java`. */
   readonly wanted: string;
   readonly assignment: string | undefined;
-  /** The words of the lecturer's commands. */
-  readonly words: readonly string[];
+  readonly commands: Commands;
   sourceOf(path: string): string;
   isSkeleton(path: string): boolean;
 }
@@ -51,13 +51,13 @@ export function findInOtherLanguage(search: Search): string | undefined {
 
 /** The candidates are the programs that were saved for this task, and the file whose name fits best. */
 export function chooseCandidates(search: Search): Choice {
-  const { files, saved, wanted, sourceOf, isSkeleton } = search;
-  if (wanted.includes('*')) return { ...splitByCount(findByExtension(wanted, files).candidates), versions: [] };
+  const { files, saved, wanted, assignment, sourceOf, isSkeleton } = search;
+  if (wanted.includes('*')) return { ...splitByCount(findByExtension(wanted, files)), versions: [] };
 
   const isElsewhere = findInOtherLanguage(search) !== undefined;
   const isSaved = (path: string): boolean => saved.own.includes(path) || saved.others.includes(path);
   const possible = files.filter(
-    (path) => !isElsewhere || saved.others.includes(path) || !isNamedAfterAnotherLab(path, wanted),
+    (path) => !isElsewhere || saved.others.includes(path) || !isNamedAfterAnotherTask(path, wanted, assignment),
   );
   const byName = findOwnProgram(wanted, possible, sourceOf, isSkeleton);
   // Of several files whose names fit equally well, saved work rules out those for other assignments.

@@ -14,6 +14,9 @@ export interface Commands {
 export const listWords = (command: ProgramCommand): readonly string[] =>
   listTypedWords(command).map(withForwardSlashes);
 
+export const listAllWords = ({ command, build }: Commands): readonly string[] =>
+  [build ?? [], command].flatMap(listWords);
+
 export const isLocal = (word: string): boolean =>
   !isAbsolute(word) && !word.split('/').includes('..') && !/^[-~]|\$/.test(word);
 
@@ -36,21 +39,27 @@ export function findInterpreter(name: string): 'python3' | 'node' | undefined {
 }
 
 /**
- * Returns a command for the file `name`, if the lecturer's command starts Python or Node directly. Any other command may
- * start a sandbox, and no program must run outside it.
+ * Returns a command for the file `name`, if the lecturer's command is only Python or Node and a file. Any other word may
+ * start a sandbox or restrict the program, and no program must run without that.
  */
 export function commandInOtherLanguage(name: string, { command, build }: Commands): ProgramCommand | undefined {
-  const [executable = '', file] = listWords(command).filter((word) => !word.startsWith('-'));
+  const [executable = '', file = '-', ...others] = listWords(command);
   const isInterpreter = /^(?:python[\d.]*|py|node)(?:\.exe)?$/i.test(posix.basename(executable));
-  if (!isInterpreter || file === undefined || !isLocal(file) || build !== undefined) return undefined;
+  if (!isInterpreter || !isLocal(file) || others.length > 0 || build !== undefined) return undefined;
   const interpreter = findInterpreter(name);
   return interpreter && [interpreter === 'node' ? process.execPath : interpreter, `./${name}`];
 }
 
+/** Returns the same command for another file of the same folder. `name` must need no quotes. */
+export function replaceFileName(command: ProgramCommand, old: string, name: string): ProgramCommand {
+  const replace = (text: string): string =>
+    text.replaceAll(/[^\s/\\'"=;&|<>()]+/g, (word) => (word === old ? name : word));
+  return typeof command === 'string' ? replace(command) : command.map(replace);
+}
+
 /** Returns the words that may be folders, such as `lab2` in `python3 lab2/ring.py` or in `make -C lab2`. */
-export const listNamedFolders = ({ command, build }: Commands): readonly string[] =>
-  [build ?? [], command]
-    .flatMap(listWords)
+export const listNamedFolders = (commands: Commands): readonly string[] =>
+  listAllWords(commands)
     .filter(isLocal)
     .flatMap((word) => (isSourceName(word) ? posix.dirname(word).split('/') : word.split(/[/.]/)));
 

@@ -6,6 +6,7 @@ import { posix } from 'node:path';
 import { formatStartFailure } from '../../common/program/start-failure.ts';
 import { scoreOf } from '../check/stages.ts';
 import { adviseOnLanguage, askToChoose, describeRest, describeUnchecked, formatPaths } from './advice.ts';
+import { isUnread } from './file-names.ts';
 import { describeVersions } from './python-version.ts';
 import type { Grade } from './scores.ts';
 import type { Alternative, Candidate, Listing } from './source-files.ts';
@@ -99,7 +100,7 @@ interface Evidence {
   readonly remarks: readonly string[];
 }
 
-/** An alternative raises a doubt if it earns more than `best`, or if it is likely and was not checked. */
+/** An alternative raises a doubt if it earns more than `best`, is likely and was not checked, or is unread beside a 0. */
 function weighAlternatives(alternatives: readonly Alternative[], comparisons: Comparisons, best: Attempt): Evidence {
   const better: Alternative[] = [];
   const findings: string[] = [];
@@ -111,7 +112,9 @@ function weighAlternatives(alternatives: readonly Alternative[], comparisons: Co
       findings.push(`${each.path} has ${formatScore(attempt)}`);
     } else if (attempt === undefined || !isChecked(attempt)) unchecked.push(each);
   }
-  const causes = better.length > 0 ? better : unchecked.filter(({ isLikely }) => isLikely);
+  const mayBeBetter = ({ path, isLikely }: Alternative): boolean =>
+    isLikely || (isUnread(path) && pointsIn(best) === 0);
+  const causes = better.length > 0 ? better : unchecked.filter(mayBeBetter);
   const rest = unchecked.filter((each) => !causes.includes(each));
   return {
     doubt:

@@ -24,6 +24,9 @@ export const isNotebook = (name: string): boolean => /\.ipynb$/i.test(name);
 export const isZipName = (name: string): boolean => /.\.zip$/i.test(name);
 /** An archive that is not unpacked. */
 export const isOtherArchive = (name: string): boolean => /.\.(?:7z|rar|tar|t?gz|bz2|xz|zst)$/i.test(name);
+export const isArchive = (name: string): boolean => isOtherArchive(name) || isZipName(name);
+/** A zip file is among the files of a submission only if it could not be unpacked. */
+export const isUnread = (name: string): boolean => isArchive(name) || isNotebook(name);
 export const isPackageFolder = (name: string): boolean => /^(?:\..*|node_modules|site-packages|venv)$/s.test(name);
 
 /** Names the first few, so that a note stays short. */

@@ -16,7 +16,7 @@ import { commandInOtherLanguage, resolveOuterPaths } from './commands.ts';
 import { copySubmission } from './copy.ts';
 import { type Attempt, type Comparisons, decide, isFull } from './decision.ts';
 import type { FileEntry } from './entries.ts';
-import { isDocument, isOtherArchive, isZipName, simplifyName } from './file-names.ts';
+import { isArchive, isDocument, simplifyName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
 import { findOlderPythonError, type OlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
@@ -37,7 +37,7 @@ interface GradeOptions {
 
 /** A class may share a file beside its submissions, such as `../lockstep.mjs`. */
 const canBeShared = ({ name, bytes }: FileEntry): boolean =>
-  bytes <= maxSourceBytes && !isZipName(name) && !isOtherArchive(name) && !isDocument(name);
+  bytes <= maxSourceBytes && !isArchive(name) && !isDocument(name);
 
 /**
  * Takes the best score of the candidates, and compares it with the alternatives. Never rejects: an error in one submission
@@ -116,11 +116,12 @@ async function runProgram(
     listing = found.listing;
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
     const { folder } = submission;
+    const { command = program.command } = found;
     const commands = folder !== undefined && {
-      command: resolveOuterPaths(program.command, folder),
+      command: resolveOuterPaths(command, folder),
       ...(program.build !== undefined && { build: resolveOuterPaths(program.build, folder) }),
     };
-    const inCopy = { ...program, ...commands, cwd: found.cwd };
+    const inCopy = { ...program, command, ...commands, cwd: found.cwd };
     const hasFinished = await runCheck(plan, inCopy, {
       jobs,
       signal,

@@ -1,7 +1,6 @@
 /** Tells one student's programs for several labs from the programs of several students, by their names. */
 import { posix } from 'node:path';
 import { assignmentNames, exampleNames } from '../../../shared/teaching/assignments/types.ts';
-import { sheetTasks } from '../../../shared/teaching/exercises/examples.ts';
 import { stemOf } from './entries.ts';
 
 /** `Lab2/myRing.py` gives ` lab 2 my ring py `, in which a search finds only whole words. */
@@ -16,9 +15,10 @@ const spellOut = (path: string): string =>
 
 const wordsOf = (file: string): string => spellOut(stemOf(posix.basename(file)));
 
-const allLabs: readonly string[] = [...assignmentNames, ...exampleNames];
 /** `election.py` may be a program for any election. */
-const specificLabs = allLabs.filter((name) => !['clock', 'election', 'mutex'].includes(name));
+const specificLabs = [...assignmentNames, ...exampleNames]
+  .filter((name) => !['clock', 'election', 'mutex'].includes(name))
+  .map(spellOut);
 const labWords = new Set(assignmentNames.flatMap((name) => name.split('-')));
 const numberedLab = / (?:lab|ex|exercise|experiment|task|week|part|assignment|hw)(?: \d{1,2})?(?= )/g;
 
@@ -50,32 +50,21 @@ export function findOnlyCandidate(
   return programs.every((paths) => paths === candidate || isOtherLab(paths)) ? programs.indexOf(candidate) : undefined;
 }
 
-/**
- * Whether the files are named after different programs of the lab sheet, as `cristian.py` and `berkeley.py` are. The
- * zip file of a lab record has only the programs that the student has written.
- */
-export function areDifferentTasks(path: string, other: string): boolean {
-  const tasksOf = (file: string): ReadonlySet<string> => {
-    const words = wordsOf(file).split(' ');
-    return new Set(sheetTasks.map(({ exercise }) => exercise).filter((name) => words.includes(name)));
-  };
-  const tasks = tasksOf(path);
-  const otherTasks = tasksOf(other);
-  return tasks.size > 0 && otherTasks.size > 0 && tasks.isDisjointFrom(otherTasks);
+/** `token_ring.py` has the word `ring`, but is no program for that lab. */
+function listLabs(path: string): readonly string[] {
+  const found = specificLabs.filter((lab) => wordsOf(path).includes(lab));
+  return found.filter((lab) => !found.some((other) => other !== lab && other.includes(lab)));
 }
 
-/** Whether the file has the name of one of Lockstep's assignments, and not that of `wanted`. */
-export function isNamedAfterAnotherLab(path: string, wanted: string, labs = allLabs): boolean {
-  const words = wordsOf(path);
-  const names = labs.map(spellOut).filter((name) => words.includes(name));
-  // `token_ring.py` has the word `ring`, but is no program for that lab.
-  const isOtherLab = (name: string): boolean => name.includes(wordsOf(wanted)) && name !== wordsOf(wanted);
-  return words.includes(wordsOf(wanted)) ? names.some(isOtherLab) : names.length > 0;
+/** Whether the file is named after one of Lockstep's assignments, and not after the task or the file in its command. */
+export function isNamedAfterAnotherTask(path: string, wanted: string, assignment = wanted): boolean {
+  const labs = listLabs(path);
+  const fits = (name: string): boolean =>
+    listLabs(name).length === 0
+      ? wordsOf(path).includes(wordsOf(name))
+      : listLabs(name).some((lab) => labs.includes(lab));
+  return labs.length > 0 && ![wanted, assignment].some(fits);
 }
-
-/** Whether the name of the file rules out the task with this file in its command. */
-export const isOnlyForAnotherLab = (path: string, wanted: string, assignment = wanted): boolean =>
-  [wanted, assignment].every((name) => isNamedAfterAnotherLab(path, name, specificLabs));
 
 /** `myRing.py` and `ringfinal.rar` are named after `ring`. `string.py` is not, nor is its test, `test_ring.py`. */
 export function isNamedAfterTask(path: string, wanted: string, assignment = wanted): boolean {

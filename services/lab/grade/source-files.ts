@@ -3,10 +3,11 @@ import { posix } from 'node:path';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { looksLikeProgram } from './by-name.ts';
 import { chooseCandidates, findInOtherLanguage, hasOtherLanguage, hasWantedName, type Search } from './candidates.ts';
+import { listAllWords } from './commands.ts';
 import { stemOf } from './entries.ts';
-import { isLibrary, isNotebook, isOtherArchive, isZipName, simplifyName } from './file-names.ts';
+import { isArchive, isLibrary, isNotebook, isUnread, simplifyName } from './file-names.ts';
 import { findImportedFiles, importsLibrary, startsProcesses } from './imports.ts';
-import { areDifferentTasks, isNamedAfterTask, isOnlyForAnotherLab } from './labs.ts';
+import { isNamedAfterAnotherTask, isNamedAfterTask } from './labs.ts';
 
 export interface Candidate {
   readonly path: string;
@@ -41,7 +42,7 @@ export interface Listing {
 }
 
 export function listSourceFiles(search: Search, choice = chooseCandidates(search)): Listing {
-  const { saved, wanted, isSkeleton } = search;
+  const { saved, wanted, assignment = wanted, isSkeleton } = search;
   const { candidates, rivals, versions } = choice;
   const alternatives = listAlternatives(search, candidates);
   const isOwn = (path: string): boolean =>
@@ -53,7 +54,12 @@ export function listSourceFiles(search: Search, choice = chooseCandidates(search
     const isSavedForOther = saved.others.includes(path);
     if (isSavedForOther && (hasOwn || inOtherLanguage !== undefined)) return 'other';
     if (saved.own.includes(path) || hasWantedName(path, search)) return 'own';
-    return isSavedForOther || areDifferentTasks(path, wanted) ? 'doubtful' : 'own';
+    // The task must have a specific name too, because `bully.py` is a program for `election`.
+    const isOtherTask =
+      !isNamedAfterTask(path, wanted, assignment) &&
+      isNamedAfterAnotherTask(path, wanted, assignment) &&
+      [wanted, assignment].some((name) => isNamedAfterAnotherTask(name, path));
+    return isSavedForOther || isOtherTask ? 'doubtful' : 'own';
   }
 
   const likely = alternatives
@@ -68,9 +74,6 @@ export function listSourceFiles(search: Search, choice = chooseCandidates(search
     needsOtherCommand: hasOwn ? undefined : inOtherLanguage,
   };
 }
-
-/** A zip file is among the files only if it could not be unpacked. */
-const isArchive = (path: string): boolean => isOtherArchive(path) || isZipName(path);
 
 function mayHoldSource(path: string, search: Search): boolean {
   const name = simplifyName(path);
@@ -90,14 +93,14 @@ function listAlternatives(search: Search, candidates: readonly string[]): readon
     if (isLibrary(path) || isSkeleton(path)) return false;
     if (saved.otherTexts.includes(path) || saved.others.includes(path)) return false;
     if (isForTask(path)) return true;
-    if (isOnlyForAnotherLab(path, wanted, assignment)) return false;
+    if (isNamedAfterAnotherTask(path, wanted, assignment)) return false;
     if (imported.has(path) || isUsedByCommand(path, search, candidates)) return false;
     const source = sourceOf(path);
     return importsLibrary(source) || looksLikeProgram(source) || /\binput\(\)/.test(source);
   }
 
   function canRun(path: string): boolean {
-    if (isArchive(path) || isNotebook(path) || wanted.includes('*')) return false;
+    if (isUnread(path) || wanted.includes('*')) return false;
     // A file runs under the name of the program. A tool that starts the program would then start itself without end.
     return isForTask(path) || (importsLibrary(sourceOf(path)) && !startsProcesses(sourceOf(path)));
   }
@@ -118,8 +121,8 @@ function listAlternatives(search: Search, candidates: readonly string[]): readon
 }
 
 /** A pattern takes a whole folder. A script, an executable or a Makefile may use any source file. */
-function isUsedByCommand(path: string, { wanted, words }: Search, candidates: readonly string[]): boolean {
+function isUsedByCommand(path: string, { wanted, commands }: Search, candidates: readonly string[]): boolean {
   if (wanted.includes('*')) return candidates.some((each) => posix.dirname(each) === posix.dirname(path));
   if (!isSourceName(wanted) || /\.(?:sh|jar)$/.test(wanted)) return true;
-  return words.some((word) => posix.basename(word) === posix.basename(path));
+  return listAllWords(commands).some((word) => posix.basename(word) === posix.basename(path));
 }

@@ -182,6 +182,18 @@ describe.runIf(hasPython)('a class', () => {
     expect(await grade()).toMatchObject({ filled: moodle(0, ''), err: expect.stringMatching(/Bea.*ring_new\.mjs/) });
   });
 
+  test.each([
+    ['an array', (file) => [python, '-S', file]],
+    ['a line for the shell', (file) => [`"${python}" -S ${file}`]],
+  ])('gets no lower mark if the better program imports the draft, and the command is %s', async (_, commandOf) => {
+    const { grade } = createClass(moodle(''), {
+      [`${ana}/ring.py`]: wrong.replace('run(P)', 'if __name__ == "__main__": run(P)'),
+      [`${ana}/ring final.py`]: `from ring import P as Draft\n${right.replace('(Node)', '(Draft)')}`,
+    });
+    const { filled, err } = await grade([], commandOf('ring.py'));
+    expect([filled, err]).toEqual([moodle(''), expect.stringContaining('ring final.py has 3/3')]);
+  });
+
   test('with semicolons is uploaded with that separator', async () => {
     const { grade } = createClass(moodle('').replaceAll(',', ';'), { [`${ana}/ring.py`]: right });
     expect((await grade()).err).toMatch(/Upload to Moodle.*"Semicolon"/);

@@ -14,8 +14,8 @@ import { drawSideFiles, drawSubmission, programOf } from '../../../programs/whol
 
 vi.mock('../../../../services/lab/check/run-check.ts', () => ({
   async runCheck({ stages }, { cwd, command }, { onStage }) {
-    const comment = command[1].endsWith('.py') ? '#' : '//';
-    const text = readFileSync(join(cwd, command[1]), 'utf8');
+    const comment = command.at(-1).endsWith('.py') ? '#' : '//';
+    const text = readFileSync(join(cwd, command.at(-1)), 'utf8');
     const [, points] = new RegExp(`^${comment} (\\d) points`).exec(text) ?? [];
     const startOutput = points === undefined ? 'SyntaxError' : undefined;
     onStage(
@@ -36,11 +36,21 @@ const options = {
 };
 const seeds = Array.from({ length: Number(process.env.SEEDS ?? 200) }, (_, i) => i + 1);
 
-async function gradeFiles(files, wanted = 'ring.py', executable = wanted.endsWith('.py') ? 'python3' : 'node') {
+async function gradeFiles(
+  files,
+  wanted = 'ring.py',
+  executable = wanted.endsWith('.py') ? 'python3' : 'node',
+  name = 'ring',
+) {
   const folder = temporaryFolder();
   writeFiles(folder, files);
   const { submissions, close } = await openSubmissions(folder, { wanted, layout: 'single' });
-  return gradeSubmission(submissions[0], plan, { command: [executable, wanted] }, options).finally(close);
+  return gradeSubmission(
+    submissions[0],
+    { ...plan, assignment: { name } },
+    { command: [executable, wanted].flat() },
+    options,
+  ).finally(close);
 }
 
 async function grade(...given) {
@@ -73,7 +83,8 @@ it('a partly right program keeps its mark beside other labs, reports and old cop
   for (const seed of seeds) {
     const points = seed % 2;
     const files = { 'ring.py': programOf(points, 'ring.py', 'own'), ...drawSideFiles(seed, points) };
-    expect(await grade(files), `seed ${seed}`).toMatchObject({ mark: points });
+    const isUnread = 'screenshots.rar' in files || 'run.ipynb' in files;
+    expect(await grade(files), `seed ${seed}`).toMatchObject({ mark: points === 0 && isUnread ? 'none' : points });
   }
 });
 
@@ -108,9 +119,32 @@ it('Gradescope gets the points that were earned before the time limit', async ()
 it('an untouched skeleton gets no 0 beside an archive', async () =>
   expect(await grade({ 'ring.py': skeleton, 'lab.rar': '' })).toMatchObject({ mark: 'none' }));
 
-it("no program runs outside the lecturer's sandbox", async () => {
-  const { note } = await grade(programs(1, 'ring.py', 'ring.mjs'), 'ring.py', 'sandbox');
-  expect(note).toMatch(/ring\.mjs.*did not run/);
+it.each([
+  ['Lab7.tar.gz', ''],
+  ['lab.ipynb', '["from lockstep import run"]'],
+])('a skeleton with the name of its student gets no 0 beside %s, but other scores are entered', async (name, text) => {
+  expect(await grade({ 'ring.py': `${skeleton}# Ana Gil`, [name]: text })).toMatchObject({ score: 0, mark: 'none' });
+  expect(await grade({ ...programs(1, 'ring.py'), [name]: text })).toMatchObject({ mark: 1 });
+});
+
+it.each([
+  ['ring.py', 'ring.mjs', ['sandbox']],
+  ['ring.py', 'ring.mjs', ['python3', '-I']],
+  ['ring.mjs', 'ring.py', ['node', '--permission']],
+])('beside %s, %s does not run without the restrictions of %j', async (wanted, other, start) => {
+  const { note } = await grade({ ...programs(1, wanted), ...programs(2, other) }, wanted, start);
+  expect(note).toContain(`${other} could be the program, but did not run`);
+});
+
+it.each([
+  ['lamport_clock.py', 'vector-clock', 'vector_clock.py', false],
+  ['ricart_agrawala.py', 'bully', 'main.py', false],
+  ['bully.py', 'election', 'election.py', true],
+  ['token_ring.py', 'ring', 'ring.py', true],
+  ['ring_amal.py', 'lab', 'ring_election.py', true],
+])('a low score of only %s, for %s with %s, is certain: %s', async (file, name, wanted, isCertain) => {
+  const { whyNoMark } = await gradeFiles(programs(0, file), wanted, 'python3', name);
+  expect(whyNoMark).toEqual(isCertain ? undefined : expect.stringContaining('may be for another task'));
 });
 
 it.each(['import x ', '\n', ' '])('a large side file that repeats %j changes no mark', async (text) => {
