@@ -274,6 +274,24 @@ const onClocks = [
       );
     },
   ],
+  [
+    'Every adjustment of NODE was 0 or a whole number of seconds',
+    (run, node) => run.of(node).some(adjusts) && run.of(node).every((step) => Number.isInteger(amountOf(step) / 1e6)),
+  ],
+  [
+    'Each adjustment of NODE left its clock further from the leader’s than the one before',
+    (run, node) => {
+      const { id } = run.of(node).findLast(({ input }) => input.type === 'leader').input;
+      const errors = run
+        .of(node)
+        .filter(adjusts)
+        .map((step) => {
+          const { input, at } = run.of(`n${id}`).findLast((other) => other.at <= step.at);
+          return Math.abs(step.input.clock + amountOf(step) - (input.clock + step.at - at));
+        });
+      return errors.length > 1 && errors.every((error, i) => i === 0 || error > errors[i - 1]);
+    },
+  ],
   ['No node has called adjust', ({ steps }) => !steps.some(adjusts)],
   [
     'Neither node has adjusted its clock in the last LENGTH',

@@ -88,3 +88,50 @@ export function explainSwappedCorrections(steps: readonly CausalStep[]): Hint | 
     ),
   );
 }
+
+/** Fewer adjustments may look steady by chance. */
+const minGrowingErrors = 3;
+
+/**
+ * An error that grows by the same amount in each round holds a time that goes on, such as that of a request. A wrong sign
+ * would double it.
+ */
+export function explainGrowingError(
+  steps: readonly CausalStep[],
+  node: number,
+  leader: number | undefined,
+): Hint | undefined {
+  const own = steps.filter((step) => step.node === node && adjusts(step));
+  const errors = own.map((step) => {
+    const ofLeader = steps.findLast((other) => other.node === leader && other.index < step.index);
+    return Math.abs(offsetOf(step) + amountOf(step) - (ofLeader === undefined ? Number.NaN : offsetOf(ofLeader)));
+  });
+  const growths = errors.slice(1).map((error, i) => error - (errors[i] ?? error));
+  const least = Math.min(...growths);
+  const last = own.at(-1);
+  const isSteady = least > readingError && spreadOf(growths) < least / 2;
+  if (last === undefined || own.length < minGrowingErrors || !isSteady) return undefined;
+  return joinHints(
+    () =>
+      phrase`Each adjustment of ${nameOf(node)} left its clock further from the leader’s than the one before${cite(last)}.`,
+    listUsualCauses(
+      'half of the round trip, (t1 - t0) / 2, has no brackets',
+      't0 is not noted again for each request',
+      'the amount uses an old reading',
+    ),
+  );
+}
+
+/** The clocks differ by fractions of a second, so such amounts are not those to their average. */
+export function explainWholeSeconds(steps: readonly TimedExchange[]): Hint | undefined {
+  const byNode = [...Map.groupBy(steps.filter(adjusts), ({ node }) => node).values()];
+  const [first] = byNode.find((own) => own.every((step) => amountOf(step) % seconds(1) === 0)) ?? [];
+  if (first === undefined) return undefined;
+  return joinHints(
+    () => phrase`Every adjustment of ${nameOf(first.node)} was 0 or a whole number of seconds${cite(first)}.`,
+    listUsualCauses(
+      'the average is rounded, as by // in Python or Math.floor in JavaScript',
+      'the other clocks are not in the average',
+    ),
+  );
+}

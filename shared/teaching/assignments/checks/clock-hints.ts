@@ -6,6 +6,7 @@ import { formatLength, nameOf } from '../text.ts';
 import {
   adjusts,
   amountOf,
+  explainGrowingError,
   explainHugeAdjustment,
   explainSwappedCorrections,
   readingError,
@@ -56,6 +57,7 @@ export function explainGap(observed: Observed, gap: Gap): Hint {
     explainDelay(situation) ??
     explainHugeAdjustment(steps) ??
     explainWrongDirection(situation) ??
+    (gap.isAveraged ? undefined : explainGrowingError(steps, gap.ahead === leader ? gap.behind : gap.ahead, leader)) ??
     explainAmounts(situation)
   );
 }

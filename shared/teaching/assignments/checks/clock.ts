@@ -8,7 +8,7 @@ import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { advise, joinHints, listCitedSteps } from '../hint.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
-import { adjusts } from './adjustment-hints.ts';
+import { adjusts, explainWholeSeconds } from './adjustment-hints.ts';
 import type { Check, Hint, Observed, Violation } from './check.ts';
 import { explainGap } from './clock-hints.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
@@ -59,6 +59,8 @@ function* sampleClocks(run: Run): Generator<Sample> {
 const adjustmentsOf = ({ steps }: Observed, node: number, until: number): readonly TimedExchange[] =>
   steps.filter((step) => step.node === node && step.at <= until && adjusts(step));
 
+const isAveraged = (target: ClockTarget): boolean => target === 'average' || target === 'mean';
+
 /** `target` changes only the hint. */
 export const checkPrecisionFor =
   (target: ClockTarget): Check =>
@@ -77,7 +79,7 @@ export const checkPrecisionFor =
         from: sample.at - convergenceTime,
         at: sample.at,
         period: sample.period,
-        isAveraged: target === 'average' || target === 'mean',
+        isAveraged: isAveraged(target),
       });
       const adjustments = nodes.flatMap((node) => adjustmentsOf(observed, node, sample.at).slice(-1));
       const hasProof = adjustments.length > 0 || listCitedSteps(hint).length > 0;
@@ -200,7 +202,9 @@ export const checkValidity =
       return {
         invariant,
         message,
-        hint,
+        hint:
+          (isAveraged(target) ? explainWholeSeconds(observed.steps.filter(({ at }) => at <= sample.at)) : undefined) ??
+          hint,
         at: sample.at,
         evidence: [own[0], move, own.at(-1)],
         nodes: sample.clocks.map(({ node }) => node),

@@ -7,7 +7,7 @@
  */
 import type { Timestamp } from '../../../runtime/program/protocol.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
-import { advise, joinHints } from '../hint.ts';
+import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { citeAsLabel, phrase } from '../phrase.ts';
 import { formatTimestamp, nameOf } from '../text.ts';
@@ -252,8 +252,9 @@ const checkRecall: Check = (observed) => {
           `The local event A had the timestamp ${first}. When Lockstep asks for it again (B), the node reports ${second}.`,
         joinHints(
           'The timestamp of an event must not change when the clock ticks later.',
-          advise(
-            'Keep a copy of the timestamp, with vector.copy() in Python or structuredClone(vector) in JavaScript. If two variables name the same vector, each later tick changes both.',
+          listUsualCauses(
+            'the node keeps the vector itself and not a copy (vector.copy() in Python, structuredClone(vector) in JavaScript)',
+            'a send or a receipt replaces the copy of the local event',
           ),
         ),
       );

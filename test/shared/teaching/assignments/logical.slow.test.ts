@@ -75,6 +75,15 @@ const readFolder = (timeline, more = 'check: logical.vector', version = 2) =>
     ]),
   );
 
+it('names a copy that a later event replaces among the causes of a wrong recall', () => {
+  const { assignment } = readFolder('2s local n1, 3s send n1 n2, 5s recall n1');
+  const launch = launchLogical('vector-clock', [['structuredClone(this.vector)', 'this.vector']]);
+  const { advice } = runTrial(trialsOf(assignment, assignment.stages[0])[0], launch).failure;
+  expect(advice).toEqual([
+    { label: 'Usual causes', text: expect.stringMatching(/not a copy.*send or a receipt replaces/) },
+  ]);
+});
+
 it('plays a lecturer’s own events', () => {
   const { assignment } = readFolder(
     '0s kill n2 --for 1s, 2s local n1, 3s send n1 n2, 4s send n2 n3, 5s recall n1, 5s recall n3',
