@@ -161,8 +161,8 @@ const formatOutputRemark = ({ fact, advice, code }: OutputRemark): readonly stri
   ...(code === undefined ? [] : [`  ${code}`]),
 ];
 
-const formatAccount = ({ printed, steps, extent, summary, outputRemark }: Account): readonly string[] => [
-  ...(printed.length === 0 ? [] : ['The program printed:', ...printed, '']),
+const formatAccount = ({ output, steps, extent, summary, outputRemark }: Account): readonly string[] => [
+  ...(output.length === 0 ? [] : ['The program printed:', ...output, '']),
   ...(steps.length === 0 ? [] : [...steps, ...(extent === '' ? [] : [extent]), '']),
   ...summary,
   ...(outputRemark === undefined ? [] : ['', ...formatOutputRemark(outputRemark)]),

@@ -25,6 +25,16 @@ afterAll(async () => {
   await site?.stop();
 });
 
+it('remarks on an old time in the output of a program that passes', async () => {
+  await code.choose('berkeley', 'JavaScript');
+  await code.write(
+    readFileSync('test/programs/solutions/berkeley.mjs', 'utf8')
+      .replace(/'\.\..*\//, "'./")
+      .replace('this.adjust(by);', '{ this.adjust(by); console.log("New time:", this.clock); }'),
+  );
+  expect(await code.check()).toMatch(/Your program passed.*printed its old time.*const newClock/s);
+});
+
 it('warns about a lone request without an answer below a failed stage, whose trace stays', async () => {
   await code.choose('mutex', 'JavaScript');
   await code.write(readFileSync('test/programs/should-warn/mutex-idle-holder.mjs', 'utf8').replace(/'\.\..*\//, "'./"));

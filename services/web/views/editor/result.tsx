@@ -1,6 +1,7 @@
 /** The progress and the result of a check: the stages, one sentence, and a run to look at. */
 
 import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
 import type { Position } from '../../../../shared/runtime/program/process.ts';
 import {
   formatWarning,
@@ -14,6 +15,7 @@ import { inLockstepFolder } from '../../text/commands.ts';
 import { pythonCommand } from '../../text/platform.ts';
 import { errorLineOf } from './error-line.ts';
 import { Finding } from './finding.tsx';
+import { findOutputRemark, OutputRemarkBox } from './output-remark.tsx';
 import { FailureDetails, PassedRuns } from './runs.tsx';
 import { type Check, isRunning } from './work/checker.ts';
 
@@ -34,6 +36,11 @@ export function Result({ assignment, argument, task, check, goToLine }: Props) {
   const failure = latest?.is === 'failed' ? latest.failure : undefined;
   const line = check && failure && errorLineOf(failure.output, check.request.program.main.name);
   const [tone, sentence] = summarise(assignment, argument, task, check);
+  const remark = useMemo(
+    () =>
+      check?.status.is === 'passed' ? findOutputRemark(check.passedRuns, check.request.program.language) : undefined,
+    [status],
+  );
   const lineButton = line !== undefined && (
     <button type="button" onClick={() => goToLine(line)}>
       Go to line {line}
@@ -46,6 +53,7 @@ export function Result({ assignment, argument, task, check, goToLine }: Props) {
         <div>{sentence}</div>
         {status?.is === 'failed' && lineButton}
       </div>
+      {remark !== undefined && <OutputRemarkBox remark={remark} />}
       {status?.is === 'passed' && further !== undefined && (
         <FurtherRuns further={further} task={task}>
           {lineButton}

@@ -1,4 +1,5 @@
 /** Writes a record, one task after another, and shows the result of each. Closing the dialog stops the work. */
+
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
@@ -8,6 +9,7 @@ import { type Entry, recordTitle } from '../../../../shared/teaching/exercises/r
 import { ReportDialog } from '../../components/panels/report-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { adoptStyles } from '../../styles/adopt.ts';
+import { OutputRemarkBox } from '../editor/output-remark.tsx';
 import { checker, drafts } from '../editor/work/session.ts';
 import { listPrograms } from './saved-work/programs.ts';
 import { findProgram, remembered, storageWarnings } from './sheet.ts';
@@ -16,7 +18,6 @@ adoptStyles(`
 .record-programs { padding-bottom: 10px; border-bottom: 1px solid var(--edge); }
 .record-programs button { padding: 0 8px; }
 .record-programs, .record-outcomes { display: grid; align-content: start; gap: 4px; font-size: 0.9em; }
-.error-box.output-remark { display: grid; gap: 4px; font-size: 0.9em; overflow-wrap: anywhere; }
 .ask:has(.output-remark) :is(form, .answers) { background: inherit; }
 .ask:has(.output-remark) .answers { position: sticky; bottom: -18px; padding-block: 8px 16px; }
 .record-outcomes.many { min-height: 13em; }
@@ -68,18 +69,7 @@ function OutputRemarks({ entries }: { readonly entries: readonly Entry[] }) {
   const remarks = new Map(
     entries.flatMap(({ program, outputRemark }) => (outputRemark ? [[program?.title, outputRemark]] : [])),
   );
-  return [...remarks].map(([name, { fact, advice, code }]) => (
-    <div key={name} class="error-box warn output-remark" role="alert">
-      <p>
-        {name !== undefined && <b>{name}: </b>}
-        {fact}
-      </p>
-      <p>
-        <strong>Advice:</strong> {advice}
-      </p>
-      <code translate={false}>{code}</code>
-    </div>
-  ));
+  return [...remarks].map(([name, remark]) => <OutputRemarkBox key={name} name={name} remark={remark} />);
 }
 
 export function RecordDialog({ writers, usesSheet, assignments = [], onClose, children }: Props) {

@@ -24,6 +24,8 @@ import type { ProgramTask } from './task.ts';
 export interface Account extends Pick<Outcome, 'isCorrect' | 'result'> {
   /** The lines that the program printed, each after the name of its node. */
   readonly printed: readonly string[];
+  /** The same for a reader. A clock runs on, so in a clock exercise each line begins with the time since the start. */
+  readonly output: readonly string[];
   readonly outputRemark: OutputRemark | undefined;
   /** A table of the steps in which the program did something. */
   readonly steps: readonly string[];
@@ -101,6 +103,7 @@ export function describeRun(given: ProgramTask, played: ProgramRun, setting: Pro
     isCorrect: outcome.isCorrect,
     result: { ...outcome.result, messages: counts, total },
     printed: printedLinesOf([...earlier, ...all], names),
+    output: printedLinesOf([...earlier, ...all], names, task.workload === 'clock'),
     outputRemark: remarkOnOldClock(all, names, setting),
     steps: formatSteps(task, shown, names),
     extent: [
@@ -149,13 +152,18 @@ function countMessages({ workload }: ProgramTask, steps: readonly ProgramStep[])
   return { counts: Object.fromEntries(counts), total: types.length, sentence };
 }
 
-function printedLinesOf(steps: readonly ProgramStep[], names: ReadonlyMap<number, string>): readonly string[] {
-  const rows = steps.flatMap(({ node, actions }) =>
+function printedLinesOf(
+  steps: readonly ProgramStep[],
+  names: ReadonlyMap<number, string>,
+  hasTimes = false,
+): readonly string[] {
+  const timeOf = (us: number): readonly string[] => (hasTimes ? [`after ${(us / 1e6).toFixed(3)} s `] : []);
+  const rows = steps.flatMap(({ at, node, actions }) =>
     actions
       .flatMap((action) => (action.type === 'log' ? printableLines(action.text) : []))
-      .map((line) => [`${names.get(node)}:`, shorten(line, 1_000)]),
+      .map((line) => [...timeOf(at), `${names.get(node)}:`, shorten(line, 1_000)]),
   );
-  const lines = formatTable(rows.slice(0, maxPrintedLines), { leftColumns: 2, gap: ' ' });
+  const lines = formatTable(rows.slice(0, maxPrintedLines), { leftColumns: 3, gap: ' ' });
   return rows.length > lines.length ? [...lines, `... ${pluralise(rows.length - lines.length, 'more line')}`] : lines;
 }
 

@@ -3,10 +3,10 @@
  * failure, but it spoils the record. A program may also mean to print the old time, so a doubtful line gets no remark.
  */
 import { printableLines } from '../../../core/text/printable.ts';
-import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
 import { adjusts, amountOf } from '../../assignments/checks/adjustment-hints.ts';
 import { sendsOf } from '../../assignments/checks/check.ts';
 import { shorten } from '../../assignments/trace.ts';
+import type { TimedExchange } from '../../assignments/types.ts';
 import type { OutputRemark } from '../record.ts';
 import { findPrintedTimes } from './printed-times.ts';
 
@@ -30,13 +30,13 @@ const addsAmount = /^\s*(?:(?:s|sec|seconds)\s+)?(?:by\b|[-+]\s*-?\d)/;
 /** Only a unit or a year may follow. In `[11701] got a correction`, the time says when something happened. */
 const endsLine = /^\W*(?:(?:m?s|sec|seconds|[AP]M|Z|1970)\W*)?$/i;
 
-const linesOf = (actions: ProgramStep['actions']): readonly string[] =>
+const linesOf = (actions: TimedExchange['actions']): readonly string[] =>
   actions
     .flatMap((action) => (action.type === 'log' ? printableLines(action.text) : []))
     .map((line) => line.slice(0, maxLineLength));
 
 /** `steps` are those of one node. Only its first adjustment is large enough to show the mistake. */
-function findOldTimeLine(steps: readonly ProgramStep[], zoneUs: number): string | undefined {
+function findOldTimeLine(steps: readonly TimedExchange[], zoneUs: number): string | undefined {
   const step = steps.find(adjusts);
   if (step === undefined || Math.abs(amountOf(step)) < minAdjustmentUs) return undefined;
   const { input, actions } = step;
@@ -83,9 +83,9 @@ function adviseOnPrinting(language: ProgramSetting['language']): Omit<OutputRema
   };
 }
 
-/** `steps` are those whose output the record shows. */
+/** `steps` are those whose output the student sees. */
 export function remarkOnOldClock(
-  steps: readonly ProgramStep[],
+  steps: readonly TimedExchange[],
   names: ReadonlyMap<number, string>,
   { language, zoneUs = 0 }: ProgramSetting,
 ): OutputRemark | undefined {

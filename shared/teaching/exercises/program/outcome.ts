@@ -112,7 +112,7 @@ function judgeAdjustments(
     reading(startUs + adjustmentUs),
   ]);
   const wrong = clocks.filter(({ errorUs }) => Math.abs(errorUs) > toleranceUs).map(({ name }) => name);
-  const aim = `within ${formatLength(toleranceUs)} of ${goal.target}, ${reading(goal.targetUs)}`;
+  const aim = `within ${formatLength(toleranceUs)} of ${goal.target}, ${reading(goal.targetUs)} at the start`;
   const firstTimes = clocks.flatMap(({ adjustments }) => adjustments[0]?.at ?? []);
   const starts = clocks.map(({ startUs }) => startUs);
   const ends = clocks.map(({ startUs, adjustmentUs }) => startUs + adjustmentUs);

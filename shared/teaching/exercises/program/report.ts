@@ -54,16 +54,16 @@ export const writeCheck = (check: OwnWork['check']): string =>
   );
 
 function writeRun({ account, clocks }: OwnRun, isBrief: boolean): readonly string[] {
-  const { printed, steps, extent, diagram, summary, result } = account;
+  const { output, steps, extent, diagram, summary, result } = account;
   const figure =
     diagram === undefined || isBrief ? [] : [keepTogether('<h2>Space-time diagram</h2>', writeFigure(diagram))];
   return [
     block(
-      printed,
+      output,
       `The program printed nothing${'error' in result ? ' before the step that failed' : ''}.`,
-      outputClass(printed),
+      outputClass(output),
     ),
-    ...(isBrief && printed.length > 0
+    ...(isBrief && output.length > 0
       ? []
       : ['<h2>Steps of the program</h2>', block(steps, 'The program sent no message and made no decision.')]),
     ...note(extent),

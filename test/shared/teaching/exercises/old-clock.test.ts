@@ -27,6 +27,17 @@ function play(task, code) {
   return account;
 }
 
+it('shows when each line was printed, so that its time is the average plus that much', () => {
+  const { output, printed, summary } = play(tasks[1], 'log(adjust())');
+  expect(summary.at(-1)).toContain('14:00 at the start');
+  expect(output).toHaveLength(3);
+  for (const [i, line] of output.entries()) {
+    const [, after, clock] = /^after (\S+) s +\w+: +(\S+)$/.exec(line);
+    expect(clock - after).toBeCloseTo(14 * 3_600, 1);
+    expect(line.endsWith(printed[i])).toBe(true);
+  }
+});
+
 it.each([
   'adjust(); log("Synchronized time at the client is:", clock)',
   'adjust(); log(clock)',
