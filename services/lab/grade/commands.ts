@@ -11,8 +11,7 @@ export interface Commands {
 }
 
 /** The paths of a submission have forward slashes on every system. */
-export const listWords = (command: ProgramCommand): readonly string[] =>
-  listTypedWords(command).map(withForwardSlashes);
+const listWords = (command: ProgramCommand): readonly string[] => listTypedWords(command).map(withForwardSlashes);
 
 export const listAllWords = ({ command, build }: Commands): readonly string[] =>
   [build ?? [], command].flatMap(listWords);

@@ -11,11 +11,12 @@ import {
 import type { Assignment, Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
+import { OutputRemarkBox } from '../../components/widgets/output-remark.tsx';
 import { inLockstepFolder } from '../../text/commands.ts';
 import { pythonCommand } from '../../text/platform.ts';
 import { errorLineOf } from './error-line.ts';
 import { Finding } from './finding.tsx';
-import { findOutputRemark, OutputRemarkBox } from './output-remark.tsx';
+import { findOutputRemark } from './output-remark.ts';
 import { FailureDetails, PassedRuns } from './runs.tsx';
 import { type Check, isRunning } from './work/checker.ts';
 

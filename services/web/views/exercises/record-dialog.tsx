@@ -8,8 +8,8 @@ import type { SheetTask } from '../../../../shared/teaching/exercises/examples.t
 import { type Entry, recordTitle } from '../../../../shared/teaching/exercises/record.ts';
 import { ReportDialog } from '../../components/panels/report-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
+import { OutputRemarkBox } from '../../components/widgets/output-remark.tsx';
 import { adoptStyles } from '../../styles/adopt.ts';
-import { OutputRemarkBox } from '../editor/output-remark.tsx';
 import { checker, drafts } from '../editor/work/session.ts';
 import { listPrograms } from './saved-work/programs.ts';
 import { findProgram, remembered, storageWarnings } from './sheet.ts';

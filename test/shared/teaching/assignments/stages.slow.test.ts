@@ -15,14 +15,14 @@ it('has further runs for each assignment with crashes', () => {
       "berkeley: follower-dies,leader-changes",
       "bully: last-node,leader-returns,unnoticed-crash",
       "ring: last-node",
-      "ricart-agrawala: long-pause,waiter-restarts,repeated-request",
+      "ricart-agrawala: lone-request,long-pause,waiter-restarts,repeated-request",
       "lamport-clock: ",
       "vector-clock: ",
       "clock: follower-dies,leader-changes",
       "election: two-leaders-die",
-      "mutex: long-pause",
+      "mutex: lone-request,long-pause",
       "majority-election: candidate-restarts",
-      "token-ring: long-pause",
+      "token-ring: lone-request,long-pause",
       "chang-roberts: last-node",
     ]
   `);
@@ -66,6 +66,7 @@ it('aims its faults at the steps of a program, and is also played for one that t
     election two-leaders-die, drifts 11,2,97,-33,77: 13 kill n5; 26 kill n4; passes
     chang-roberts last-node, drifts 45,-66,75: 13.706 kill n1; 27.509 kill n2; passes
     majority-election candidate-restarts, drifts -58,-92,-33: 13 partition n3/n1,n2 for 0.1; 13 elect n1; 13.025 partition n2/n1,n3 for 2; 13.025 kill n1 for 0.05; 13.15 elect n3; election.terms
+    ricart-agrawala lone-request, drifts 45,-31,-59: 1 enter n2; 6.5 enter n1; 12 enter n3; 17.5 enter n3; passes
     ricart-agrawala long-pause, drifts 76,92,18: 1 enter n2; 1.040247 pause n2 for 70; 1.140247 enter n3; passes
     ricart-agrawala waiter-restarts, drifts -47,-100: 1 enter n1; 1.05 enter n2; 1.13 kill n2 for 0.02; 1.379314 enter n2; passes
     ricart-agrawala repeated-request, drifts 69,-42,53: 0.9 kill n3 for 0.6; 1 enter n1; 1.2 enter n2; 1.501 enter n3; passes
@@ -75,6 +76,7 @@ it('aims its faults at the steps of a program, and is also played for one that t
     bully last-node, drifts 45,-66,75: 13.706 kill n3; 27.509 kill n2; election.agreement
     bully leader-returns, drifts 99,-4,1: 13.135 kill n3; election.agreement
     bully unnoticed-crash, drifts -22,-95,-38: 13.71 kill n3; 14.71 elect n1; election.agreement
+    ricart-agrawala lone-request, drifts 45,-31,-59: 1 enter n2; 6.5 enter n1; 12 enter n3; 17.5 enter n3; mutex.progress
     ricart-agrawala long-pause, drifts 76,92,18: 1 enter n2; mutex.progress
     ricart-agrawala waiter-restarts, drifts -47,-100: 1 enter n1; 1.05 enter n2; 1.13 kill n2 for 0.02; mutex.progress
     ricart-agrawala repeated-request, drifts 69,-42,53: 0.9 kill n3 for 0.6; 1 enter n1; 1.2 enter n2; 1.501 enter n3; mutex.progress

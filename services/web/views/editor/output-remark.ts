@@ -1,4 +1,4 @@
-/** The remark on what a program has printed, after a check and in the dialog of a record. */
+/** Looks for a program's old time in the runs that it has passed. */
 import { nameOf } from '../../../../shared/teaching/assignments/text.ts';
 import { remarkOnOldClock } from '../../../../shared/teaching/exercises/program/old-clock.ts';
 import type { OutputRemark } from '../../../../shared/teaching/exercises/record.ts';
@@ -12,22 +12,3 @@ export function findOutputRemark(runs: readonly PassedRun[], language: Language)
     )
     .find((remark) => remark !== undefined);
 }
-
-interface Props {
-  readonly remark: OutputRemark;
-  /** Names the program, if there are several. */
-  readonly name?: string | undefined;
-}
-
-export const OutputRemarkBox = ({ remark: { fact, advice, code }, name }: Props) => (
-  <div class="error-box warn output-remark" role="alert">
-    <p>
-      {name !== undefined && <b>{name}: </b>}
-      {fact}
-    </p>
-    <p>
-      <strong>Advice:</strong> {advice}
-    </p>
-    <code translate={false}>{code}</code>
-  </div>
-);
