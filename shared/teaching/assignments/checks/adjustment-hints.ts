@@ -115,7 +115,7 @@ export function explainGrowingError(
     () =>
       phrase`Each adjustment of ${nameOf(node)} left its clock further from the leader’s than the one before${cite(last)}.`,
     listUsualCauses(
-      'half of the round trip, (t1 - t0) / 2, has no brackets',
+      'the round trip has no brackets in (t1 - t0) / 2',
       't0 is not noted again for each request',
       'the amount uses an old reading',
     ),
