@@ -5,6 +5,7 @@
  * because the instant of a snapshot is slightly in the past.
  */
 import type { TrueTime } from '../core/time.ts';
+import { endsRequest } from '../runtime/history.ts';
 import type { ConsoleEvent, LedgerView, MutexView } from './frames/live-frames.ts';
 
 export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
@@ -46,11 +47,8 @@ export function recordSectionEvent({ changes }: SectionLog, event: ConsoleEvent)
     case 'mutex.exited':
       changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
-    case 'node.switched':
-      // The cluster has switched to a new lock. A node that waited for the previous lock makes a new request.
-      if (event.generation === event.number)
-        changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
-      break;
+    default:
+      if (endsRequest(event)) changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
   }
 }
 

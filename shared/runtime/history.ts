@@ -139,6 +139,16 @@ export const isMutexEvent = topicPredicate<'mutex'>({
 });
 
 /**
+ * Whether the event shows that a node has left its lock for a new one, which knows nothing of its request. A node that
+ * has missed that switch, and adopts it with a later one, shows this only when it opens the lock.
+ */
+export const endsRequest = (event: {
+  readonly kind: string;
+  readonly generation?: unknown;
+  readonly number?: unknown;
+}): boolean => event.kind === 'node.opened' || (event.kind === 'node.switched' && event.generation === event.number);
+
+/**
  * Events that the console adds under a node's id: the result of a command, and that the node's events stopped or
  * resumed. They do not show that the node is alive, and checkers ignore them.
  */

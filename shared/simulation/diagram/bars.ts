@@ -5,7 +5,7 @@
 
 import { isSilent, type NodeState, notedState } from '../../core/node-state.ts';
 import { describeToken, type FencingToken, formatTerm, type Term } from '../../core/protocol.ts';
-import { type HistoryEvent, isNote, type Note } from '../../runtime/history.ts';
+import { endsRequest, type HistoryEvent, isNote, type Note } from '../../runtime/history.ts';
 
 const barKinds = ['up', 'leads', 'election', 'round', 'wanted', 'held', 'lapsed', 'stalled'] as const;
 export type BarKind = (typeof barKinds)[number];
@@ -175,6 +175,8 @@ export class Bars {
         this.#close(node, 'held', trueUs);
         this.#close(node, 'lapsed', trueUs);
         break;
+      default:
+        if (endsRequest(event)) this.#close(node, 'wanted', trueUs);
     }
   }
 
@@ -236,7 +238,6 @@ export class Bars {
     this.#push({ kind: 'up', node, fromUs: atUs, toUs, label: '', hasStart: true, incarnation });
   }
 
-  /** After a switch of the lock, a waiting node makes a new request. */
   #markRequested(node: number, atUs: number, timestamp: number): void {
     this.#close(node, 'wanted', atUs);
     this.#push({ kind: 'wanted', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', timestamp });
