@@ -8,6 +8,7 @@
 
 import { fullNameOf } from '../../../shared/core/message-names.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
+import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
 import { firstRoundExplainer } from '../first-round.ts';
 import type { LogFormat, Logger } from '../log.ts';
 import { ClockStory } from './clock-story.ts';
@@ -44,6 +45,7 @@ export function eventLogger(
   const clockStory = new ClockStory();
   const conditions = new LastingConditions();
   const suspects = new Set<number>();
+  const reclaims = new Reclaims();
   const explainFirstRound = firstRoundExplainer(nameOf, { showsAdjustments: format === 'text' });
   let pending: Broadcast | undefined;
 
@@ -77,7 +79,9 @@ export function eventLogger(
     // With AVERAGE=mean or median, every round would be explained.
     if (!wasCorrected || !('rule' in event && event.rule === average))
       for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
-    const line = lineOf(event, { nameOf, average, format, wasCorrected, suspects, isAbsent });
+    // JSON logs keep the released sentence.
+    const explained = format === 'text' ? reclaims.explain(event) : event;
+    const line = lineOf(explained, { nameOf, average, format, wasCorrected, suspects, isAbsent });
     const told = format === 'text' ? retell(event, line) : line;
     const { level } = told;
     wasCorrected ||= isCorrection(event);

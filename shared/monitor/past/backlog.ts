@@ -5,6 +5,7 @@
  */
 import type { Evidence } from '../../checkers/verdict.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import { Reclaims } from '../../runtime/sentences/reclaims.ts';
 import { LargeCorrections } from '../frames/large-corrections.ts';
 import type { BacklogView, ConsoleEvent } from '../frames/live-frames.ts';
 import { isIncident, isReaction } from '../frames/rare-events.ts';
@@ -29,6 +30,8 @@ export class Backlog {
   readonly #frequent = new NewestEvents(frequentSpanUs, maxFrequentEvents);
   readonly #corrections = new LargeCorrections(maxCorrectionEvents);
   readonly #restarts = new Restarts();
+  /** A reclaim is kept for longer than the events that explain it. */
+  readonly #reclaims = new Reclaims();
   readonly #bars = new ObservedBars();
   /** The events that the verdicts cite as evidence; `undefined` for one that viewers do not get. */
   #cited = new Map<string, ConsoleEvent | undefined>();
@@ -62,7 +65,7 @@ export class Backlog {
   add(entry: ConsoleEvent, seq: number): void {
     this.#lastSeq = seq;
     if (!isShown(entry)) return;
-    const event = { ...forViewers(entry), seq };
+    const event = this.#reclaims.explain({ ...forViewers(entry), seq });
     this.#bars.addEvent(event);
     this.#corrections.add(event);
     if (this.#restarts.add(event) || isIncident(event)) this.#incidents.add(event);

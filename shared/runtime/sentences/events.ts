@@ -52,7 +52,12 @@ interface Notes {
   readonly 'node.heard': unknown;
 }
 
-type Fields = { readonly [K in Exclude<HistoryEvent['kind'], Unsaid>]: EventOf<K> } & Notes;
+/** The field that `Reclaims` adds. */
+interface Explained {
+  readonly 'mutex.reclaimed': { readonly hasRestarted?: boolean };
+}
+
+type Fields = { readonly [K in Exclude<HistoryEvent['kind'], Unsaid>]: EventOf<K> } & Notes & Explained;
 export type SaidKind = keyof Fields;
 
 const say = (
@@ -223,7 +228,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
     say('warn', `${g.possessive} lease expired while it was in the critical section (${nameToken(e.token)})`),
   'mutex.reclaimed': (e, g) =>
     say('warn', `${g.does('take')} the lock back from ${g.nameOf(e.from)}`, {
-      reason: e.why === 'crashed' ? 'it seems to be down' : 'its lease expired',
+      reason: e.why === 'lapsed' ? 'its lease expired' : e.hasRestarted ? 'it has restarted' : 'it seems to be down',
     }),
   // The `term` of this event counts the lock's tokens. It is not the leader's term.
   'mutex.regenerated': (e, g) =>

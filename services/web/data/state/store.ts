@@ -17,6 +17,7 @@ import type {
 } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Setups } from '../../../../shared/monitor/frames/setups.ts';
 import { transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
+import { Reclaims } from '../../../../shared/runtime/sentences/reclaims.ts';
 import { setCatalogue } from '../../text/algorithms.ts';
 import { describeTransition } from '../../text/changes.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
@@ -118,6 +119,7 @@ export function createStore(playbackFactory: typeof createPlayback = createPlayb
   const rare = new RareEvents();
   const highlights = new HighlightHistory();
   const setups = new Setups();
+  const reclaims = new Reclaims();
   const wantsMessages = signal(false);
   const isVisible = signal(true);
   let logHistory = new LogHistory();
@@ -211,7 +213,8 @@ export function createStore(playbackFactory: typeof createPlayback = createPlayb
     recordEvent(event);
   }
 
-  function recordEvent(event: ConsoleEvent): void {
+  function recordEvent(received: ConsoleEvent): void {
+    const event = reclaims.explain(received);
     const { node, trueUs, kind } = event;
     const sentence = toLogSentence(event, nameOf);
     events.add(event);

@@ -271,3 +271,12 @@ describe('election messages', () => {
     },
   );
 });
+
+it('says that a holder has restarted, unless a suspicion is the cause; a JSON log keeps the released sentence', async () => {
+  const suspected = { kind: 'heartbeat.suspected', peer: 2, silent: 875_000, why: 'missed', trueUs: 1e6 };
+  const reasonAt = async (trueUs, format) =>
+    (await sentences([suspected, { kind: 'mutex.reclaimed', from: 2, why: 'crashed', trueUs }], { format })).at(-1);
+  expect(await reasonAt(9e6, 'text')).toBe('info takes the lock back from mit: it has restarted');
+  expect(await reasonAt(1e6, 'text')).toBe('info takes the lock back from mit: it seems to be down');
+  expect(await reasonAt(9e6, 'json')).toBe('info takes the lock back from mit: it seems to be down');
+});
