@@ -27,6 +27,7 @@ import { Setups } from './frames/setups.ts';
 import { HistoryRing, type HistoryStore } from './history-ring.ts';
 import { ChangeRecorder } from './last-change.ts';
 import { LiveChecker } from './live-checker.ts';
+import { LockTracker } from './lock/lock-tracker.ts';
 import { MessageRows } from './message-rows.ts';
 import {
   createNodeRecord,
@@ -41,7 +42,7 @@ import { Backlog } from './past/backlog.ts';
 import { StateLog } from './past/state-log.ts';
 import { RecentCurves } from './recent-curves.ts';
 import { sectionStateAt } from './sections.ts';
-import { nextSnapshotTime, type Snapshot, takeSnapshot } from './snapshot.ts';
+import { nextSnapshotTime, type Snapshot, takeSnapshot, withWaitingFor } from './snapshot.ts';
 import { Suspicions } from './suspicions.ts';
 import { SwitchLog } from './switch-log.ts';
 import type { NodeFrame } from './types.ts';
@@ -85,6 +86,7 @@ export class Monitor {
   readonly ring: ElectionConfig['ring'];
   readonly #checker: LiveChecker;
   readonly #states: NodeStates;
+  readonly #lockTracker: LockTracker;
   /** The newest start of an election that any node has reported. */
   #electionStartUs = 0;
   readonly #violations = new Map<string, number>();
@@ -120,10 +122,12 @@ export class Monitor {
       this.nodes,
       isOrdered,
     );
+    this.#lockTracker = new LockTracker(this.nodes, this.lock);
     this.#states = new NodeStates(this.activeFaults, runtime !== 'browser', (node, note) => {
       const { id, state, stateSinceUs } = node;
       if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);
       this.#checker.recordState(id, state, stateSinceUs);
+      if (state === 'down') this.#lockTracker.addStop(node);
     });
     this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.#checker.verdicts());
   }
@@ -139,7 +143,9 @@ export class Monitor {
     const election = this.#election;
     const change = this.#changes.view;
     const { transitions, faults } = this.#stateLog;
-    return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue, transitions, faults };
+    const crash = this.#lockTracker.lastCrash;
+    const timeoutUs = this.#timeoutUs;
+    return { convergence, election, change, crash, timeoutUs, overdue: this.#overdue, transitions, faults };
   }
 
   /** The instant that the verdicts and the last election describe. It is behind the snapshot while a node is awaited. */
@@ -203,6 +209,7 @@ export class Monitor {
           this.#convergence.addEvent(event);
           this.#changes.addEvent(event);
           this.#stateLog.addEvent(event);
+          this.#lockTracker.addEvent(event);
           this.messages.addEvent(event, this.history.newest);
         }
         break;
@@ -340,9 +347,10 @@ export class Monitor {
     if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
   }
 
-  /** Returns the nodes in the critical section and the state of the ledger. */
-  #mutexState({ atUs }: Snapshot): Pick<StateView, 'mutex' | 'ledger'> {
+  /** Returns who is in the critical section, who waits for what, and the state of the ledger. */
+  #mutexState({ atUs, state: { nodes } }: Snapshot): Pick<StateView, 'nodes' | 'mutex' | 'ledger'> {
     const { mutex: algorithm } = this.running;
+    const waits = this.#lockTracker.advanceTo(atUs, algorithm);
     // A silent node has not left, as for the checkers.
     const holders = this.nodes.flatMap(({ name, state, sections }) =>
       (state === 'running' || isSilent(state)) && sectionStateAt(sections, atUs).state === 'held' ? [name] : [],
@@ -350,7 +358,8 @@ export class Monitor {
     const entries = this.nodes.reduce((sum, { sections }) => sum + sectionStateAt(sections, atUs).entries, 0);
     const ledger = this.nodes.find(({ role }) => role === 'ledger')?.ledger;
     return {
-      mutex: algorithm === undefined ? null : { algorithm, holders, entries },
+      nodes: waits === undefined ? nodes : nodes.map((node) => withWaitingFor(node, waits)),
+      mutex: algorithm === undefined ? null : { algorithm, holders, entries, ...waits },
       ledger: ledger === undefined ? null : { ...ledger, overlaps: this.#checker.overlaps },
     };
   }

@@ -78,8 +78,6 @@ export interface NodeRecord {
   /** The algorithms that the node runs; `undefined` if it is not a member. */
   setup: SetupView | undefined;
   sections: SectionLog;
-  /** The nodes whose permission this node still needs to enter the critical section, at the time of its watermark. */
-  awaits: readonly number[];
   /** The write totals, if the node is the ledger. */
   ledger: typeof noWrites;
   messages: MessageCounts;
@@ -117,7 +115,6 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   lastStatus: undefined,
   setup: undefined,
   sections: emptySectionLog(),
-  awaits: [],
   ledger: noWrites,
   messages: {},
   earlierMessages: {},
@@ -147,7 +144,6 @@ export function recordHello(node: NodeRecord, bootId: string, incarnation: Incar
   node.clock = {};
   node.lastStatus = undefined;
   node.sections = sectionLogAfterRestart(node.sections);
-  node.awaits = [];
   node.earlierMessages = sumMessageCounts([node.earlierMessages, node.messages]);
   node.messages = {};
 }
@@ -185,14 +181,13 @@ export function recordClockEvent(node: NodeRecord, event: HistoryEvent): void {
   else node.clock = updateClockRecord(node.clock, event);
 }
 
-export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
+export function recordWatermark(node: NodeRecord, { trueUs, messages, host }: Watermark, nowUs: number): void {
   const upto = trueUs as TrueTime;
   node.watermark = upto;
   node.absentUntilUs = undefined;
   node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
   node.watermarkReceivedUs = nowUs;
   if (messages !== undefined) node.messages = updateMessageCounts(node.messages, messages);
-  node.awaits = awaits;
   node.host = host ?? node.host;
   pruneSectionLog(node.sections, upto - retentionUs);
   const current = node.segments.findLastIndex((segment) => segment.trueUs <= upto - retentionUs);

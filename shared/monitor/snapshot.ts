@@ -18,13 +18,13 @@ import type {
   BuildView,
   ClockView,
   HostView,
-  MutexView,
   NodeView,
   RuntimeName,
   SetupView,
   StateView,
   VerdictView,
 } from './frames/live-frames.ts';
+import type { Waits } from './frames/waits.ts';
 import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './node-record.ts';
 import { sectionStateAt } from './sections.ts';
 
@@ -166,16 +166,17 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     term: segment.term,
     incarnation: node.incarnation ?? null,
     clock,
-    mutex: role === 'member' ? toMutexView(node, nodes, at) : null,
+    mutex: role === 'member' ? { ...sectionStateAt(node.sections, at), waitingFor: [] } : null,
   };
 }
 
-function toMutexView({ sections, awaits }: NodeRecord, nodes: readonly NodeRecord[], at: TrueTime): MutexView {
-  const section = sectionStateAt(sections, at);
-  // `awaits` is updated only with each watermark, so it can be older than `section.state`.
-  const waitingFor =
-    section.state === 'wanted' ? nodes.flatMap(({ id, name }) => (awaits.includes(id) ? [name] : [])) : [];
-  return { ...section, waitingFor };
+/** Fills in `waitingFor`. */
+export function withWaitingFor(node: NodeView, { waits, tokenAt }: Waits): NodeView {
+  if (node.mutex?.state !== 'wanted') return node;
+  const senders = waits
+    .filter((wait) => wait.node === node.name)
+    .flatMap(({ from }) => (from.length === 0 && tokenAt !== null ? [tokenAt] : from));
+  return { ...node, mutex: { ...node.mutex, waitingFor: [...new Set(senders)] } };
 }
 
 /** The clock of a node that is down or has not reported yet. */

@@ -45,7 +45,6 @@ export interface Watermark {
   readonly trueUs: number;
   /** The counts of the kinds that have changed; `undefined` if none has. */
   readonly messages: Readonly<Record<string, MessageCount>> | undefined;
-  readonly awaits: readonly number[];
   readonly host?: HostClockView | undefined;
 }
 

@@ -2,6 +2,7 @@
 import { type Drift, estimateDrift } from '../algorithms/clocks/estimation/drift.ts';
 import { type Interval, leaderInterval } from '../algorithms/clocks/estimation/interval.ts';
 import type { MutexAlgorithm, MutexConfig } from '../algorithms/locks/config.ts';
+import { locks as descriptors } from '../algorithms/locks/index.ts';
 import { quorumsOf } from '../algorithms/locks/maekawa/quorums.ts';
 import { type MutexProtocol, mutex } from '../algorithms/locks/mutex-protocol.ts';
 import { pathBetween } from '../algorithms/locks/raymond/trees.ts';
@@ -33,7 +34,11 @@ export function awaitedBy(config: MutexConfig): (state: State) => readonly NodeI
     const algorithm = state.setup.mutex;
     const lock = locks.get(algorithm) ?? mutex({ ...config, algorithm });
     locks.set(algorithm, lock);
-    return lock.waitingFor(state.mutex);
+    const { basis, topology } = descriptors[algorithm];
+    // A node on a ring asks nobody, and a coordinator does not wait for itself.
+    if (topology === 'ring') return [];
+    const { self } = state.mutex.contender.member;
+    return lock.waitingFor(state.mutex).filter((id) => id !== self || basis !== 'coordinator');
   };
 }
 

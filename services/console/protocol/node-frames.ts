@@ -9,7 +9,7 @@
 import { z } from 'zod';
 import { parseJson } from '../../../shared/core/json.ts';
 import { parseProgramName } from '../../../shared/core/message-names.ts';
-import { anyNodeId, count, nullable } from '../../../shared/core/schema.ts';
+import { count, nullable } from '../../../shared/core/schema.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import { maxCountedKinds, type NodeFrame } from '../../../shared/monitor/types.ts';
 import { type EventOrigin, type EventRead, readEvent } from '../../../shared/runtime/wire/events.ts';
@@ -86,7 +86,6 @@ const frameSchema = z.discriminatedUnion('type', [
       .refine((kinds) => Object.keys(kinds).length <= maxCountedKinds)
       .optional(),
     host: host.optional(),
-    awaits: z.array(anyNodeId).max(64).default([]),
   }),
   z.object({ type: z.literal('result'), id: text, ok: z.boolean(), error: z.string().max(256).optional() }),
 ]);
@@ -113,11 +112,10 @@ export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | u
   if (parsed.type !== 'upto') return parsed as NodeFrame;
   const trueUs = parsed.trueUs - sender.aheadUs;
   if (trueUs > sender.nowUs + toleranceUs(sender)) return undefined;
-  const { messages, awaits, host } = parsed;
+  const { messages, host } = parsed;
   return {
     type: 'upto',
     trueUs,
-    awaits,
     host,
     messages: messages && Object.fromEntries(Object.entries(messages).filter(([kind]) => isCounted(kind))),
   };

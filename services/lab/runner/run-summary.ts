@@ -57,7 +57,9 @@ export function formatRunSummary(
   const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
   const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];
   const uncheckedUs = endOf(run) - (run.checkedUntil ?? endOf(run));
+  const lastWaits = story.explainLastWaits(scenario.span);
   const tail = [
+    ...(lastWaits === '' ? [] : wrap(lastWaits)),
     ...(uncheckedUs > 0
       ? wrap(
           `The verdicts leave out the last ${describeDuration(uncheckedUs)}, for which the console was still waiting for a node.`,

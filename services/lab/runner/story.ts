@@ -8,12 +8,15 @@ import { describeDuration, describeSigned } from '../../../shared/core/text/dura
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { type Duration, formatDuration, minus, sum } from '../../../shared/core/time.ts';
+import { absentNodesOf, explainWaits, waitsFor } from '../../../shared/monitor/frames/waits.ts';
+import { purposeOf } from '../../../shared/monitor/lock/facts.ts';
 import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
 import { explainLinkFault, explainNodeFault } from '../../../shared/runtime/faults/descriptions.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
 import { objectsOf, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Group, Style } from '../../../shared/runtime/sentences/grammar.ts';
+import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
 import { listCounted } from '../../../shared/runtime/sentences/round.ts';
 import { nameOf } from '../../../shared/simulation/report/transcript.ts';
 import {
@@ -23,6 +26,7 @@ import {
   type Scenario,
 } from '../../../shared/simulation/scenario/scenario.ts';
 import { wrapLine } from '../terminal/text.ts';
+import { RunWaits } from './run-waits.ts';
 
 /** In order of importance. Each topic after `main` is told only if all its steps fit. */
 const topics = [
@@ -79,6 +83,8 @@ export class Story {
   /** The readings of each node's current survey of the time servers. */
   readonly #surveys = new Map<NodeId, Map<NodeId, Duration>>();
   readonly #written = new Map<NodeId, EventOf<'mutex.written'>>();
+  readonly #reclaims = new Reclaims();
+  readonly #waits: RunWaits;
   #entries = 0;
   #hasHadRound = false;
   readonly #style: Style = {
@@ -93,13 +99,52 @@ export class Story {
     this.#run = run;
     this.#names = namesOf(run.scenario);
     this.#isAboutClocks = isAboutClocks(run.scenario);
+    this.#waits = new RunWaits(run, this.#style.nameOf);
   }
 
   observe(event: HistoryEvent): void {
-    if (isMessageEvent(event.kind)) return;
+    this.#waits.observe(event);
+    if (!isMessageEvent(event.kind)) this.#select(this.#reclaims.explain(event));
+    if (event.kind === 'node.stopped') this.#addLoss(event, event.node);
+    else if (event.kind === 'message.sent' && this.#down.has(event.to) && purposeOf(event.message.kind) !== undefined)
+      this.#addLoss(event, event.to);
+  }
+
+  /** Who still waits for a node that is down at the end of `span`, and what would end that wait. Empty if nobody does. */
+  explainLastWaits(span: Duration): string {
+    const waits = this.#waits.at(this.#run.from + span);
+    return absentNodesOf(waits.obstacle).length === 0 ? '' : `At the end: ${explainWaits(waits).join(' ')}`;
+  }
+
+  #select(event: HistoryEvent): void {
     const action =
       this.#selectNode(event) ?? this.#selectElection(event) ?? this.#selectLock(event) ?? this.#selectClock(event);
     if (action !== undefined) this.#add(event, action);
+  }
+
+  /** Tells that the token or a grant is with a member that is down. No node has an event for that. */
+  #addLoss(event: HistoryEvent, node: NodeId): void {
+    const { waits, obstacle } = this.#waits.at(event.trueUs);
+    const name = this.#style.nameOf(node);
+    const waiting = waitsFor(waits, [name]).filter(({ message }) => message === 'RELEASE');
+    const isTokenLost = obstacle?.until === 'token' && obstacle.nodes.includes(name);
+    const text = isTokenLost
+      ? `the token is lost with ${name}`
+      : waiting.length > 0 && `${formatAll(waiting.map((wait) => wait.node))} must wait for RELEASE from ${name}`;
+    if (text && this.#isNew({ ...event, node }, 'loss', text)) this.#add(event, ['main', () => text]);
+  }
+
+  /** A node's own event names the peers that it suspects, but not the message. On a ring it names the wrong peer. */
+  #selectBlocked({ node, on, trueUs }: EventOf<'mutex.blocked'>): Action | undefined {
+    const { nameOf } = this.#style;
+    const own = this.#waits.at(trueUs).waits.filter((wait) => wait.node === nameOf(node));
+    const messages = waitsFor(own, on.map(nameOf)).map(({ message }) => message);
+    if (messages.length === 0) return undefined;
+    return [
+      'main',
+      ({ subjects, objects }) =>
+        `${this.#list(subjects)} must wait for ${messages.join(' or ')} from ${this.#list(objects)}`,
+    ];
   }
 
   /** The run up to `span`, in at most `rows` lines. */
@@ -197,6 +242,7 @@ export class Story {
         this.#down.add(event.node);
         return ['main'];
       case 'node.started':
+        this.#told.delete(`${event.node} loss`);
         return this.#down.delete(event.node) ? ['main', (group) => `${this.#say(event, group)} again`] : undefined;
       case 'node.switched':
         return ['main'];
@@ -249,7 +295,7 @@ export class Story {
         return ['entries', (group) => `${this.#say(write, group)}, and ${this.#say(event, { subjects: [] })}`];
       }
       case 'mutex.blocked':
-        return event.on.length === 0 ? undefined : ['main'];
+        return this.#selectBlocked(event);
       case 'mutex.skipped':
         return ['main'];
       case 'mutex.reclaimed':

@@ -9,6 +9,7 @@ import { formatBound, formatOffset, parseDuration } from '../../../shared/core/t
 import { caveatsOf, describeCheckDelay } from '../../../shared/monitor/frames/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../../shared/monitor/frames/live-frames.ts';
+import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
@@ -252,13 +253,15 @@ function electionLine({ elections: { last } }: StateView, paint: Paint): readonl
   return [`  last election: ${summary}, ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
 }
 
-function criticalSectionLine({ mutex, ledger }: StateView, withCounts = false): readonly string[] {
+function criticalSectionLine({ nodes, mutex, ledger }: StateView, withCounts = false): readonly string[] {
   if (mutex === null) return [];
-  const inside = mutex.holders.length === 0 ? 'free' : `${mutex.holders.join(', ')} inside`;
+  const why = explainWaits(mutex).join(' ');
+  const isFree = mutex.holders.length === 0 && why === '' && nodes.every((node) => node.mutex?.state !== 'wanted');
+  const inside = isFree ? 'free' : `${mutex.holders.join(', ') || 'nobody'} inside`;
   const entries = withCounts ? `, ${pluralise(mutex.entries, 'entry', 'entries')}` : '';
   const incidents = withCounts ? `, ${ledger?.refused} refused, ${ledger?.overlaps} overlaps` : '';
   const ledgerText = ledger === null ? '' : `; the ledger holds ${ledger.value ?? 'nothing yet'}${incidents}`;
-  return [`critical section (${mutex.algorithm}): ${inside}${entries}${ledgerText}`];
+  return [`critical section (${mutex.algorithm}): ${inside}${entries}${ledgerText}`, ...(why === '' ? [] : [why])];
 }
 
 const styleOf = (node: NodeView, state: StateView): Style => {

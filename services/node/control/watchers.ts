@@ -55,7 +55,7 @@ export interface WatchedNode {
   /** The mode of the running election; `undefined` if the node is not a member. */
   mode(): Choice['mode'] | undefined;
   counts(): ReadonlyMap<string, MessageCount>;
-  /** The nodes whose reply this node needs before it can enter the critical section. */
+  /** The nodes whose reply this node needs to enter the critical section. Only consoles up to 0.12.0 read them. */
   awaits(): readonly NodeId[];
   readonly pingMs: number;
   handleCommand(command: string, args: readonly (string | number)[]): CommandResult;

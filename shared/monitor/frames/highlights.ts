@@ -1,13 +1,14 @@
 /**
- * The highlights of a run: the last time that the clocks came together, the last election and the last change of the
- * cluster. The console retains them for as long as they are the last, so the Overview can show them to a viewer who
- * comes late. Times are in microseconds of true time.
+ * The highlights of a run: the last time that the clocks came together, the last election, the last change of the
+ * cluster and the last crash. The console retains them for as long as they are the last, so the web UI can show them to
+ * a viewer who comes late. Times are in microseconds of true time.
  */
 
 import type { NodeState } from '../../core/node-state.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { FaultView } from './fault-view.ts';
 import type { MessageRowOutcome } from './message-outcomes.ts';
+import type { WaitView } from './waits.ts';
 
 export interface ClockSample {
   readonly atUs: number;
@@ -94,6 +95,32 @@ export interface ChangeView {
   readonly nodes: readonly number[];
 }
 
+/** A step of `node` after a crash. */
+export type CrashStep = { readonly atUs: number; readonly node: number } & (
+  | { readonly kind: 'restarted' | 'leader' | 'regenerated' | 'entered' }
+  /** It became the coordinator, and grants nothing for `graceUs`. */
+  | { readonly kind: 'coordinator'; readonly graceUs: number }
+  /** Its message went to a member that was down. */
+  | { readonly kind: 'undelivered'; readonly to: number; readonly message: 'GRANT' | 'TOKEN' }
+  | { readonly kind: 'reclaimed'; readonly from: number; readonly why: 'lease' | 'restart' | 'suspicion' }
+  /** It passed the token on to the member after `past`, or entered without the permission of `past`. */
+  | { readonly kind: 'skipped'; readonly past: number; readonly isOnRing: boolean }
+  /** Others began to wait for it, until its restart. */
+  | { readonly kind: 'waited'; readonly waits: readonly WaitView[] }
+);
+
+/** The last crash of a member, what that member was doing, and how the lock went on. */
+export interface CrashView {
+  readonly fromUs: number;
+  readonly node: number;
+  readonly how: 'crashed' | 'stopped';
+  readonly phase: 'idle' | 'wanted' | 'held';
+  /** The leader is the `coordinator` if the lock has one. */
+  readonly role: 'follower' | 'leader' | 'coordinator';
+  readonly hadToken: boolean;
+  readonly steps: readonly CrashStep[];
+}
+
 /** A node's new state, or a change of the cluster's leader. */
 export type Transition = {
   /** When it happened, if that is known. */
@@ -121,6 +148,7 @@ export interface Highlights {
   readonly convergence: ConvergenceView | null;
   readonly election: ElectionSteps | null;
   readonly change: ChangeView | null;
+  readonly crash: CrashView | null;
   /** The failure detector's shortest time-out; `null` if the cluster holds no elections. */
   readonly timeoutUs: number | null;
   /**

@@ -23,6 +23,7 @@ import type { RunInfo } from '../../simulation/formats/run-record.ts';
 import type { FaultView } from './fault-view.ts';
 import type { Highlights } from './highlights.ts';
 import type { Orchestrator } from './shell-commands.ts';
+import type { Waits } from './waits.ts';
 
 /** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
 export type SyncStatus = Status | 'catching-up';
@@ -91,12 +92,19 @@ export interface MutexView {
   readonly state: 'idle' | 'wanted' | 'held';
   /** The number of its entries that the console has observed. */
   readonly entries: number;
-  /** The names of the nodes whose reply it waits for. */
+  /** While it wants to enter: the nodes from which it awaits a message, or the one that has the token. */
   readonly waitingFor: readonly string[];
   /**
    * The fencing token of its current entry; `null` outside the critical section, or if the algorithm issues no tokens.
    */
   readonly token: string | null;
+}
+
+/** The lock, and the nodes in the critical section. The console of an older release sends no waits. */
+export interface LockView extends Partial<Waits> {
+  readonly algorithm: string;
+  readonly holders: readonly string[];
+  readonly entries: number;
 }
 
 /** The register that nodes write to in the critical section, as far as the console has observed it. */
@@ -239,8 +247,8 @@ export interface StateView {
     /** A newer election, which is not over yet, or whose start the checks have not reached. */
     readonly next: 'running' | 'unchecked' | null;
   };
-  /** The lock algorithm and the nodes in the critical section; `null` if the cluster runs no lock. */
-  readonly mutex: { readonly algorithm: string; readonly holders: readonly string[]; readonly entries: number } | null;
+  /** `null` if the cluster runs no lock. */
+  readonly mutex: LockView | null;
   /** `null` if the cluster has no ledger. */
   readonly ledger: LedgerView | null;
   /** The active faults, oldest first. */

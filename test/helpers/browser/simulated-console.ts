@@ -22,7 +22,7 @@ import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import type { State } from '../../../shared/runtime/node/node.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
-import { awaitedBy, structureOf } from '../../../shared/runtime/view.ts';
+import { structureOf } from '../../../shared/runtime/view.ts';
 import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { injectFault } from '../../../shared/simulation/simulator/inject.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
@@ -85,7 +85,6 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
     vectors: true,
     observe: (event) => unreported.push(event),
   });
-  const awaits = awaitedBy(mutex);
   const nowUs = (): number => sim.now();
   /** The number of events reported, by node and incarnation. */
   const eventCounts = new Map<string, number>();
@@ -125,7 +124,6 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
             type: 'upto',
             trueUs: nowUs(),
             messages: node === room.nodes[0] ? Object.fromEntries(sim.counts) : {},
-            awaits: awaits(state),
           },
           nowUs(),
         );

@@ -52,7 +52,7 @@ export interface FakeNode {
   hello(incarnation?: number, bootId?: string): void;
   event(kind: string, fields: Readonly<Record<string, unknown>>, seq?: number): void;
   sendSegment(change: Loose<ClockSegment>): void;
-  upto(trueUs: number, nowUs?: number, messages?: Readonly<Record<string, number>>, awaits?: readonly number[]): void;
+  upto(trueUs: number, nowUs?: number, messages?: Readonly<Record<string, number>>): void;
 }
 
 /** Returns a fake node that sends frames to the monitor under this name. */
@@ -87,13 +87,13 @@ export function fakeNodeOf(monitor: Monitor, name: string): FakeNode {
     },
     event,
     sendSegment: (change) => event('clock.line', segment(change)),
-    upto(trueUs, nowUs = trueUs, messages = {}, awaits = []) {
+    upto(trueUs, nowUs = trueUs, messages = {}) {
       now = trueUs;
       const counts = Object.entries(messages).map(([kind, n]) => [
         kind,
         { attempted: n, delivered: n, dropped: 0, unanswered: 0 },
       ]);
-      monitor.handleFrame(node, { type: 'upto', trueUs, messages: Object.fromEntries(counts), awaits }, nowUs);
+      monitor.handleFrame(node, { type: 'upto', trueUs, messages: Object.fromEntries(counts) }, nowUs);
     },
   };
 }

@@ -104,7 +104,7 @@ export class MonitoredCluster {
         { type: 'events', events: [{ ...header, kind: 'node.started', name, role: record.role }] },
         at,
       );
-      this.monitor.handleFrame(record, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
+      this.monitor.handleFrame(record, { type: 'upto', trueUs: at, messages: {} }, at);
       this.monitor.tick(at);
       this.#report();
     }
@@ -160,7 +160,7 @@ export class MonitoredCluster {
           now,
         );
       this.monitor.handleFrame(record, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
-      if (up) this.monitor.handleFrame(record, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+      if (up) this.monitor.handleFrame(record, { type: 'upto', trueUs: now, messages: {} }, now);
     }
     this.#unreported = this.#unreported.filter(
       (event) => only !== undefined && !this.monitor.nodes.some((n) => n.id === event.node && only.has(n.name)),

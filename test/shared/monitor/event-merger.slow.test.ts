@@ -57,8 +57,7 @@ function finalVerdicts(silent, outcome) {
       const due = unsent.get(node.id).filter(({ trueUs }) => trueUs <= untilUs);
       unsent.get(node.id).splice(0, due.length);
       monitor.handleFrame(node, { type: 'events', events: due.filter((event) => !isLost(event)) }, nowUs);
-      if (untilUs === nowUs)
-        monitor.handleFrame(node, { type: 'upto', trueUs: nowUs, messages: {}, awaits: [] }, nowUs);
+      if (untilUs === nowUs) monitor.handleFrame(node, { type: 'upto', trueUs: nowUs, messages: {} }, nowUs);
     }
     monitor.tick(nowUs);
   }

@@ -93,7 +93,7 @@ function reporterOf(
         monitor.handleFrame(node, { type: 'hello', bootId: 'b', name, role: node.role, incarnation, trueUs: 0 }, 0);
       monitor.handleFrame(node, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, 0);
     },
-    upto: (at) => monitor.handleFrame(node, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at),
+    upto: (at) => monitor.handleFrame(node, { type: 'upto', trueUs: at, messages: {} }, at),
   };
 }
 

@@ -95,7 +95,7 @@ function createCluster(members: number) {
         for (const [n, node] of monitor.nodes.entries()) {
           const frame = decodeEvents(batch[n], { node: node.id, cluster: roles, wallUs, nowUs: now });
           monitor.handleFrame(node, frame, now);
-          monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+          monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {} }, now);
         }
         monitor.tick(now);
       }

@@ -71,7 +71,7 @@ it('the monitor survives random events in random order', () => {
           const frame = decodeEvents([{ ...event, ...header }], { node: by, cluster: roles, wallUs, nowUs: now });
           for (const node of monitor.nodes) {
             if (node.id === by) monitor.handleFrame(node, frame, now);
-            monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+            monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {} }, now);
           }
           monitor.tick(now);
         }

@@ -74,7 +74,7 @@ class ConsoleView {
 
   /** Reports that the node has sent all its events up to `at`, unless it is paused. */
   upto(id: NodeId, at: TrueTime): void {
-    if (!this.#unsent.has(id)) this.#receive(id, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
+    if (!this.#unsent.has(id)) this.#receive(id, { type: 'upto', trueUs: at, messages: {} }, at);
   }
 
   check(at: TrueTime): Verdict | undefined {

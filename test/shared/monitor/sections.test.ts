@@ -23,8 +23,8 @@ function setUp() {
   }
   const node = (name: string): FakeNode => nodes[name] ?? expect.fail(name);
   /** Advances all watermarks to `at`, and returns the state at that instant. */
-  const upto = (at: number, awaits: Readonly<Record<string, readonly number[]>> = {}) => {
-    for (const name of names) node(name).upto(at, at, {}, awaits[name] ?? []);
+  const upto = (at: number) => {
+    for (const name of names) node(name).upto(at, at);
     return monitor.tick(at).state;
   };
   const mutexOf = (state: ReturnType<typeof upto>, name: string) => state.nodes.find((n) => n.name === name)?.mutex;
@@ -41,12 +41,12 @@ describe('a snapshot of the critical section', () => {
     upto(100_000);
     enter('kmc', 1, 7);
     node('mit').event('mutex.requested', { request: 1, timestamp: 1 });
-    const state = upto(200_000, { mit: [5] });
+    const state = upto(200_000);
     expect(mutexOf(state, 'kmc')).toEqual({ state: 'held', entries: 1, waitingFor: [], token: '1.5.7/7' });
     expect(mutexOf(state, 'mit')).toEqual({ state: 'wanted', entries: 0, waitingFor: ['master'], token: null });
     expect(mutexOf(state, 'mobile')).toBeNull();
     expect(mutexOf(state, 'ledger')).toBeNull();
-    expect(state.mutex).toEqual({ algorithm: 'central-lease', holders: ['kmc'], entries: 1 });
+    expect(state.mutex).toMatchObject({ algorithm: 'central-lease', holders: ['kmc'], entries: 1 });
     node('kmc').event('mutex.exited', { request: 1, held: 100 });
     expect(mutexOf(upto(300_000), 'kmc')).toEqual({ state: 'idle', entries: 1, waitingFor: [], token: null });
   });

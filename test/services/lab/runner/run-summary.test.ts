@@ -77,6 +77,26 @@ it('tells a refused Berkeley round, but not its repetitions', async () => {
   expect(out.match(/tapmi corrects no clock, because no peer answered/g), out).toHaveLength(1);
 });
 
+const killedHolder = (mutex, ...more) =>
+  run(`span: 8s\nmutex: { ${mutex}, hold: 400ms }\ntimeline: [3s enter kmc, 3.1s enter mit, 3.2s kill kmc, ${more}]`);
+
+it('says who waits for a crashed holder, and what ends the wait', async () => {
+  const { out } = await killedHolder("algorithm: central, think: 'off'");
+  expect(out).toContain('3.200 s  tapmi must wait for RELEASE from kmc');
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(
+    /At the end: tapmi waits for RELEASE from kmc, which is down\. mit waits for GRANT from tapmi\..* restart of kmc/,
+  );
+});
+
+it.each([
+  ['block', 'it has restarted'],
+  ['suspect', 'it seems to be down'],
+])('gives the reason why a coordinator with onCrash: %s takes the lock back', async (onCrash, reason) => {
+  const { out } = await killedHolder(`algorithm: central, think: 'off', onCrash: ${onCrash}`, '6s restart kmc');
+  expect(out).toContain(`tapmi takes the lock back from kmc: ${reason}`);
+  expect(out).not.toContain('At the end');
+});
+
 it('keeps the order of requests, and joins only those of the same time', async () => {
   const { out } = await run(`
 span: 6s

@@ -33,3 +33,12 @@ it('fits in 24 lines of 80 columns, and names every node and every violated inva
   expect(texts[29]).toMatch(/Violated earlier .*election.one-leader/s);
   expect(texts[29]).not.toMatch(/Does not hold now .*election.one-leader.*Violated earlier/s);
 });
+
+it('does not call a blocked lock free, and says who waits for what', () => {
+  const stateAt = simulateStates(['2s switch mutex=ricart-agrawala', '4s kill kmc']);
+  for (const details of [false, true]) {
+    const text = formatPrintedStatus(stateAt(14), '', details).join(' ').replaceAll(/\s+/g, ' ');
+    expect(text).toContain('(ricart-agrawala): nobody inside');
+    expect(text).toMatch(/mit, tapmi, sols and master wait for REPLY from kmc, which is down\..* restart of kmc/);
+  }
+});

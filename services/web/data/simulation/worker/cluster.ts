@@ -6,13 +6,10 @@ import { timelineCommands } from '../../../../../shared/monitor/commands/timelin
 import type { CommandExecutor, ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
-import { mutexConfigOf } from '../../../../../shared/runtime/tuning.ts';
-import { awaitedBy } from '../../../../../shared/runtime/view.ts';
 import { headerOf } from '../../../../../shared/simulation/formats/history.ts';
 import {
   type CheckResult,
   checkRun,
-  configOf,
   type Run,
   type Scenario,
 } from '../../../../../shared/simulation/scenario/scenario.ts';
@@ -59,7 +56,6 @@ export class SimulatedCluster implements RunSource {
   #scenario: Scenario;
   readonly #feed: MonitorFeed;
   readonly #sim: Simulator;
-  readonly #awaits: ReturnType<typeof awaitedBy>;
   readonly #messageFaults: MessageFault[] = [];
   readonly #commands: SimulatedCommands;
   #editCount = 0;
@@ -71,7 +67,6 @@ export class SimulatedCluster implements RunSource {
   constructor({ scenario, edits }: Pick<PreparedExperiment, 'scenario' | 'edits'>) {
     const { seed } = scenario;
     this.#scenario = scenario;
-    this.#awaits = awaitedBy(mutexConfigOf(configOf(scenario, 'member').mutex ?? {}));
     this.#feed = new MonitorFeed({ scenario, from: 0 as TrueTime, jitter: none });
     const observe = (event: HistoryEvent): void => {
       this.history.push(event);
@@ -149,8 +144,8 @@ export class SimulatedCluster implements RunSource {
       this.#feed.deliver(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);
     }
     for (const node of this.#feed.monitor.nodes) {
-      const { up, paused, state } = sim.process(node.id);
-      if (up && !paused) this.#feed.reportWatermark(node, sim.now(), state && this.#awaits(state));
+      const { up, paused } = sim.process(node.id);
+      if (up && !paused) this.#feed.reportWatermark(node, sim.now());
     }
     return this.#feed.frames(sim.now(), sim.counts, sim.now() >= this.#scenario.span);
   }

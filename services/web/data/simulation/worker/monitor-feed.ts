@@ -47,7 +47,7 @@ const snapshotKinds = new Set<HistoryEvent['kind']>([
 export const needsSnapshot = (event: HistoryEvent): boolean =>
   snapshotKinds.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
 
-/** Every tenth frame carries the full state, including the parts that change slowly. */
+/** After this many frames, the next snapshot carries the full state, including the parts that change slowly. */
 const fullStateInterval = 10;
 /**
  * The monitor treats a node as silent if no watermark has arrived for a little longer than this. A simulated node is
@@ -71,6 +71,7 @@ export class MonitorFeed {
   #sentRevision = 0;
   #sentHighlights: Partial<Highlights> = {};
   #frameCount = 0;
+  #fullStateDue = 0;
   #lastSummary = '';
 
   /** `qualify` weakens the verdicts that a recorded history cannot prove. */
@@ -115,12 +116,9 @@ export class MonitorFeed {
     monitor.handleDisconnect(node);
   }
 
-  /**
-   * Reports that all events of the node up to `trueUs` have been delivered. `awaits` are the nodes whose replies it
-   * waits for.
-   */
-  reportWatermark(node: NodeRecord, trueUs: TrueTime, awaits: readonly number[] = []): void {
-    this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
+  /** Reports that all events of the node up to `trueUs` have been delivered. */
+  reportWatermark(node: NodeRecord, trueUs: TrueTime): void {
+    this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {} }, trueUs - backdateUs);
   }
 
   hello(epoch: number, eastMinutes: number, can: HelloFrame['can'], hasIdleClocks = false): ServerFrame {
@@ -166,7 +164,8 @@ export class MonitorFeed {
       state.faults.map(({ id }) => id),
       state.setup,
     ]);
-    const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || isLast;
+    const isFullState = summary !== this.#lastSummary || this.#frameCount >= this.#fullStateDue || isLast;
+    if (isFullState) this.#fullStateDue = this.#frameCount + fullStateInterval;
     this.#lastSummary = summary;
     const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);
     const backlog = monitor.backlog.revision === this.#sentRevision ? undefined : monitor.backlog.view();
