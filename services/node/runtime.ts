@@ -87,6 +87,8 @@ export class NodeRuntime implements Ports {
   /** The number of messages that wait for an alarm. */
   #held = 0;
   #wasLeader = false;
+  /** Counts the calls of `suspendTimer`, of which only the last one applies. */
+  #suspensions = 0;
 
   constructor(setup: RuntimeSetup) {
     const { self, seed, rules } = setup;
@@ -201,7 +203,7 @@ export class NodeRuntime implements Ports {
   }
 
   /** Runs an operator's command at once. */
-  runCommand(request: Exclude<NodeCommand, { readonly kind: 'process' }>): void {
+  runCommand(request: Exclude<NodeCommand, { readonly kind: 'process' | 'stay' }>): void {
     switch (request.kind) {
       case 'command':
         this.#host.deliver(request);
@@ -220,6 +222,13 @@ export class NodeRuntime implements Ports {
         commit(this.#host, this);
         break;
     }
+  }
+
+  /** Keeps one of the protocol's timers from firing for this long. */
+  suspendTimer(timer: Node['timer'], duration: Duration): void {
+    const suspension = ++this.#suspensions;
+    this.#host.suspendTimer(timer);
+    this.#alarms.at(later(trueNow(), duration), () => suspension === this.#suspensions && this.#host.resumeTimer());
   }
 
   /** Returns the instant up to which all events have been recorded. */

@@ -46,6 +46,8 @@ export type NodeCommand =
   | { readonly kind: 'commit' }
   /** The process exits at once, as in a power failure. */
   | { readonly kind: 'crash' }
+  /** Only the console sends this, for `kill holder`. */
+  | { readonly kind: 'stay'; readonly duration: Duration }
   | ({ readonly kind: 'process' } & LocalProcessFault)
   | { readonly kind: 'links'; readonly fault: LinkFault<NodeId> };
 
@@ -83,6 +85,7 @@ export function parseNodeCommand(commandName: string, rawArgs: Arguments, cluste
       : reject(`${commandName} takes no arguments, but got "${args[0]}"`);
   if (commandName === 'kill' || commandName === 'pause' || commandName === 'restart')
     return parseProcessFault(commandName, args);
+  if (commandName === 'stay') return parseStay(args);
   if (!isNodeCommandName(commandName) || externalCommands.includes(commandName))
     return reject(`a node has no command "${commandName}": use ${[...localCommands, ...linkCommandNames].join(', ')}`);
   const parsed = parseNodeFaultArguments(commandName, args, {
@@ -98,6 +101,13 @@ function parseProcessFault(fault: LocalProcessFault['action'], [time, surplus]: 
   if (surplus !== undefined || (time !== undefined && (fault === 'restart' || !isFaultDuration(lasts))))
     return reject(`${fault} takes ${fault === 'restart' ? 'no arguments' : 'a duration of up to 10min, such as 30s'}`);
   return { ok: true, request: { kind: 'process', action: fault, duration: lasts } };
+}
+
+function parseStay([time = '', surplus]: readonly string[]): ParsedNodeCommand {
+  const duration = parseDuration(time);
+  return surplus === undefined && duration !== undefined && (duration === 0 || isFaultDuration(duration))
+    ? { ok: true, request: { kind: 'stay', duration } }
+    : reject('stay takes a duration of up to 10min, such as 30s');
 }
 
 const reject = (error: string): ParsedNodeCommand => ({ ok: false, error });

@@ -9,6 +9,7 @@
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
 import { recordNodeFault } from '../../../shared/monitor/commands/fault-records.ts';
+import { holderWord, meansHolder } from '../../../shared/monitor/commands/holder.ts';
 import { isProcessCommand, processCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import {
   checkTerm,
@@ -35,6 +36,7 @@ import { parseClusterCommand } from '../../../shared/simulation/scenario/command
 import { type Action, isClusterRequest } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../shared/simulation/scenario/text.ts';
 import { localCommands } from '../../common/control/commands.ts';
+import { createHolderKiller } from './kill-holder.ts';
 import type { NodeReply, ProcessControl, SendCommand } from './process-control.ts';
 import { Timelines } from './timelines.ts';
 
@@ -94,6 +96,7 @@ export function createCommandRouter(
   nowUs: () => number,
 ): CommandRouter {
   const timelines = new Timelines(monitor, nowUs, (verb, args) => execute({ id: '', verb, args }));
+  const killInside = createHolderKiller(monitor, sendCommand, nowUs);
   const executed = new Map<string, { readonly signature: string; readonly result: Promise<CommandOutcome> }>();
 
   async function execute({ verb: givenName, args, when, done }: Command): Promise<CommandOutcome> {
@@ -106,6 +109,7 @@ export function createCommandRouter(
     if (outdated !== undefined) return outdated;
     if (isLinkCommandName(verb) || verb === 'drop') return applyLinkCommand(verb, args);
     if (isTimelineCommand(verb)) return timelines.execute(verb, args);
+    if (verb === 'kill' && !done && meansHolder(monitor.nodes, args[0])) return killHolder(args.slice(1));
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: monitor.nodes, seed: randomInt(2 ** 32) });
     if (!parsed.ok) return invalidCommand(parsed.error);
     // Link faults and timelines of faults are handled above.
@@ -125,6 +129,15 @@ export function createCommandRouter(
     const { isUndelivered: __, ...result }: NodeReply = done ? { ok: true } : await executeOn(node, action);
     const { shellCommand: _, ...recorded } = result;
     monitor.recordNote(node, 'command.result', { verb, args, ...recorded });
+    return { ...result, understood: true };
+  }
+
+  /** The history records an ordinary `kill` of the member, by its name. */
+  async function killHolder(options: Command['args']): Promise<CommandOutcome> {
+    const nodes = [{ id: Number.NaN, name: holderWord }];
+    const parsed = parseClusterCommand(['kill', holderWord, ...options.map(String)], { nodes, seed: 0 });
+    if (!parsed.ok) return invalidCommand(parsed.error);
+    const result = await killInside(({ name }) => execute({ id: '', verb: 'kill', args: [name, ...options] }));
     return { ...result, understood: true };
   }
 

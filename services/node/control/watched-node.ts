@@ -7,6 +7,7 @@ import type { NodeContext } from '../context.ts';
 import { generationOf, setupOf } from '../metrics/state-response.ts';
 import type { History } from './history.ts';
 import { prepareProcessFault } from './process-faults.ts';
+import { stayInside } from './stay.ts';
 import type { WatchedNode } from './watchers.ts';
 
 export function toWatchedNode(
@@ -55,6 +56,7 @@ export function toWatchedNode(
       const parsed = parseNodeCommand(command, args, cluster);
       if (!parsed.ok) return parsed;
       if (parsed.request.kind === 'process') return prepareProcessFault(parsed.request, config.stateDir);
+      if (parsed.request.kind === 'stay') return stayInside(runtime(), parsed.request.duration);
       const error = checkCommand(parsed.request);
       if (error !== undefined) return { ok: false, error };
       declineReason = undefined;

@@ -7,6 +7,8 @@ export interface Result {
   readonly shellCommand?: string;
   /** The fault's number, which `heal` takes to revert it. */
   readonly fault?: number;
+  /** The member that `kill holder` has killed. */
+  readonly holder?: string;
   /** The clock steps that the command `scramble` applied. */
   readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
 }
@@ -29,6 +31,9 @@ export const processErrorsOf = (name: string): { readonly notRunning: string; re
   notRunning: `${name} is not running`,
   notPaused: `${name} is not paused`,
 });
+
+/** A member's answer to the command `stay`, until it has entered the critical section. */
+export const notInsideYet = 'not inside yet';
 
 /** A node that has not replied to a command within this time does not answer. */
 export const commandTimeoutMs = 3_000;

@@ -54,6 +54,8 @@ export class Host implements DriverContext<Node>, Sender {
   #lastRecorded: Node['message'] | null = null;
   #lastKind = '';
   readonly #queuedInputs: (() => void)[] = [];
+  /** The timer that may not fire, and its expiry if that has come. */
+  #suspended: { readonly timer: Timer; expire?: () => void } | undefined;
   #paused = false;
   #isStopped = false;
   #adjusted = false;
@@ -246,6 +248,18 @@ export class Host implements DriverContext<Node>, Sender {
     for (const input of this.#queuedInputs.splice(0)) this.#handleInput(input);
   }
 
+  /** Until `resumeTimer`, this timer does not fire, even if it is set again. Only one timer can be suspended. */
+  suspendTimer(name: Node['timer']): void {
+    this.#suspended ??= { timer: this.#timers.get(name) ?? this.#addTimer(name) };
+  }
+
+  /** The suspended timer fires now if it is overdue. */
+  resumeTimer(): void {
+    const expire = this.#suspended?.expire;
+    this.#suspended = undefined;
+    expire?.();
+  }
+
   runWhenResumed(run: () => void): void {
     if (this.#paused) this.#queuedInputs.push(run);
     else run();
@@ -293,6 +307,10 @@ export class Host implements DriverContext<Node>, Sender {
 
   #expire(timer: Timer, wakeUp: number): void {
     if (this.#isStopped) return;
+    if (this.#suspended?.timer === timer && timer.wakeUp === wakeUp) {
+      this.#suspended.expire = this.#expire.bind(this, timer, wakeUp);
+      return;
+    }
     if (this.#paused) {
       this.#queueTimer(timer, wakeUp);
       return;

@@ -1,4 +1,4 @@
-/** The word `leader` in place of a node. The cluster is a fake that records what the command line sends. */
+/** The words `leader` and `holder` in place of a node. The cluster is a fake that records what the command line sends. */
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findCluster } from '../../../services/lab/client/find.ts';
 import { lockstep } from '../../helpers/run-command.ts';
@@ -86,4 +86,14 @@ it('a node that is named leader keeps its name', async () => {
 it("a program's type of message that is named LEADER keeps its name", async () => {
   await run('drop LEADER kmc:mit');
   expect(cluster.sent).toEqual(['lose kmc:mit 1 message=program.election.leader nth=1']);
+});
+
+it('leaves `kill holder` to the console, unless a node has that name', async () => {
+  setMembers({ kmc: 'mit', mit: 'mit' });
+  cluster.sent = [];
+  await lockstep('kill', 'Holder', '--for', '5s');
+  expect((await lockstep('pause', 'holder')).err).toContain('there is no node holder');
+  setMembers({ holder: 'mit', mit: 'mit' });
+  expect((await lockstep('kill', 'holder')).code).toBe(0);
+  expect(cluster.sent).toEqual(['kill holder 5000000us', 'kill holder']);
 });

@@ -4,8 +4,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { listChoices } from '../../../../shared/core/text/names.ts';
+import { describeDuration } from '../../../../shared/core/text/duration.ts';
+import { foldName, listChoices } from '../../../../shared/core/text/names.ts';
 import type { Duration } from '../../../../shared/core/time.ts';
+import { entryWithinUs, holderWord } from '../../../../shared/monitor/commands/holder.ts';
 import type { ProcessCommandName } from '../../../../shared/monitor/commands/process-commands.ts';
 import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
@@ -13,7 +15,14 @@ import { fetchState, sendCommand } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
-import { addLiveOptions, isLeaderWord, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+import {
+  addLiveOptions,
+  type CommandOutput,
+  isLeaderWord,
+  type LiveFlags,
+  requireNodeView,
+  runOnCluster,
+} from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const descriptions: Readonly<Record<ProcessCommandName, string>> = {
@@ -25,19 +34,24 @@ const descriptions: Readonly<Record<ProcessCommandName, string>> = {
   resume: 'resume a paused node',
 };
 const timedCommands: readonly ProcessCommandName[] = ['kill', 'wipe', 'pause'];
+const targetWords: Readonly<Partial<Record<ProcessCommandName, string>>> = {
+  kill: 'leader, holder (of the lock), ',
+  resume: '',
+};
 
 export function registerProcessCommands(program: Command): void {
   for (const [commandName, description] of Object.entries(descriptions) as [ProcessCommandName, string][]) {
     const command = program
       .command(commandName)
       .description(description)
-      .argument('<node>', `the name or the id of a node, ${commandName === 'resume' ? '' : 'leader, '}or console`);
+      .argument('<node>', `the name or the id of a node, ${targetWords[commandName] ?? 'leader, '}or console`);
     if (timedCommands.includes(commandName))
       command.option('--for <time>', 'wait this long, up to ten minutes, then undo the fault');
     addLiveOptions(command.addHelpText('before', examples(commandName))).action((_: string, flags: LiveFlags) => {
       const typed = parseCommandLine<ProcessCommandName>(command);
       const duration = 'lasts' in typed ? typed.lasts : undefined;
       return runOnCluster(flags, async (cluster, logProgress) => {
+        if (commandName === 'kill' && meansHolder(cluster, typed.node)) return killHolder(cluster, duration);
         const node = await resolveTarget(cluster, commandName, typed.node);
         if (commandName === 'wipe' && node === 'console')
           throw usageFailure('the console has no persisted state to wipe');
@@ -84,6 +98,33 @@ async function resolveTarget(
   return requireNodeView(state, text).name;
 }
 
+/** A node that is named `holder` keeps its name. */
+function meansHolder(cluster: Pick<RunningCluster, 'nameOf'>, text: string): boolean {
+  try {
+    cluster.nameOf(text);
+    return false;
+  } catch {
+    return foldName(text) === holderWord;
+  }
+}
+
+/** The wait for an entry, and then for the kill. */
+const holderTimeoutMs = entryWithinUs / 1_000 + 30_000;
+
+/** Only the console can catch a member inside. The cluster then ends a timed kill by itself. */
+async function killHolder(cluster: RunningCluster, duration: Duration | undefined): Promise<CommandOutput> {
+  const args = [holderWord, ...(duration === undefined ? [] : [`${duration}us`])];
+  const command = { id: crypto.randomUUID(), verb: 'kill', args };
+  const {
+    ok,
+    holder: node,
+    error = 'kill holder failed',
+  } = await sendCommand(cluster.console, command, holderTimeoutMs);
+  if (!ok) throw new Failure(error);
+  const restart = duration === undefined ? '' : `, and starts again in ${describeDuration(duration)}`;
+  return { fields: { verb: 'kill', node }, text: `${node} was killed in the critical section${restart}` };
+}
+
 async function controlNode(
   cluster: RunningCluster,
   commandName: ProcessCommandName,
@@ -111,6 +152,6 @@ async function sleepUntilInterrupted(duration: Duration): Promise<void> {
 const examples = (commandName: ProcessCommandName): string => `
 Examples:
   npx lockstep ${commandName} master${timedCommands.includes(commandName) ? ' --for 5s' : ''}
-  npx lockstep ${commandName} 3
+  npx lockstep ${commandName} ${commandName === 'kill' ? holderWord : 3}
   npx lockstep ${commandName} kmc --json
 `;
