@@ -162,7 +162,7 @@ describe('the site', () => {
       .getByRole('region', { name: 'Your changes' })
       .getByText(/kill master/)
       .waitFor();
-    expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
+    expect(await page.getByRole('combobox', { name: 'speed' }).inputValue()).toBe('1');
     await page.close();
   });
 
@@ -246,7 +246,7 @@ describe('the site', () => {
     await page.evaluate(`location.hash = 'run=${run}&view=lab&at=3000000'`);
     const change = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill sols');
     await change.waitFor();
-    expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
+    expect(await page.getByRole('combobox', { name: 'speed' }).inputValue()).toBe('1');
     await page.goBack();
     await change.waitFor({ state: 'detached' });
     await page.goForward();

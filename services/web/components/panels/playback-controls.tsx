@@ -10,16 +10,9 @@ import { isLecture, store, toggleLecture, utcOffsetMinutes } from '../../data/st
 import * as format from '../../text/format.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
-import { Choice } from '../widgets/choice.tsx';
 
 /** Formats a speed as `1/50`, `1` or `10`. */
 const formatSpeed = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
-/** A speed below this has a button only while it is in use. Replays, URLs and the key `<` set such speeds. */
-const slowestButton = 0.05;
-const optionsAt = (chosen: number) =>
-  speeds
-    .filter((value) => value >= slowestButton || value === chosen)
-    .map((value) => ({ value, text: formatSpeed(value) }));
 
 export function PlaybackControls() {
   const { playback } = store;
@@ -41,13 +34,19 @@ export function PlaybackControls() {
       <button type="button" class="sign" onClick={() => stepToEvent('after')} aria-label="Next event" title="/">
         ›
       </button>
-      <Choice
-        label="Speed"
-        showsLabel
-        options={optionsAt(playback.speed.value)}
-        chosen={playback.speed.value}
-        choose={(speed) => playback.setSpeed(speed, performance.now())}
-      />
+      <label class="speed soft">
+        speed{' '}
+        <select
+          value={playback.speed.value}
+          onChange={({ currentTarget }) => playback.setSpeed(Number(currentTarget.value), performance.now())}
+        >
+          {speeds.map((speed) => (
+            <option key={speed} value={speed}>
+              {formatSpeed(speed)}
+            </option>
+          ))}
+        </select>
+      </label>
       <button
         type="button"
         class="lecture-switch"

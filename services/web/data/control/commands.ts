@@ -6,6 +6,7 @@
  */
 
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
+import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import { describeFault } from '../../text/faults.ts';
@@ -58,6 +59,9 @@ export const killCommand = (node: string): OperatorCommand => ({
   guarded: 'leader',
   undo: { label: 'Restart', command: restartCommand(node) },
 });
+
+/** The cluster chooses the member, and kills it while it is in the critical section. */
+export const killHolderCommand: OperatorCommand = { verb: 'kill', args: [holderWord], summary: 'The holder crashed' };
 
 /** `resumable` is true if the console can end the pause early. */
 export const pauseCommand = (node: string, duration: string, resumable: boolean): OperatorCommand => ({
@@ -209,12 +213,14 @@ export function warningFor(
 ): string | undefined {
   if (verb === 'switch') return 'This changes the algorithms of every node, for all viewers.';
   const members = nodes.filter(({ role }) => role === 'member');
-  const remaining = members.filter(({ up, name }) => up && name !== node).length;
-  if ((verb !== 'kill' && verb !== 'pause') || members.every(({ name }) => name !== node)) return undefined;
+  const isHolder = verb === 'kill' && meansHolder(nodes, node);
+  const remaining = members.filter(({ up, name }) => up && name !== node).length - Number(isHolder);
+  if ((verb !== 'kill' && verb !== 'pause') || (!isHolder && members.every(({ name }) => name !== node)))
+    return undefined;
   if (remaining === 0)
-    return `${node} is the last running member. Without it there is no leader and no clock synchronisation.`;
+    return `${isHolder ? 'The holder' : node} is the last running member. Without it there is no leader and no clock synchronisation.`;
   if (setup?.mode === 'safe' && remaining * 2 <= members.length)
-    return `Without ${node} there is no majority, so safe mode cannot elect a leader.`;
+    return `Without ${isHolder ? 'the holder' : node} there is no majority, so safe mode cannot elect a leader.`;
   return undefined;
 }
 

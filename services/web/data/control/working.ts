@@ -13,11 +13,14 @@ export const isWorking = ({ verb, args }: OperatorCommand): boolean =>
 export const isAnyWorking = (verbs: readonly string[]): boolean =>
   working.value.some(({ verb }) => verbs.includes(verb));
 
+const countDown = ({ nodes }: StateView): number => nodes.filter(({ state }) => state === 'down').length;
+
 function showsEffect({ verb, args }: OperatorCommand, before: StateView, now: StateView): boolean {
   const [earlier, node] = [before, now].map(({ nodes }) => nodes.find(({ name }) => name === args[0]));
   switch (verb) {
     case 'kill':
-      return node?.state === 'down';
+      // The target `holder` names no node.
+      return node === undefined ? countDown(now) > countDown(before) : node.state === 'down';
     case 'pause':
       return !node?.up;
     case 'restart':

@@ -5,6 +5,7 @@
 import type {
   ChangeView,
   ConvergenceView,
+  CrashView,
   ElectionSteps,
   Highlights,
 } from '../../../../shared/monitor/frames/highlights.ts';
@@ -44,6 +45,7 @@ export class HighlightHistory {
   readonly convergences = new Timeline<ConvergenceView>();
   readonly elections = new Timeline<ElectionSteps>();
   readonly changes = new Timeline<ChangeView>();
+  readonly crashes = new Timeline<CrashView>();
   timeoutUs: Highlights['timeoutUs'] = null;
   overdue: Highlights['overdue'] = [];
 
@@ -51,17 +53,19 @@ export class HighlightHistory {
     convergence,
     election,
     change,
+    crash,
     timeoutUs = this.timeoutUs,
     overdue = this.overdue,
   }: Partial<Highlights>): void {
     this.convergences.add(convergence);
     this.elections.add(election);
     this.changes.add(change);
+    this.crashes.add(crash);
     this.timeoutUs = timeoutUs;
     this.overdue = overdue;
   }
 
   clear(): void {
-    for (const timeline of [this.convergences, this.elections, this.changes]) timeline.clear();
+    for (const timeline of [this.convergences, this.elections, this.changes, this.crashes]) timeline.clear();
   }
 }

@@ -8,6 +8,7 @@
 
 import { batch, computed, effect, signal } from '@preact/signals';
 import { parseDuration } from '../../../../shared/core/time.ts';
+import { meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import { noSuchFault } from '../../../../shared/monitor/commands/refusals.ts';
 import type { HistoryFile } from '../../../../shared/simulation/formats/history.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../../shared/simulation/formats/limits.ts';
@@ -35,6 +36,7 @@ import {
   readSavedRun,
   type SharedRun,
 } from './experiment/shared-run.ts';
+import { killHolder, type SimulatedRun } from './kill-holder.ts';
 import { openScenarioFile, withParsedFile } from './scenario-file.ts';
 import { SentCommands } from './sent-commands.ts';
 import { firstWorker } from './workers.ts';
@@ -67,13 +69,18 @@ let repeatLastGood: typeof repeatRequested;
 let seekInFile: (() => void) | undefined;
 let run = 0;
 let historyRequestCount = 0;
+/** Called after each message about the present run. */
+const progressChecks = new Set<() => void>();
 const sendToWorker = (message: ToWorker): void => worker.postMessage(message);
 
 worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
   if (data.is === 'history') {
     historyRequests.get(data.ask)?.(data);
     historyRequests.delete(data.ask);
-  } else if (data.is !== 'searched' && data.is !== 'awake' && data.run === run) handleWorkerMessage(data);
+  } else if (data.is !== 'searched' && data.is !== 'awake' && data.run === run) {
+    handleWorkerMessage(data);
+    for (const check of [...progressChecks]) check();
+  }
 });
 
 function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'history' | 'searched' }>): void {
@@ -292,7 +299,33 @@ export function addEdit(text: string, atUs: number): void {
   setEdits([...edits, lineOf(text, atUs)]);
 }
 
-async function sendCommand({ verb, args, when }: CommandRequest): Promise<CommandResponse> {
+/** An edit comes first in its instant, and the events at the playhead have been shown already. */
+const nextEditUs = (): number => Math.floor(store.playback.at(performance.now())) + 1;
+
+const simulatedRun: SimulatedRun = {
+  store,
+  nowUs: nextEditUs,
+  computeUpTo: (atUs) =>
+    new Promise((resolve) => {
+      const check = (): void => {
+        if (store.hello.peek()?.epoch !== run || (!runProgress.isOver && runProgress.uptoUs < atUs)) return;
+        progressChecks.delete(check);
+        resolve();
+      };
+      progressChecks.add(check);
+      check();
+    }),
+  send: (verb, node, atUs) => sendAt({ verb, args: [node] }, atUs),
+};
+
+function sendCommand(command: CommandRequest): Promise<CommandResponse> {
+  const { motion, speed } = store.playback;
+  return command.verb === 'kill' && meansHolder(store.hello.peek()?.cluster ?? [], command.args[0])
+    ? killHolder(simulatedRun, motion.peek() === 'still' || speed.peek() < 1)
+    : sendAt(command, nextEditUs());
+}
+
+async function sendAt({ verb, args, when }: CommandRequest, atUs: number): Promise<CommandResponse> {
   const { playback } = store;
   const nowMs = performance.now();
   let text = formatCommand(verb, args);
@@ -305,8 +338,6 @@ async function sendCommand({ verb, args, when }: CommandRequest): Promise<Comman
   const shownUs = playback.at(nowMs);
   const isWaiting = runProgress.isOver && shownUs >= runProgress.uptoUs;
   if (isWaiting && !canContinue(experiment.peek(), shownUs)) return { ok: false, error: runHasEnded };
-  // An edit comes first in its instant, and the events at the playhead have been shown already.
-  const atUs = Math.floor(shownUs) + 1;
   if (playback.motion.peek() === 'still') playback.seek(atUs);
   const provenance = sharedProvenance.peek();
   addEdit(text, atUs);

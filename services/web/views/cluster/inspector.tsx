@@ -97,7 +97,7 @@ function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly
           <Fact term="lock" tooltip={`Whether this node wants or holds the lock. ${definitions['fencing token']}`} wide>
             <LockState id={id} />
           </Fact>
-          <Fact term="waits for" tooltip="The nodes whose permission this node still needs.">
+          <Fact term="waits for" tooltip="The nodes from which this node awaits a message of the lock.">
             {mutex.waitingFor.join(', ') || '–'}
           </Fact>
           {quorum.length > 0 && (

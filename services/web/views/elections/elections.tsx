@@ -15,6 +15,7 @@ import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '..
 import { LastElection } from '../overview/last-election.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
 import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import './elections.css';
@@ -44,9 +45,15 @@ export function Elections() {
         sentence={rejoin ? `After the restart, ${rejoin}.` : 'A bar shows who led.'}
         button={
           state && (
-            <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
-              Kill the leader
-            </CommandButton>
+            <div class="buttons">
+              {!store.hello.value?.hasFixedLeader && <AlgorithmChoice part="election" />}
+              <CommandButton
+                commands={state.leader ? [killCommand(state.leader)] : []}
+                whyOff="There is no leader now."
+              >
+                Kill the leader
+              </CommandButton>
+            </div>
           )
         }
       >

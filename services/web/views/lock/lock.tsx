@@ -1,11 +1,13 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
 import { useEffect, useMemo } from 'preact/hooks';
+import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import { usesTopology } from '../../components/network-graph/structure.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { Explained, Term } from '../../components/widgets/term.tsx';
-import { enterCommand } from '../../data/control/commands.ts';
+import { enterCommand, killHolderCommand } from '../../data/control/commands.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, nameOf, store } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
@@ -13,16 +15,19 @@ import { describeRule } from '../../text/algorithms.ts';
 import { formatCount } from '../../text/format.ts';
 import { KeyItem } from '../overview/key.tsx';
 import { CommandButton, Picture } from '../overview/picture.tsx';
+import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import { steadyUs } from '../part-view/steady.ts';
 import { useSteady } from '../part-view/use-steady.ts';
+import { CrashPicture } from './crash.tsx';
 import { describeEntry, describeRecovery, entryDiagramOf, knowsMessagesOf, messagesOf } from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
 import {
   type Entry,
   entriesUpTo,
+  hasEnded,
   hasEntered,
   isStalled,
   isWorthInterrupting,
@@ -42,7 +47,12 @@ export function Lock() {
   const partial = store.partial.value;
   const known = state ?? partial;
   const algorithm = state ? (state.mutex?.algorithm ?? null) : partial?.setup?.mutex;
-  if (algorithm === null) return <p class="waiting">This cluster runs no lock.</p>;
+  if (algorithm === null)
+    return (
+      <p class="waiting">
+        This cluster runs no lock. <AlgorithmChoice part="mutex" />
+      </p>
+    );
   const entries = known ? entriesUpTo(store, known, nowUs) : [];
   const details = (
     <>
@@ -74,6 +84,7 @@ export function Lock() {
           nowUs={nowUs}
         />
       )}
+      {state && <CrashPicture state={state} nowUs={nowUs} />}
     </PartView>
   );
 }
@@ -106,10 +117,13 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
     entry.requestUs > switchUs &&
     !isCoordinator(entry.node, entry.enterUs) &&
     (!knowsMessagesOf(store, entry) || messagesOf(store, entry, { entries }, nowUs).length > 0);
+  const lock = store.shown.value?.mutex ?? undefined;
+  // While a node is missing, some locks still let the others enter, too fast to follow.
+  const isHeldUp = absentNodesOf(lock?.obstacle).length > 0 && nowUs - lastExitUs(entries) > calmUs;
   const scene = useSteady(
     nowUs,
     (isExact) =>
-      (isExact || isStalled(entries, nowUs)
+      (isExact || isHeldUp || isStalled(entries, nowUs)
         ? undefined
         : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
       presentScene(entries, nowUs, isByTimestamp),
@@ -119,8 +133,11 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
       (shown.inside.length < 2 && !hasMessages(shown.subject) && hasMessages(next.subject)),
   );
   const members = state.nodes.filter(({ role }) => role === 'member');
+  const running = members.filter(({ up }) => up);
+  const canAim = meansHolder(state.nodes, holderWord);
   const coordinators = members.map(({ id }) => id).filter((id) => isCoordinator(id, scene.atUs));
-  const title = isComplete ? describeScene(scene, nameOf) : describeKnownHolders(scene, nameOf);
+  const [grantee] = hasCoordinator(algorithm) ? absentNodesOf(lock?.obstacle) : [];
+  const title = isComplete ? describeScene(scene, nameOf, grantee) : describeKnownHolders(scene, nameOf);
   return (
     <>
       <Picture
@@ -129,12 +146,18 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
         ageUs={scene.isPresent ? undefined : Math.max(1e6, nowUs - scene.atUs)}
         sentence={describeRule(algorithm)}
         button={
-          <CommandButton
-            commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}
-            whyOff="No member is running."
-          >
-            Let all ask at once
-          </CommandButton>
+          <div class="buttons">
+            <AlgorithmChoice part="mutex" />
+            <CommandButton commands={running.map(({ name }) => enterCommand(name))} whyOff="No member is running.">
+              Let all ask at once
+            </CommandButton>
+            <CommandButton
+              commands={running.length > 0 && canAim ? [killHolderCommand] : []}
+              whyOff={canAim ? 'No member is running.' : 'A node is named holder, so this would kill that node.'}
+            >
+              Kill the holder
+            </CommandButton>
+          </div>
         }
       >
         <Queue
@@ -143,6 +166,7 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
           isComplete={isComplete}
           isByTimestamp={isByTimestamp}
           coordinators={coordinators}
+          lock={lock}
         />
       </Picture>
       {scene.subject === undefined && store.partial.value !== undefined ? (
@@ -171,6 +195,14 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
     </>
   );
 }
+
+/** Without an exit for this long, the present changes slowly enough to read. */
+const calmUs = 500_000;
+const lastExitUs = (entries: readonly Entry[]): number =>
+  Math.max(
+    0,
+    ...entries.filter((one) => hasEntered(one) && hasEnded(one) && !one.isCutShort).map(({ endUs }) => endUs),
+  );
 
 /** A switch is mentioned for this long. */
 const maxNewsAgeUs = 60_000_000;

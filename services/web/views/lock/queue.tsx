@@ -1,5 +1,5 @@
 /** The picture of the members at the lock: inside, in the queue, or not asking. */
-import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { describeAwaited, type Waits } from '../../../../shared/monitor/frames/waits.ts';
 import { Padlock } from '../../components/widgets/icons.tsx';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
@@ -22,6 +22,7 @@ interface Props {
   readonly isComplete: boolean;
   readonly isByTimestamp: boolean;
   readonly coordinators: readonly number[];
+  readonly lock: Partial<Waits> | undefined;
 }
 
 export function Queue({
@@ -30,6 +31,7 @@ export function Queue({
   isComplete,
   isByTimestamp,
   coordinators,
+  lock,
 }: Props) {
   const members = clocks.value.filter(({ role }) => role === 'member');
   const isUp = (id: number): boolean => store.lanes.at(id, 'up', atUs) !== undefined;
@@ -48,7 +50,7 @@ export function Queue({
       <li key={id} class={`hue-${hue} ${isUp(id) ? '' : 'gone'}`}>
         <b>{id}</b>
         <strong>{place === undefined ? name : `${formatPlace(place)}: ${name}`}</strong>
-        {[coordinators.includes(id) && 'coordinator', ...notes, absence(id)].map(
+        {[coordinators.includes(id) && 'coordinator', ...notes, ...needsOf(id, name), absence(id)].map(
           (note) => note && <span key={note}>{note}</span>,
         )}
       </li>
@@ -56,12 +58,18 @@ export function Queue({
   }
   const timestampOf = ({ timestamp }: Entry): string | false =>
     isByTimestamp && timestamp !== undefined && `timestamp ${timestamp}`;
-  /** A snapshot can be older than a message, so it says whom a node waits for only in the present. */
-  function needsOf({ node }: Entry): string | false {
-    const names = state.nodes.find(({ id }) => id === node)?.mutex?.waitingFor ?? [];
-    return (
-      isPresent && names.length > 0 && `waits for ${names.length > 4 ? `${names.length} nodes` : formatAll(names)}`
+  /** The waits are those of the last snapshot, so they are shown only in the present, and not for a node that has entered since. */
+  function needsOf(id: number, name: string): readonly string[] {
+    if (!isPresent || !isUp(id)) return [];
+    const isWaiting = waiting.some(({ node }) => node === id);
+    const waits = (lock?.waits ?? []).filter(
+      ({ node, message }) => node === name && (isWaiting || message === 'RELEASE'),
     );
+    const isInside = inside.some(({ node }) => node === id);
+    return [
+      ...(lock?.tokenAt === name && isInside ? ['has the TOKEN'] : []),
+      ...(isInside ? [] : waits.map((wait) => `waits for ${describeAwaited(wait)}`)),
+    ];
   }
   const emptyText = isComplete ? 'nobody' : 'not known';
   const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
@@ -82,9 +90,7 @@ export function Queue({
           {waiting.length > 1 && <span class="soft">, {orders[order]}</span>}
         </h3>
         <ol>
-          {waiting.map((entry, i) =>
-            member(entry.node, [timestampOf(entry), needsOf(entry)], isComplete ? i + 1 : undefined),
-          )}
+          {waiting.map((entry, i) => member(entry.node, [timestampOf(entry)], isComplete ? i + 1 : undefined))}
           {waiting.length === 0 && <li class="soft">{emptyText}</li>}
           {waiting.length > 0 && !isComplete && <li class="soft">perhaps more</li>}
         </ol>

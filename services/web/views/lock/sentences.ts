@@ -3,6 +3,7 @@ import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { describeObstacle } from '../../../../shared/monitor/frames/waits.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
 import { unknownHolderText } from '../../text/states.ts';
@@ -22,11 +23,14 @@ const maxNames = 4;
 const namesOf = (entries: readonly Entry[], nameOf: NameOf): string =>
   entries.length > maxNames ? `${entries.length} nodes` : formatAll(entries.map(({ node }) => nameOf(node)));
 
-export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: NameOf): string {
+/** `grantee` is a node that is down, and whose grant the coordinator has not taken back. */
+export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: NameOf, grantee?: string): string {
   const verb = (count: number, one: string, several: string, past: string): string =>
     !isPresent ? past : count > 1 ? several : one;
   const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
   const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
+  if (isPresent && inside.length === 0 && grantee !== undefined)
+    return `The lock is still granted to ${grantee}, and ${queue}`;
   return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
 }
 
@@ -56,13 +60,11 @@ export function lockProblemOf(
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
   if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
     return `${namesOf(inside, nameOf)} has not left the critical section`;
+  const { obstacle, waits = [] } = state.mutex ?? {};
+  if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message')
+    return describeObstacle(obstacle, waits);
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
-    const needed = state.nodes.filter(
-      ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
-    );
-    if (needed.length > 0)
-      return `Nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
     const deadlock = findDeadlock(state, sinceUs, nowUs);
     if (deadlock !== undefined) return deadlock;
     const lastUs = Math.max(

@@ -21,11 +21,11 @@ import { timeLeft } from './timeouts.ts';
 /** If more members are down, they share one button. The names of many members leave space for only one. */
 const maxRestartButtons = { few: 2, many: 1 };
 
-const revive = ({ name, state }: NodeView): OperatorCommand =>
+export const revive = ({ name, state }: NodeView): OperatorCommand =>
   state === 'paused' ? resumeCommand(name) : restartCommand(name);
 
 /** The command that the user must type to bring a member back, if no button can. */
-const hostRestartOf = (state: KnownState, node: NodeView): string | undefined =>
+export const hostRestartOf = (state: KnownState, node: NodeView): string | undefined =>
   store.partial.value
     ? undefined
     : findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart);

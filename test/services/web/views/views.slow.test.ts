@@ -315,7 +315,7 @@ describe('the Lock view', () => {
   it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
-    expect(problem).toBe('Nobody can enter without an answer from master');
+    expect(problem).toBe('kmc, mit, tapmi and sols wait for REPLY from master');
     const scene = presentScene(entries, run.nowUs, true);
     const timestamps = scene.waiting.map(({ timestamp }) => timestamp);
     expect(timestamps).toHaveLength(4);

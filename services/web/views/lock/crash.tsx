@@ -1,0 +1,75 @@
+/** The story of the last crash: who crashed, what the lock did, who waits for what now, and what ends that wait. */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { absentNodesOf, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
+import { nameOf, store } from '../../data/state/model.ts';
+import { formatTimeSpan } from '../../text/format.ts';
+import { hostRestartOf, revive } from '../overview/leader.tsx';
+import { CommandButton, Picture } from '../overview/picture.tsx';
+import { describeCrash, describeCrashStep } from './crash-sentences.ts';
+
+/** After the restart, the story stays for this long. */
+const maxAgeUs = 60_000_000;
+
+/** The last crash under the running lock, with its steps up to `nowUs`. */
+function findCrash({ nodes }: StateView, nowUs: number): CrashView | undefined {
+  const crash = store.highlights.crashes.at(nowUs);
+  if (crash === undefined || crash.fromUs < store.setups.lastUs('mutex', nowUs)) return undefined;
+  const steps = crash.steps.filter(({ atUs }) => atUs <= nowUs);
+  const isDown = nodes.some(({ id, state }) => id === crash.node && (state === 'down' || state === 'starting'));
+  return isDown || nowUs - (steps.at(-1)?.atUs ?? crash.fromUs) < maxAgeUs ? { ...crash, steps } : undefined;
+}
+
+export function CrashPicture({ state, nowUs }: { readonly state: StateView; readonly nowUs: number }) {
+  const crash = findCrash(state, nowUs);
+  const obstacle = state.mutex?.obstacle;
+  const absent = absentNodesOf(obstacle);
+  if (crash === undefined && absent.length === 0) return null;
+  const present = explainWaits(state.mutex ?? {});
+  const steps = crash?.steps.filter(({ kind }) => kind !== 'waited' || obstacle?.until !== 'restart') ?? [];
+  return (
+    <Picture
+      name="crash"
+      title={crash === undefined ? `The lock needs ${formatAll(absent)}` : describeCrash(crash, nameOf)}
+      ageUs={crash && nowUs - crash.fromUs}
+    >
+      <div class="drawing">
+        {crash !== undefined && steps.length > 0 && (
+          <ol aria-label="Steps after the crash">
+            {steps.map((step) => (
+              <li key={`${step.kind} ${step.atUs}`}>
+                <span class="soft">+{formatTimeSpan(Math.max(0, step.atUs - crash.fromUs))}</span>
+                <span>{describeCrashStep(step, nameOf)}</span>
+              </li>
+            ))}
+          </ol>
+        )}
+        {present.map((text) => (
+          <p key={text} class="present">
+            {text}
+          </p>
+        ))}
+        <RestartButton state={state} />
+      </div>
+    </Picture>
+  );
+}
+
+function RestartButton({ state }: { readonly state: StateView }) {
+  const absent = state.nodes.filter((node) => node.role === 'member' && !node.up && node.state !== 'starting');
+  const [first, second] = absent.filter((node) => hostRestartOf(state, node) === undefined);
+  if (first === undefined) {
+    const [command] = absent.map((node) => hostRestartOf(state, node));
+    return command === undefined ? null : (
+      <p>
+        To bring it back: <code>{command}</code>
+      </p>
+    );
+  }
+  return (
+    <CommandButton commands={absent.filter((node) => hostRestartOf(state, node) === undefined).map(revive)}>
+      {second === undefined ? `${first.state === 'paused' ? 'Resume' : 'Restart'} ${first.name}` : 'Restart all'}
+    </CommandButton>
+  );
+}

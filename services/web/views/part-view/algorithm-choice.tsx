@@ -1,0 +1,37 @@
+/** The list with which a view switches its own algorithm. */
+import { switchCommand } from '../../data/control/commands.ts';
+import { requestCommand } from '../../data/control/operator.ts';
+import { store } from '../../data/state/model.ts';
+import { titleOf } from '../../text/algorithms.ts';
+import { useIsWatching } from '../overview/picture.tsx';
+
+const labels = { election: 'Election algorithm', mutex: 'Lock algorithm' } as const;
+
+export function AlgorithmChoice({ part }: { readonly part: keyof typeof labels }) {
+  const isWatching = useIsWatching();
+  const state = store.shown.value;
+  const { setup } = store.known.value ?? {};
+  if (setup == null) return null;
+  const running = setup[part] ?? 'off';
+  const others = store.hello.value?.choices[part].filter((name) => name !== 'off') ?? [];
+  const choose = (list: HTMLSelectElement): void => {
+    const chosen = list.value;
+    // The list shows what runs, and the switch may yet be cancelled or refused.
+    list.value = running;
+    if (state !== undefined) requestCommand(switchCommand({ [part]: chosen }, state), { reportsSuccess: false });
+  };
+  return (
+    <select
+      aria-label={labels[part]}
+      value={running}
+      disabled={isWatching || state === undefined || running === 'program'}
+      onChange={({ currentTarget }) => choose(currentTarget)}
+    >
+      {(others.includes(running) ? others : [running, ...others]).map((name) => (
+        <option key={name} value={name}>
+          {titleOf(name)}
+        </option>
+      ))}
+    </select>
+  );
+}

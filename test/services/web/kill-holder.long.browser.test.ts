@@ -1,0 +1,59 @@
+/** The controls of Lock and Elections, on real processes and in the page's own simulation. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { startLab } from '../../helpers/browser/lab.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
+import { serveSite } from '../../helpers/browser/site.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await startChromium();
+});
+afterAll(() => browser?.close());
+
+const countControls = (page: Page) =>
+  page.locator(':is(main, footer) :is(button, select, input, a[href])').filter({ visible: true }).count();
+
+async function choose(page: Page, list: string, name: string): Promise<void> {
+  await page.getByLabel(list).selectOption(name);
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect.poll(() => page.getByLabel(list).inputValue(), { timeout: 30_000 }).toBe(name);
+}
+
+it.each([
+  ['processes', startLab],
+  ['the browser', serveSite],
+])('chooses a lock, kills its holder and restarts it, in %s', async (_, start) => {
+  const cluster = await start();
+  const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(async () => {
+    await page.close();
+    await cluster.stop();
+  });
+  page.setDefaultTimeout(60_000);
+  await page.goto(cluster.url);
+  await page.getByRole('heading', { name: /^master is the leader/ }).waitFor();
+  await showView(page, 'Lock');
+  await choose(page, 'Lock algorithm', 'central');
+
+  await page.getByRole('button', { name: 'Kill the holder' }).click();
+  await page.getByRole('heading', { name: /^\w+ crashed while it held the lock$/ }).waitFor();
+  await page.locator('.picture-crash', { hasText: /master waits for RELEASE from \w+, which is down/ }).waitFor();
+  await page.locator('.queue li', { hasText: /master.*waits for RELEASE/ }).waitFor();
+  expect(await countControls(page)).toBeLessThanOrEqual(10 + (await page.locator('.part-status button').count()));
+  expect(await seriousViolationsOn(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Kill the holder' }).click();
+  await page
+    .locator('footer')
+    .getByText(/nobody can enter\. master waits for RELEASE/)
+    .waitFor();
+  await page.getByRole('button', { name: /^Restart \w+$/ }).click();
+  await page.getByText(/took the lock back from \w+: it had restarted/).waitFor();
+
+  await showView(page, 'Elections');
+  await choose(page, 'Election algorithm', 'ring');
+  expect(errors).toEqual([]);
+});
