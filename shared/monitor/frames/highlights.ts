@@ -105,7 +105,7 @@ export type CrashStep = { readonly atUs: number; readonly node: number } & (
   | { readonly kind: 'reclaimed'; readonly from: number; readonly why: 'lease' | 'restart' | 'suspicion' }
   /** It passed the token on to the member after `past`, or entered without the permission of `past`. */
   | { readonly kind: 'skipped'; readonly past: number; readonly isOnRing: boolean }
-  /** Others began to wait for it, until its restart. */
+  /** By this time, these members waited for its restart. */
   | { readonly kind: 'waited'; readonly waits: readonly WaitView[] }
 );
 

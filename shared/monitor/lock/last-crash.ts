@@ -105,12 +105,8 @@ export class CrashRecorder {
     const direct = waitsFor(waits, [name]);
     const earlier = view.steps.find((step) => step.kind === 'waited');
     if (direct.length <= (earlier?.waits.length ?? 0)) return;
-    if (earlier === undefined) this.#add({ kind: 'waited', atUs, node: view.node as NodeId, waits: direct });
-    else
-      this.view = {
-        ...view,
-        steps: view.steps.map((step) => (step === earlier ? { ...earlier, waits: direct } : step)),
-      };
+    this.view = { ...view, steps: view.steps.filter((step) => step !== earlier) };
+    this.#add({ kind: 'waited', atUs, node: view.node, waits: direct });
   }
 
   #addSent({ node, to, message, trueUs: atUs }: EventOf<'message.sent'>): void {

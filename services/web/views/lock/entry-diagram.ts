@@ -115,17 +115,33 @@ const eventTexts: Readonly<Partial<Record<ConsoleEvent['kind'], string>>> = {
   'mutex.fenced': 'write refused',
 };
 
+/** The times in which a node did not run, also if it runs again at `toUs`. */
+function absencesOf({ lanes, known }: Source, id: number, fromUs: number, toUs: number): readonly Bar[] {
+  const runs = lanes.bars(id, 'up').filter((run) => run.fromUs <= toUs);
+  const since = (us = 0): number => (us >= fromUs ? us : Number.NEGATIVE_INFINITY);
+  const ended = runs.flatMap(({ toUs: stoppedUs, stateAfter: text }, i): readonly Bar[] => {
+    const untilUs = runs[i + 1]?.fromUs ?? 0;
+    return text !== undefined && untilUs > fromUs
+      ? [{ node: id, kind: 'down', fromUs: since(stoppedUs), untilUs, text }]
+      : [];
+  });
+  if (lanes.at(id, 'up', toUs) !== undefined) return ended;
+  const node = known.peek()?.nodes.find((one) => one.id === id);
+  const text = node === undefined ? '' : lanes.stateAt(node, toUs);
+  return [...ended, { node: id, kind: 'down', fromUs: since(runs.at(-1)?.toUs), text }];
+}
+
+/** `isIncomplete`: some messages of other entries are not drawn. */
 export function entryDiagramOf(
   source: Source,
   scene: Scene,
   subject: Entry,
   lanes: readonly Lane[],
   nowUs: number,
-): StepDiagram {
+): StepDiagram & { readonly isIncomplete: boolean } {
   const [fromUs, ownToUs] = spanOf(source, subject, lanes.length, nowUs);
   const successor = successorOf(subject, scene);
   const toUs = Math.max(ownToUs, successor?.enterUs ?? 0);
-  const isDuring = (us: number): boolean => us >= fromUs && us <= toUs;
   const entries = scene.entries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs > fromUs);
 
   // A lock repeats a message that gets no answer. Only the first attempt is drawn.
@@ -161,13 +177,7 @@ export function entryDiagramOf(
       ...(isLetIn ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const] : []),
     ];
   });
-  const absences = lanes.flatMap(({ id }): readonly Bar[] => {
-    if (source.lanes.at(id, 'up', toUs) !== undefined) return [];
-    const node = source.known.peek()?.nodes.find((one) => one.id === id);
-    const text = node === undefined ? '' : source.lanes.stateAt(node, toUs);
-    const stoppedUs = source.lanes.bars(id, 'up').findLast((bar) => bar.toUs <= toUs)?.toUs ?? 0;
-    return [{ node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text }];
-  });
+  const absences = lanes.flatMap(({ id }) => absencesOf(source, id, fromUs, toUs));
   const marks: readonly Mark[] = [
     { node: subject.node, atUs: subject.requestUs, kind: 'step', text: knowsRequest(subject) ? 'asks' : 'enters' },
     ...source.events.between(fromUs, toUs).flatMap(({ node, kind, trueUs }): readonly Mark[] => {
@@ -185,6 +195,7 @@ export function entryDiagramOf(
     arrows: arrows.filter(({ from, to }) => hasLane(from) && hasLane(to)),
     marks: marks.filter(({ node }) => hasLane(node)),
     bars: [...bars, ...absences],
+    isIncomplete: arrows.length < messages.length,
   };
 }
 
@@ -210,4 +221,26 @@ export function describeRecovery(event: ConsoleEvent, nameOf: (id: unknown) => s
   return event.instead === null
     ? `The lock began without a token, so ${nameOf(node)} created the first one.`
     : `No node that answered had the token, so ${nameOf(node)} created a new one.`;
+}
+
+/** Says why an entry has more requests than the textbook's, if a receiver went down before the entry. */
+export function describeRepeatedRequest(
+  { lanes }: Pick<Source, 'lanes'>,
+  { node, requestUs }: Entry,
+  messages: readonly Message[],
+  nameOf: (id: number) => string,
+): string | undefined {
+  const requests = messages.filter(({ kind, from }) => from === node && purposeOf(kind) === 'request');
+  const lastUs = Math.max(...requests.map(({ sentUs }) => sentUs));
+  const wasDown = (id: number): boolean =>
+    lanes
+      .bars(id, 'up')
+      .some(
+        ({ toUs, stateAfter }, i, runs) =>
+          stateAfter === 'down' && toUs < lastUs && (runs[i + 1]?.fromUs ?? lastUs) > requestUs,
+      );
+  const first = requests.find(({ to, sentUs }) => sentUs < lastUs - sameStepUs && wasDown(to));
+  return (
+    first && `${nameOf(node)} repeated its ${messageNameOf(first.kind)}, because ${nameOf(first.to)} had gone down.`
+  );
 }

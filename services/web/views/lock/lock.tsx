@@ -22,7 +22,14 @@ import { PartView } from '../part-view/part-view.tsx';
 import { steadyUs } from '../part-view/steady.ts';
 import { useSteady } from '../part-view/use-steady.ts';
 import { CrashPicture } from './crash.tsx';
-import { describeEntry, describeRecovery, entryDiagramOf, knowsMessagesOf, messagesOf } from './entry-diagram.ts';
+import {
+  describeEntry,
+  describeRecovery,
+  describeRepeatedRequest,
+  entryDiagramOf,
+  knowsMessagesOf,
+  messagesOf,
+} from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
 import {
   type Entry,
@@ -228,7 +235,8 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
     .findLast(({ kind }) => kind === 'mutex.regenerated' || kind === 'mutex.reclaimed');
   const sentence =
     recovery === undefined
-      ? coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'
+      ? (describeRepeatedRequest(store, subject, messages ?? [], nameOf) ??
+        (coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'))
       : describeRecovery(recovery, nameOf);
   return (
     <Picture
@@ -248,6 +256,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
         {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waits" />}
         {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="for another entry" />}
         {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
+        {diagram.isIncomplete && <span>other entries are drawn in part</span>}
       </p>
     </Picture>
   );

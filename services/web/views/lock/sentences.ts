@@ -30,7 +30,7 @@ export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: Nam
   const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
   const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
   if (isPresent && inside.length === 0 && grantee !== undefined)
-    return `The lock is still granted to ${grantee}, and ${queue}`;
+    return `The lock is still granted to ${grantee}; ${queue}`;
   return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
 }
 

@@ -2,6 +2,11 @@
 import { expect, it } from 'vitest';
 import { toLogSentence } from '../../../../../services/web/text/event-sentences.ts';
 import { describeCrash, describeCrashStep } from '../../../../../services/web/views/lock/crash-sentences.ts';
+import {
+  describeRepeatedRequest,
+  entryDiagramOf,
+  messagesOf,
+} from '../../../../../services/web/views/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene } from '../../../../../services/web/views/lock/scene.ts';
 import { explainWaits } from '../../../../../shared/monitor/frames/waits.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
@@ -69,4 +74,16 @@ it('shows no request of a blocked lock as waiting for the next lock', () => {
   const waitingAt = (atUs) => presentScene(entriesUpTo(store, state, atUs), atUs, false).waiting;
   expect(waitingAt(11.9e6)).toHaveLength(4);
   expect(waitingAt(nowUs).filter(({ requestUs }) => requestUs < 12e6)).toEqual([]);
+});
+
+it('draws the time in which a restarted member was down, and says why a REQUEST was repeated', () => {
+  const { store, state, nowUs, nameOf } = crash('ricart-agrawala', 'kmc', 9, '7s restart kmc');
+  const entries = entriesUpTo(store, state, nowUs);
+  const subject = entries.find(({ node, enterUs }) => node === 2 && enterUs > 7e6);
+  const scene = presentScene(entries, nowUs, true);
+  const { bars } = entryDiagramOf(store, scene, subject, state.nodes.slice(0, 5), nowUs);
+  expect(bars.filter(({ kind }) => kind === 'down')).toMatchObject([{ node: 1, untilUs: 7e6, text: 'down' }]);
+  expect(describeRepeatedRequest(store, subject, messagesOf(store, subject, scene, nowUs), nameOf)).toBe(
+    'mit repeated its REQUEST, because kmc had gone down.',
+  );
 });
