@@ -57,6 +57,8 @@ export class CrashRecorder {
   addEvent(event: HistoryEvent): void {
     const { node, trueUs: atUs } = event;
     const member = this.#facts.members.get(node);
+    // On a busy machine the console can lose the connection to a member that is still running.
+    if (node === this.view?.node && member?.isDown && event.kind !== 'node.started') this.view = null;
     if (this.view === null || member === undefined || atUs > this.#untilUs) return;
     const lock = locks[this.#algorithm];
     switch (event.kind) {

@@ -70,6 +70,18 @@ describe('a snapshot of the critical section', () => {
     expect(mutexOf(upto(300_000), 'kmc')).toMatchObject({ state: 'idle', entries: 1 });
   });
 
+  it('withdraws a crash if the same process reports again', () => {
+    const { monitor, node, upto, enter } = setUp();
+    upto(100_000);
+    monitor.handleDisconnect(node('kmc').node, false);
+    upto(200_000);
+    expect(monitor.highlights.crash).toMatchObject({ node: 1, phase: 'idle' });
+    node('kmc').hello();
+    enter('kmc', 1, 1);
+    upto(300_000);
+    expect(monitor.highlights.crash).toBeNull();
+  });
+
   it("shows the ledger's value and its accepted and rejected writes", () => {
     const { node, upto } = setUp();
     const empty = { value: null, accepted: 0, refused: 0, stale: 0, highest: null, overlaps: 0 };
