@@ -14,8 +14,8 @@ export const holderWord = 'holder';
 export const meansHolder = (nodes: readonly NamedNode[], text: string | number | undefined): boolean =>
   foldName(`${text}`) === holderWord && findNode(nodes, holderWord) === undefined;
 
-/** How long the command waits for an entry, in microseconds. */
-export const entryWithinUs = 10_000_000;
+/** How long the command waits for an entry, in microseconds. A very busy machine can need more than ten seconds. */
+export const entryWithinUs = 20_000_000;
 /** A critical section this long can be seen, so the user means the member that is inside now. */
 export const visibleSectionUs = 1_000_000;
 

@@ -17,7 +17,7 @@ function setUp(nodes, answer = () => ({ ok: true }), longest = 200_000) {
   const sent = [];
   let nowUs = 0;
   const send = async ({ name }, verb, args) => answer(sent.push(`${verb} ${name} ${args}`));
-  const killHolder = createHolderKiller(monitor, send, () => (nowUs += 3e6));
+  const killHolder = createHolderKiller(monitor, send, () => (nowUs += 6e6));
   const kill = (result = { ok: true }) => killHolder(async ({ name }) => sent.push(`kill ${name}`) && result);
   return { state, sent, kill };
 }
@@ -42,7 +42,7 @@ it('lets the member leave if the kill fails, or if it never enters', async () =>
   const refused = setUp([member('kmc')]);
   expect(await refused.kill({ ok: false, error: 'no' })).toEqual({ ok: false, error: 'no' });
   const late = setUp([member('kmc')], () => ({ ok: false, error: notInsideYet }));
-  expect(await late.kill()).toEqual({ ok: false, error: 'nobody has entered within 10 s' });
+  expect(await late.kill()).toEqual({ ok: false, error: 'nobody has entered within 20 s' });
   expect(late.sent).not.toContain('kill kmc');
   for (const { sent } of [refused, late]) expect(sent.at(-1)).toBe('stay kmc 0s');
 });
