@@ -76,7 +76,7 @@ describe('a snapshot of the critical section', () => {
     monitor.handleDisconnect(node('kmc').node, false);
     upto(200_000);
     expect(monitor.highlights.crash).toMatchObject({ node: 1, phase: 'idle' });
-    node('kmc').hello();
+    node('kmc').node.connected = true;
     enter('kmc', 1, 1);
     upto(300_000);
     expect(monitor.highlights.crash).toBeNull();

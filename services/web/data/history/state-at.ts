@@ -45,12 +45,12 @@ export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedS
   return { ...state, nodes, leader, term, faults, verdicts };
 }
 
-/** Whether the nodes disagreed on the leader at the last check, and one of them has accepted a leader since. */
+/** Whether the nodes disagreed on the leader at the last check, and one of them has accepted a leader then or since. */
 const isOutdated = ({ events }: StateSource, { rule, verdict, ongoing, lastUs }: VerdictView, atUs: number): boolean =>
   rule === 'election.agreement' &&
   verdict === 'expected-violation' &&
   ongoing !== undefined &&
-  events.between((lastUs ?? atUs) + 1, atUs).some(({ kind }) => kind === 'election.elected');
+  events.between(lastUs ?? atUs, atUs).some(({ kind }) => kind === 'election.elected');
 
 /** Applies the last election result that the node accepted after the snapshot. */
 function withNewLeader(
