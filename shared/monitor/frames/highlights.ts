@@ -102,7 +102,13 @@ export type CrashStep = { readonly atUs: number; readonly node: number } & (
   | { readonly kind: 'coordinator'; readonly graceUs: number }
   /** Its message went to a member that was down. */
   | { readonly kind: 'undelivered'; readonly to: number; readonly message: 'GRANT' | 'TOKEN' }
-  | { readonly kind: 'reclaimed'; readonly from: number; readonly why: 'lease' | 'restart' | 'suspicion' }
+  /** `grantedUs` is the time of the last GRANT, if that is known. */
+  | {
+      readonly kind: 'reclaimed';
+      readonly from: number;
+      readonly why: 'lease' | 'restart' | 'suspicion';
+      readonly grantedUs: number | null;
+    }
   /** It passed the token on to the member after `past`, or entered without the permission of `past`. */
   | { readonly kind: 'skipped'; readonly past: number; readonly isOnRing: boolean }
   /** By this time, these members waited for its restart. */

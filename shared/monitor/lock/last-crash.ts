@@ -84,7 +84,7 @@ export class CrashRecorder {
         // Only a lock that trusts the failure detector takes a grant back from a node that is still down.
         const why =
           event.why === 'lapsed' ? 'lease' : hasRestarted || !this.#facts.trustsDetector ? 'restart' : 'suspicion';
-        this.#add({ kind: 'reclaimed', atUs, node, from: event.from, why });
+        this.#add({ kind: 'reclaimed', atUs, node, from: event.from, why, grantedUs: member.grant?.atUs ?? null });
         break;
       }
       case 'mutex.regenerated':
@@ -103,7 +103,7 @@ export class CrashRecorder {
   /** Keeps who waited for the crashed member, if only its restart could end the wait. */
   addWaits({ waits, obstacle }: Waits, name: string, atUs: number): void {
     const { view } = this;
-    if (view === null || atUs > this.#untilUs || obstacle?.until !== 'restart') return;
+    if (view === null || atUs > this.#untilUs || obstacle?.until !== 'restart' || obstacle.state !== 'down') return;
     const direct = waitsFor(waits, [name]);
     const earlier = view.steps.find((step) => step.kind === 'waited');
     if (direct.length <= (earlier?.waits.length ?? 0)) return;

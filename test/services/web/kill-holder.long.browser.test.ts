@@ -13,8 +13,9 @@ beforeAll(async () => {
 });
 afterAll(() => browser?.close());
 
+/** Without the buttons of a notice, and the link to a violated invariant. */
 const countControls = (page: Page) =>
-  page.locator(':is(main, footer) :is(button, select, input, a[href])').filter({ visible: true }).count();
+  page.locator(':is(.pictures, .transport) :is(button, select, input, a[href]), .shows-details').filter({ visible: true }).count();
 
 async function choose(page: Page, list: string, name: string): Promise<void> {
   await page.getByLabel(list).selectOption(name);
@@ -42,7 +43,7 @@ it.each([
   await page.getByRole('heading', { name: /^\w+ crashed while it held the lock$/ }).waitFor();
   await page.locator('.picture-crash', { hasText: /master waits for RELEASE from \w+, which is down/ }).waitFor();
   await page.locator('.queue li', { hasText: /master.*waits for RELEASE/ }).waitFor();
-  expect(await countControls(page)).toBeLessThanOrEqual(10 + (await page.locator('.part-status button').count()));
+  expect(await countControls(page)).toBe(10);
   expect(await seriousViolationsOn(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Kill the holder' }).click();

@@ -30,8 +30,14 @@ export function describeCrashStep(step: CrashStep, nameOf: NameOf): string {
       return `${name} was elected, and took over. A new coordinator grants nothing for ${describeDuration(step.graceUs)}, because a node may still be inside.`;
     case 'undelivered':
       return `${step.message === 'TOKEN' ? 'The TOKEN' : 'A GRANT'} from ${name} went to ${nameOf(step.to)}, which was down.`;
-    case 'reclaimed':
-      return `${name} took the lock back from ${nameOf(step.from)}: ${reclaimReasons[step.why]}.`;
+    case 'reclaimed': {
+      const { from, why, grantedUs, atUs } = step;
+      const when =
+        why === 'lease' && grantedUs !== null
+          ? `, ${describeDuration(atUs - grantedUs, 100_000)} after the last GRANT`
+          : '';
+      return `${name} took the lock back from ${nameOf(from)}${when}: ${reclaimReasons[why]}.`;
+    }
     case 'regenerated':
       return `No node that answered had the TOKEN, so the leader, ${name}, created a new one.`;
     case 'skipped':

@@ -52,7 +52,9 @@ it.each([
 
 it('says that a lease ends the wait', () => {
   expect(crash('central-lease', 'kmc', 4.9).present).toMatch(/RELEASE from kmc.*lease of kmc expires/);
-  expect(crash('central-lease', 'kmc', 7).steps).toMatch(/from kmc: its lease had expired.\n\w+ was the next to enter/);
+  expect(crash('central-lease', 'kmc', 7).steps).toMatch(
+    /from kmc, 1.1 s after the last GRANT: its lease had expired.\n\w+ was the next to enter/,
+  );
 });
 
 it('says that a new leader took over as coordinator, and why its first GRANT waited', () => {
