@@ -11,7 +11,7 @@ import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
 import { arrowsOf } from '../../lessons/pictures.ts';
 import { familyOf } from '../../styles/message-style.ts';
-import { messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
+import { findAlgorithm, messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { type Entry, hasEnded, hasEntered, knowsRequest, type Scene } from './scene.ts';
@@ -23,6 +23,8 @@ const sameStepUs = 1_000;
 /** With more messages of other entries than this, only those that hand the lock on are drawn. */
 const maxOtherMessages = 8;
 const maxArrows = 60;
+
+const isLost = ({ outcome }: Message): boolean => outcome !== 'received' && outcome !== 'flying';
 
 const endOf = (entry: Entry, nowUs: number): number => Math.min(nowUs, entry.endUs + sameStepUs);
 
@@ -58,11 +60,9 @@ function successorOf({ endUs }: Entry, { entries }: Scene): Entry | undefined {
 }
 
 /** A request or a release serves its sender's entry, an answer its receiver's, and a token that of a waiting node. */
-function serves(
-  { kind, from, to, sentUs, delayUs }: Message,
-  entry: Entry,
-  { entries }: Pick<Scene, 'entries'>,
-): boolean {
+function serves(message: Message, entry: Entry, { entries }: Pick<Scene, 'entries'>): boolean {
+  const { kind, from, to, sentUs } = message;
+  const delayUs = isLost(message) ? 0 : message.delayUs;
   const isWaiting = (one: Entry): boolean =>
     one.requestUs <= sentUs + (purposeOf(kind) === 'token' ? delayUs : 0) + sameStepUs &&
     sentUs < Math.min(one.enterUs, one.endUs);
@@ -199,8 +199,19 @@ export function entryDiagramOf(
   };
 }
 
+/** Repeated attempts count once, as in the diagram. */
+function describeLosses(messages: readonly Message[]): string {
+  const { size } = new Set(messages.filter(isLost).map(({ kind, from, to }) => `${kind} ${from} ${to}`));
+  return size === 0 ? '' : `, without the ${size} that ${size === 1 ? 'was' : 'were'} lost`;
+}
+
 /** The title of the diagram. `messages` are those of the entry, if they are known. */
-export function describeEntry(entry: Entry, name: string, messages: readonly Message[] | undefined): string {
+export function describeEntry(
+  entry: Entry,
+  name: string,
+  messages: readonly Message[] | undefined,
+  algorithm?: string,
+): string {
   if (!hasEntered(entry)) return `${name} still waits for the lock, which it requested`;
   const wait = formatTimeSpan(entry.enterUs - entry.requestUs);
   const when = entry.enterUs === entry.requestUs ? 'at once' : `after ${wait}`;
@@ -210,7 +221,10 @@ export function describeEntry(entry: Entry, name: string, messages: readonly Mes
   if (messages === undefined) return entered;
   // Some of a program's messages may serve other entries.
   const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
-  return `${entered}. ${isOwn ? 'Entry and exit took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
+  // A token that is passed on at the exit counts for the next entry.
+  const hasToken = Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');
+  const took = hasToken ? 'The entry took' : 'Entry and exit took';
+  return `${entered}. ${isOwn ? took : 'Until it left, it sent or received'} ${describeMessages(messages)}${describeLosses(messages)}`;
 }
 
 /** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. */

@@ -229,7 +229,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
   // A new object would draw the diagram again, and reset its scrolling.
   const diagram = useMemo(() => current, [JSON.stringify(current)]);
   const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
-  const title = describeEntry(subject, nameOf(subject.node), messages);
+  const title = describeEntry(subject, nameOf(subject.node), messages, store.shown.value?.mutex?.algorithm);
   const recovery = store.events
     .between(subject.requestUs, Math.min(subject.endUs, nowUs))
     .findLast(({ kind }) => kind === 'mutex.regenerated' || kind === 'mutex.reclaimed');

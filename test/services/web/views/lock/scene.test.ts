@@ -50,3 +50,11 @@ it.each([
   store.messages.addFrame({ uptoUs: 9_000, kinds: ['central.release'], rows, more: [] });
   expect(knowsMessagesOf(store, { requestUs: 1_000, endUs: 5_000, timestamp: 1, ...fields })).toBe(counts);
 });
+
+it('names lost messages beside the count, and counts no exit for a token', () => {
+  const entry = { node: 1, requestUs: 0, enterUs: 5, endUs: 9 };
+  const message = (kind, outcome) => ({ kind, from: 1, to: 5, outcome });
+  const requests = ['unanswered', 'unanswered', 'received'].map((outcome) => message('central.request', outcome));
+  expect(describeEntry(entry, 'kmc', requests, 'central')).toMatch(/exit took 1 message: REQUEST, .* 1 that was lost$/);
+  expect(describeEntry(entry, 'kmc', [], 'token-ring')).toMatch(/The entry took no message$/);
+});
