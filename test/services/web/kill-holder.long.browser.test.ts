@@ -13,9 +13,12 @@ beforeAll(async () => {
 });
 afterAll(() => browser?.close());
 
-/** Without the buttons of a notice, and the link to a violated invariant. */
+/** Without those that come and go: a notice's buttons, the link to the verdicts, and the way back to the present. */
 const countControls = (page: Page) =>
-  page.locator(':is(.pictures, .transport) :is(button, select, input, a[href]), .shows-details').filter({ visible: true }).count();
+  page
+    .locator(':is(.pictures, .transport) :is(button, select, input, a[href]):not(.to-live), .shows-details')
+    .filter({ visible: true })
+    .count();
 
 async function choose(page: Page, list: string, name: string): Promise<void> {
   await page.getByLabel(list).selectOption(name);
