@@ -123,11 +123,13 @@ export const network = dashboard({
       { panel: down(24), x: 6, w: 5, h: 3 },
       { panel: loss, x: 11, w: 6, h: 3 },
       { panel: lastEvent(25), x: 17, w: 7, h: 3 },
-      { panel: reach, x: 0, w: 8, h: 8 },
-      { panel: messages, x: 8, w: 7, h: 8 },
+      { panel: reach, x: 0, w: 15, h: 8 },
       { panel: delays, x: 15, w: 9, h: 8 },
       ...sideBySide(2, partitionCommand(30)),
     ],
   },
-  details: [{ id: 26, title: 'Processes', tiles: sideBySide(8, lag, memory) }],
+  details: [
+    { id: 31, title: 'Messages', tiles: sideBySide(8, messages) },
+    { id: 26, title: 'Processes', tiles: sideBySide(8, lag, memory) },
+  ],
 });
