@@ -167,7 +167,7 @@ describe('a viewer', () => {
     await expect.poll(() => afterTick(() => receivedSeqs().at(-1)), { interval: 20 }).toBe(last);
     expect(receivedSeqs()).toEqual(Array.from({ length: last - 100 }, (_, i) => 101 + i));
     fakeNodes.kmc?.sendSegment({ trueUs: 100_000 });
-    fakeNodes.kmc?.event('message.sent', { to: 2 });
+    fakeNodes.kmc?.event('message.sent', { to: 2, message: { kind: 'bully.ok' } });
     fakeNodes.kmc?.event('berkeley.adjusted', {});
     served.live.tick();
     await viewer.waitForFrame((f) => f.type === 'events' && f.events.some(({ kind }) => kind === 'berkeley.adjusted'));
