@@ -6,7 +6,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import { hasSignals, listPythonCommands, quoteForShell, withForwardSlashes } from '../platform.ts';
-import { stackDumpVariables } from './stack-dump.ts';
+
+/** `stack-dump.ts` reads what Python then prints. */
+const stackDumpVariables = { LOCKSTEP_DUMP_STACK: '1' } as const;
 
 /** A list of arguments, or one line for the shell. */
 export type ProgramCommand = string | readonly string[];

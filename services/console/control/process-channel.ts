@@ -9,6 +9,7 @@
 
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
+import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
 import type { RunProcessCommand } from './process-control.ts';
 
 /** The console's request. `ActedMessage` is the reply. */
@@ -41,8 +42,6 @@ export interface ProcessChannel {
 
 /** The time in which the receiver must begin a command. */
 const beginWithinMs = 15_000;
-/** A command that has begun gets longer than the receiver's own limits, so that its real result arrives. */
-export const finishWithinMs = 75_000;
 
 /** `receiver` names the other side in error messages. */
 export function createProcessChannel(receiver: string, send: (message: ConsoleMessage) => void): ProcessChannel {

@@ -3,9 +3,9 @@
 import { parseJson } from '../../../shared/core/json.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Command } from '../../console/control/commands.ts';
-import { finishWithinMs } from '../../console/control/process-channel.ts';
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';
 

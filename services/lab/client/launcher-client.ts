@@ -4,7 +4,7 @@
  */
 import { parseJson } from '../../../shared/core/json.ts';
 import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
-import { finishWithinMs } from '../../console/control/process-channel.ts';
+import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
 import { Failure } from '../failure.ts';
 import type { LauncherRequest } from '../launcher/control-server.ts';
 import { sendRequest } from './request.ts';

@@ -112,6 +112,9 @@ export const isLinkFault = <N>(fault: { readonly verb: string } | LinkFault<N>):
 /** The maximum duration of a fault in a running cluster, so that a fault that the user has forgotten expires. */
 export const maxFaultDuration = seconds(600);
 
+/** The wait for a process command that has begun. The launcher and the agent give up sooner, so their result arrives. */
+export const finishWithinMs = 75_000;
+
 /** A link fault as part of the configuration. It lasts for the whole run, so any duration is dropped. */
 export function withoutDuration<F extends LinkFault<string>>(fault: F): F {
   const { lasts, ...rest }: Timed & { readonly verb: string } = fault;
