@@ -202,7 +202,7 @@ export function entryDiagramOf(
 /** Repeated attempts count once, as in the diagram. */
 function describeLosses(messages: readonly Message[]): string {
   const { size } = new Set(messages.filter(isLost).map(({ kind, from, to }) => `${kind} ${from} ${to}`));
-  return size === 0 ? '' : `, without the ${size} that ${size === 1 ? 'was' : 'were'} lost`;
+  return size === 0 ? '' : `, not counting ${pluralise(size, 'lost message')}`;
 }
 
 /** The title of the diagram. `messages` are those of the entry, if they are known. */

@@ -37,6 +37,9 @@ export interface Scene {
 export const hasEntered = ({ enterUs }: Entry): boolean => enterUs !== never;
 export const hasEnded = ({ endUs }: Entry): boolean => endUs !== never;
 
+/** A restarted node may ask before it learns that the lock was switched. Only a switch ends a wait without an entry or a crash. */
+const wasForOtherLock = (entry: Entry): boolean => hasEnded(entry) && !hasEntered(entry) && !entry.isCutShort;
+
 const lookBackUs = 30_000_000;
 /** The entries that are read for a node. A busy lock has hundreds a second. */
 const maxEntries = 40;
@@ -80,7 +83,7 @@ export function entriesUpTo(
         .map((wait) => entry(wait, never, wait.toUs)),
     ];
   });
-  return entries.sort((a, b) => a.requestUs - b.requestUs);
+  return entries.filter((entry) => !wasForOtherLock(entry)).sort((a, b) => a.requestUs - b.requestUs);
 }
 
 const isInside = ({ enterUs, endUs }: Entry, atUs: number): boolean => enterUs <= atUs && atUs < endUs;

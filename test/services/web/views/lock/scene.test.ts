@@ -55,6 +55,12 @@ it('names lost messages beside the count, and counts no exit for a token', () =>
   const entry = { node: 1, requestUs: 0, enterUs: 5, endUs: 9 };
   const message = (kind, outcome) => ({ kind, from: 1, to: 5, outcome });
   const requests = ['unanswered', 'unanswered', 'received'].map((outcome) => message('central.request', outcome));
-  expect(describeEntry(entry, 'kmc', requests, 'central')).toMatch(/exit took 1 message: REQUEST, .* 1 that was lost$/);
+  expect(describeEntry(entry, 'kmc', requests, 'central')).toMatch(/exit took 1 message: REQUEST, .* 1 lost message$/);
   expect(describeEntry(entry, 'kmc', [], 'token-ring')).toMatch(/The entry took no message$/);
+});
+
+it('leaves out a request that a restarted node made before it learned of a switch', () => {
+  add(1, 1, 'mutex.requested', 8);
+  add(3, 1, 'node.opened');
+  expect([entriesAt(2).length, entriesAt(4).length]).toEqual([1, 0]);
 });
