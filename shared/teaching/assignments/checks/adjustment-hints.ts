@@ -125,7 +125,10 @@ export function explainGrowingError(
 /** The clocks differ by fractions of a second, so such amounts are not those to their average. */
 export function explainWholeSeconds(steps: readonly TimedExchange[]): Hint | undefined {
   const byNode = [...Map.groupBy(steps.filter(adjusts), ({ node }) => node).values()];
-  const [first] = byNode.find((own) => own.every((step) => amountOf(step) % seconds(1) === 0)) ?? [];
+  // A node that never moves shows no rounding. It is the only clock in an average that leaves out the leader.
+  const isRounded = (amounts: readonly number[]): boolean =>
+    amounts.every((amount) => amount % seconds(1) === 0) && amounts.some((amount) => amount !== 0);
+  const [first] = byNode.find((own) => isRounded(own.map(amountOf))) ?? [];
   if (first === undefined) return undefined;
   return joinHints(
     () => phrase`Every adjustment of ${nameOf(first.node)} was 0 or a whole number of seconds${cite(first)}.`,

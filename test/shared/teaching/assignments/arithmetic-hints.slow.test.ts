@@ -21,3 +21,8 @@ it('does not blame the round trip for a wrong sign', () => {
   const edit = ['time + oneWay - this.clock, oneWay + margin', 'this.clock - time - oneWay'];
   expect(failureOf('cristian', edit).hint).not.toContain('brackets');
 });
+
+it('does not blame rounding for an average that leaves out the leader', () => {
+  const edit = ['[...offsets.values()].reduce((sum, offset) => sum + offset) / offsets.size', 'offsets.get(2)'];
+  expect(failureOf('berkeley', edit).hint).not.toContain('rounded');
+});
