@@ -49,7 +49,7 @@ def send_event(pipe: int, kind: str, text: str = "") -> None:
     """The thread keeps the lines of two threads apart. The time is this computer's, without the offset."""
     thread = f"{os.getpid()}/{_thread.get_ident()}"
     event = {"kind": kind, "thread": thread, "atUs": round(time() * 1e6), "zoneUs": localtime().tm_gmtoff * 10**6}
-    # A pipe keeps a short write whole, whoever else writes to it.
+    # A pipe keeps a short write whole, even if other threads or processes write to it.
     for start in range(0, len(text) or 1, 300):
         os.write(pipe, json.dumps({**event, "text": text[start : start + 300]}).encode() + b"\n")
 
