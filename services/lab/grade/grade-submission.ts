@@ -9,7 +9,7 @@ import { type CheckPlan, initialResults } from '../check/stages.ts';
 import { startTimeLimit } from '../check/time-limit.ts';
 import { reasonOf, StartFailure } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
-import { arrangeCopy, type NextProgram } from './arrange.ts';
+import { type Arranged, arrangeCopy, type NextProgram } from './arrange.ts';
 import { maxSourceBytes } from './by-name.ts';
 import { maxPrograms } from './candidates.ts';
 import { commandInOtherLanguage, resolveOuterPaths } from './commands.ts';
@@ -25,6 +25,8 @@ import type { Listing } from './source-files.ts';
 type Ending = Pick<Grade, 'outcome' | 'stopReason'>;
 
 interface GradeOptions {
+  readonly plan: CheckPlan;
+  readonly program: Program;
   readonly jobs: number;
   /** For each candidate, and for all alternatives together. */
   readonly timeLimitMs: number;
@@ -43,34 +45,25 @@ const canBeShared = ({ name, bytes }: FileEntry): boolean =>
  * Takes the best score of the candidates, and compares it with the alternatives. Never rejects: an error in one submission
  * ends only the check of that submission.
  */
-export async function gradeSubmission(
-  submission: Submission,
-  plan: CheckPlan,
-  program: Program,
-  options: GradeOptions,
-): Promise<Grade> {
-  const { attempt, listing } = await runProgram(submission, plan, program, options);
+export async function gradeSubmission(submission: Submission, options: GradeOptions): Promise<Grade> {
+  const { attempt, listing } = await runProgram(submission, options);
   const [first, ...others] = listing?.candidates ?? [];
   const attempts: [Attempt, ...Attempt[]] = [{ ...attempt, candidate: first }];
   if (listing === undefined || first === undefined) return decide(attempts, new Map(), listing, submission.doubt);
   for (const candidate of others) {
     if (options.interrupted.aborted) break;
-    const next = await runProgram(submission, plan, program, options, { path: candidate.path, listing });
+    const next = await runProgram(submission, options, { path: candidate.path, listing });
     attempts.push({ ...next.attempt, candidate });
   }
   const comparisons = attempts.some(isFull)
     ? new Map<string, Attempt>()
-    : await runAlternatives(submission, { ...plan, shrinks: false }, program, options, listing);
+    : await runAlternatives(submission, options, listing);
   return decide(attempts, comparisons, listing, submission.doubt);
 }
 
-async function runAlternatives(
-  submission: Submission,
-  plan: CheckPlan,
-  program: Program,
-  options: GradeOptions,
-  listing: Listing,
-): Promise<Comparisons> {
+async function runAlternatives(submission: Submission, options: GradeOptions, listing: Listing): Promise<Comparisons> {
+  const { program } = options;
+  const plan = { ...options.plan, shrinks: false };
   const comparisons = new Map<string, Attempt>();
   const timeLimit = startTimeLimit(options.timeLimitMs);
   const interrupted = AbortSignal.any([options.interrupted, timeLimit.signal]);
@@ -78,8 +71,8 @@ async function runAlternatives(
     if (interrupted.aborted || listing.candidates.length + comparisons.size >= maxPrograms) break;
     const command = hasOtherLanguage ? commandInOtherLanguage(simplifyName(path), program) : program.command;
     if (!canRun || command === undefined || path === listing.needsOtherCommand) continue;
-    const next = { path, listing };
-    const { attempt } = await runProgram(submission, plan, { ...program, command }, { ...options, interrupted }, next);
+    const ownOptions = { ...options, plan, program: { ...program, command }, interrupted };
+    const { attempt } = await runProgram(submission, ownOptions, { path, listing });
     comparisons.set(path, attempt);
   }
   timeLimit.cancel();
@@ -89,20 +82,17 @@ async function runAlternatives(
 /** Each program gets a new copy, because the build or the program before it may have changed the files. */
 async function runProgram(
   submission: Submission,
-  plan: CheckPlan,
-  program: Program,
   options: GradeOptions,
   next?: NextProgram,
 ): Promise<{ readonly attempt: Attempt; readonly listing: Listing | undefined }> {
-  const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
+  const { plan, program, jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
   const timeLimit = startTimeLimit(timeLimitMs);
   const signal = AbortSignal.any([interrupted, timeLimit.signal]);
   const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
   let results = initialResults(plan);
-  let changes: readonly string[] = [];
   let build: BuildResult | undefined;
-  let listing: Listing | undefined;
+  let found: Arranged | undefined;
   let olderPython: OlderPythonError | undefined;
 
   async function check(root: string): Promise<Ending> {
@@ -111,9 +101,7 @@ async function runProgram(
     const copy = await copySubmission(submission, root, signal);
     remarks.push(...copy.remarks);
     if (signal.aborted) return timedOut;
-    const found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, next);
-    changes = found.remarks;
-    listing = found.listing;
+    found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, next);
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
     const { folder } = submission;
     const { command = program.command } = found;
@@ -149,10 +137,10 @@ async function runProgram(
     submission: submission.name,
     results,
     remarks,
-    changes,
+    changes: found?.remarks ?? [],
     olderPython,
     ...(build !== undefined && { buildOutput: build.output }),
     ...ending,
   };
-  return { attempt, listing };
+  return { attempt, listing: found?.listing };
 }

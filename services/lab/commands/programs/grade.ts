@@ -169,7 +169,9 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     addToTable(formatCsvHeader(plan.stages));
     for (const each of submissions) {
       const onProgress = (text: string): void => showProgress(printable(`${each.name}, ${text}`));
-      const grade = await gradeSubmission(each, plan, program, {
+      const grade = await gradeSubmission(each, {
+        plan,
+        program,
         jobs: jobsOf(flags),
         timeLimitMs: timeLimit,
         interrupted,
