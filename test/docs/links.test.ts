@@ -16,7 +16,7 @@ const read = (path) => readFileSync(path, 'utf8');
 const withoutCodeBlocks = (page) => page.replace(/^ *```.*?^ *```/gms, '');
 
 /** The anchors that GitHub gives to the headings of a page. A repeated heading gets a number. */
-function anchorsOf(page) {
+function headingAnchorsOf(page) {
   const slugs = [...withoutCodeBlocks(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
     heading
       .toLowerCase()
@@ -28,6 +28,8 @@ function anchorsOf(page) {
     return repeats === 0 ? slug : `${slug}-${repeats}`;
   });
 }
+
+const anchorsOf = (page) => [...headingAnchorsOf(page), ...(page.match(/(?<=<a id=")[^"]+/g) ?? [])];
 
 function brokenLinks(path, page) {
   const text = withoutCodeBlocks(page).replace(/`[^`\n]*`/g, '');
@@ -53,6 +55,20 @@ const findAll = (paths, find) => paths.flatMap((path) => find(read(path), path).
 it('finds the target of every relative link and anchor', () => {
   expect(pages).toContain('README.md');
   expect(findAll(pages, (page, path) => brokenLinks(path, page))).toEqual([]);
+});
+
+const brokenTargets = (targets) => brokenLinks('README.md', targets.map((target) => `[](${target})`).join('\n'));
+
+it('keeps the anchors of the released manual', () => {
+  expect(brokenTargets(read('test/docs/released-anchors.txt').match(/\S+/g))).toEqual([]);
+});
+
+it('finds every page and anchor that the product names', () => {
+  const targets = sources
+    .filter((path) => !path.startsWith('test/'))
+    .flatMap((path) => read(path).match(/\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []);
+  expect(targets).not.toEqual([]);
+  expect(brokenTargets(targets)).toEqual([]);
 });
 
 it('finds every path that a page names', () => {
