@@ -63,7 +63,9 @@ const events = [
 ].map(({ text, when }) => `max by (event) (label_replace(${when}, "event", "${text}", "kind", "(.*)"))`);
 
 const eventTimes = `max by (event) (timestamp(${age}) - (${age} >= 0) or max_over_time(timestamp(${events.join(' or ')})[10m:1s]))`;
+const newestEvent = `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none known for')}`;
 
+/** Without the console, an older event would appear as the last one, so the panel then has no value. */
 export const lastEvent = (id: number): Panel =>
   stat({
     id,
@@ -72,7 +74,7 @@ export const lastEvent = (id: number): Panel =>
       'The last of these events: the cluster started, the state of a node changed, clocks were set apart, algorithms were switched, the lock restarted, or an injected fault began or ended. The console reports them, so it knows none from before its own start.',
     queries: [
       {
-        expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none known for')}`,
+        expr: `(${newestEvent}) unless on () ${downTargets('role="console"')}`,
         legend: '{{event}}',
       },
     ],

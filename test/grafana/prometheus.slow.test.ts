@@ -285,6 +285,16 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     ).toBe('ok');
   });
 
+  test('names no last event while the console is down', () => {
+    const scrapes = {
+      'up{job="lockstep",role="console",node="console"}': '1x29 0x700',
+      'lockstep_clock_faults_total{node="kmc",kind="flip"}': '0x9 1x720',
+      'lockstep_console_last_event_age_seconds{node="console",event="mit crashed"}': '_x20 0+1x9 stale',
+    };
+    const expected = { '25s': { '{event="mit crashed"}': 5 }, '40s': {}, '700s': {} };
+    expect(checkResults(queryOf('Last event'), scrapes, expected)).toBe('ok');
+  });
+
   test('takes roles from the console, whatever the scrapes say, and from the nodes while the console is down', () => {
     // The console first hears mit at 2 s. mit misses scrapes from 10 s, and is killed at 20 s. The console is down from 30 s.
     const scrapes = {
