@@ -2,10 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { faultNotes, helpTopics } from '../../services/lab/help.ts';
 import { clockAlgorithms } from '../../shared/algorithms/clocks/index.ts';
 import { electionNames } from '../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../shared/algorithms/locks/index.ts';
 import { generators, tableNamesIn, unwritten, updateTables } from '../helpers/docs/tables.ts';
+import { loadProgram } from '../helpers/interface/source.ts';
 
 const read = (path) => readFileSync(path, 'utf8');
 const pages = readdirSync('docs/reference')
@@ -21,6 +23,10 @@ it.each(pages)('%s has current tables', async (path) => {
 
 it('shows each generated table on exactly one page', () => {
   expect(pages.flatMap((path) => tableNamesIn(read(path))).toSorted()).toEqual(Object.keys(generators).toSorted());
+});
+
+it('has the notes in `help faults` to which faults.md refers', async () => {
+  expect(helpTopics.get('faults')?.format(await loadProgram())).toContain(faultNotes);
 });
 
 it('keeps a written cell, adds a missing row and removes an unknown one', () => {

@@ -10,7 +10,7 @@ import { Help } from 'commander';
 import { parse } from 'yaml';
 import { variables as nodeVariables } from '../../../services/common/config/variables.ts';
 import { readConfig as readConsoleConfig } from '../../../services/console/config.ts';
-import { faultNotes, isFault, subcommandTerm } from '../../../services/lab/help.ts';
+import { isFault, subcommandTerm } from '../../../services/lab/help.ts';
 import { invariantDescriptions } from '../../../services/web/text/invariants.ts';
 import { disciplines } from '../../../shared/algorithms/clocks/disciplines/index.ts';
 import { clockAlgorithms } from '../../../shared/algorithms/clocks/index.ts';
@@ -23,7 +23,6 @@ import { metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { events } from '../../../shared/runtime/wire/events.ts';
 import { messages } from '../../../shared/runtime/wire/messages.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { scenarioFileSchema } from '../../../shared/simulation/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../../shared/simulation/scenario/file/json-schema.ts';
 import { assignmentFileSchema } from '../../../shared/teaching/assignments/folder/fields.ts';
@@ -246,7 +245,15 @@ function fieldRows(schema, parent = '') {
     return [...(children.length > 0 && row.slice(1).join('') === '' ? [] : [row]), ...children];
   });
 }
-const fieldTable = (schema) => table(['Field', 'Meaning', 'Default', 'Values'], fieldRows(jsonSchemaOf(schema)));
+
+/** Fields that differ only in their parent, such as the `period` of both clock algorithms, take one row. */
+function fieldTable(schema) {
+  const groups = Map.groupBy(fieldRows(jsonSchemaOf(schema)), ([path, ...cells]) =>
+    [path.split('.').at(-1), ...cells].join('|'),
+  );
+  const rows = [...groups.values()].map((same) => [same.map(([path]) => path).join(', '), ...same[0].slice(1)]);
+  return table(['Field', 'Meaning', 'Default', 'Values'], rows);
+}
 
 const prometheusRules = (file) => parse(read(`grafana/prometheus/${file}`)).groups.flatMap(({ rules }) => rules);
 const algorithmFamilies = { CLOCK: clockAlgorithms, DISCIPLINE: disciplines, ELECTION: elections, MUTEX: locks };
@@ -274,15 +281,6 @@ export const generators = {
         codes(ownOptionsOf(command).map(({ long }) => long)),
       ]),
     ),
-  'fault-options': () =>
-    table(
-      ['Option', 'Meaning'],
-      [...Map.groupBy(faults.flatMap(ownOptionsOf), ({ flags }) => flags)].map(([flags, [first]]) => [
-        code(flags),
-        flags.startsWith('--for') ? 'how long the fault lasts' : prose(first.description),
-      ]),
-    ),
-  'fault-notes': () => `\`\`\`text\n${faultNotes}\n\`\`\``,
 
   'node-variables': (before) => variableTable(Object.entries(nodeVariables), before),
   'console-variables': (before) =>
@@ -376,11 +374,6 @@ export const generators = {
 
   'assignment-fields': () => fieldTable(assignmentFileSchema),
   'scenario-fields': () => fieldTable(scenarioFileSchema),
-  scenarios: () =>
-    table(
-      ['Scenario', 'Shows'],
-      scenarios.map(({ name, title }) => [code(name), prose(title)]),
-    ),
 };
 
 const generatedBlock = /^<!-- generated: ([\w-]+) -->\n(.*?)^<!-- end -->$/gms;
