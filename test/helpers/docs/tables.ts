@@ -67,45 +67,39 @@ const faults = program.commands.filter(isFault);
 const ownOptionsOf = ({ options }) =>
   options.filter(({ long }) => !['--json', '--project', '--kubernetes'].includes(long));
 
-/** The page explains these options once, so a command names them only in its synopsis. */
-const isCommon = ({ long, description }) =>
-  ['--project', '--kubernetes'].includes(long) || /^print one JSON object(, and nothing else)?$/.test(description);
-
-const isOptionOfCheck = (option) =>
-  program.commands
-    .find((command) => command.name() === 'check')
-    .options.some(
-      (each) => each.flags === option.flags && help.optionDescription(each) === help.optionDescription(option),
-    );
+/** A code block does not wrap by itself. */
+function wrapSynopsis([first, ...words]: string[]) {
+  const lines = [first];
+  for (const word of words) {
+    if (`${lines.at(-1)} ${word}`.length > 80) lines.push(`  ${word}`);
+    else lines.push(`${lines.pop()} ${word}`);
+  }
+  return lines.join('\n');
+}
 
 function commandSection(command, prefix = '') {
   const name = `${prefix}${command.name()}`;
   const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
   if (subcommands.length > 0) return subcommands.join('\n\n');
   const options = command.options.filter(({ hidden }) => !hidden);
-  const isShort = options.filter(({ long }) => long !== '--kubernetes').length <= 5;
+  // The options of an exercise are also the parameters of its URL, and a reader with only a browser has no `--help`.
+  const hasTable = name === 'exercise';
   // Options must come before `--`.
   const [usage, ...program] = command
     .usage()
     .replace('[options]', '')
     .trim()
     .split(/ *(?=\[-- |(?<!\[)-- )/);
-  const named = (isShort ? options : options.filter(isCommon)).map(({ flags }) => `[${flags}]`);
-  const words = [usage, ...(isShort ? [] : ['[options]']), ...named, ...program];
-  const shared = name === 'grade' ? options.filter((each) => !isCommon(each) && isOptionOfCheck(each)) : [];
-  const rows = [
-    ...command.registeredArguments
-      .filter((each) => each.description)
-      .map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
-    ...options
-      .filter((each) => !isCommon(each) && !shared.includes(each))
-      .map((each) => [code(each.flags), prose(help.optionDescription(each))]),
-  ];
-  const synopsis = ['lockstep', name, ...words].filter(Boolean).join(' ');
+  const named = hasTable ? ['[options]'] : options.map(({ flags }) => `[${flags}]`);
+  const synopsis = wrapSynopsis(['lockstep', name, usage, ...named, ...program].filter(Boolean));
   const parts = [`### ${name}`, `${prose(capitalise(command.description()))}.`, `\`\`\`text\n${synopsis}\n\`\`\``];
-  if (rows.length > 0) parts.push(table(['Argument', 'Meaning'], rows));
-  if (shared.length > 0)
-    parts.push(`It also takes these options of [\`check\`](#check): ${codes(shared.map(({ long }) => long))}.`);
+  if (hasTable) {
+    const rows = [
+      ...command.registeredArguments.map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
+      ...options.map((each) => [code(each.flags), prose(help.optionDescription(each))]),
+    ];
+    parts.push(table(['Argument', 'Meaning'], rows));
+  }
   return parts.join('\n\n');
 }
 
