@@ -93,8 +93,10 @@ export async function doLabSheet(page, url) {
 /** The report has the remembered numbers of Task 3a. With those of the sheet, process 9 wins. */
 export async function doChapterFive(chapter, url, winner = 9) {
   await chapter.goto(`${url}docs/5-write-your-own.html`);
-  const blocks = (await chapter.locator('pre').allTextContents()).filter((text) => text.includes('def on_message'));
-  const [page] = await Promise.all([chapter.waitForEvent('popup'), chapter.getByText('Open it in Code').click()]);
+  const texts = await chapter.locator('#get-the-skeleton ~ pre').allTextContents();
+  const blocks = texts.filter((text) => text.includes('def on_message'));
+  const link = chapter.locator('#get-the-skeleton ~ a', { hasText: 'Open it in Code' });
+  const [page] = await Promise.all([chapter.waitForEvent('popup'), link.click()]);
   const view = codeViewOf(page);
   let program = '';
   for (const [i, result] of ['election.highest', 'election.agreement', 'passed all'].entries()) {
