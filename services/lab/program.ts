@@ -106,7 +106,12 @@ function normaliseCommandName(program: Command, argv: readonly string[]): readon
   if (first.toLowerCase() !== 'help') return [findCommandName(first) ?? first, ...argv.slice(1)];
   if (second === undefined) return ['help'];
   const commandName = findCommandName(second);
-  return commandName === undefined ? argv.slice(1) : ['help', commandName, ...rest];
+  if (commandName === undefined) return argv.slice(1);
+  // Commander's own `help` reads only one name.
+  const subcommand = program.commands
+    .find((command) => command.name() === commandName)
+    ?.commands.find((command) => command.name() === rest[0]?.toLowerCase());
+  return subcommand === undefined ? ['help', commandName, ...rest] : [commandName, subcommand.name(), '--help'];
 }
 
 /**

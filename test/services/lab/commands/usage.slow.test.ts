@@ -175,6 +175,9 @@ describe('the lists of commands', () => {
 it('help accepts a command in upper case', async () =>
   expect((await lockstep(['help', 'UP'])).out).toContain('Usage: lockstep up'));
 
+it('shows the help of a subcommand', async () =>
+  expect((await lockstep(['help', 'bench', 'clock'])).out).toContain('Usage: lockstep bench clock'));
+
 it('--version prints the version', async () =>
   expect(await lockstep(['--version'])).toMatchObject({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) }));
 
