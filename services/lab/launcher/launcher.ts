@@ -262,6 +262,7 @@ export class Launcher {
   async #restart(program: ManagedProcess): Promise<Result> {
     program.isExitExpected = true;
     await program.child.stop(graceMs);
+    if (this.#stopping) return refusal('the cluster is being stopped');
     this.#ensureFiles();
     program.child = program.start();
     program.isExitExpected = false;
