@@ -5,6 +5,7 @@
 
 import { describeVerdict } from '../../shared/checkers/verdict.ts';
 import type { NodeState } from '../../shared/core/node-state.ts';
+import { termNumberOf } from '../../shared/core/protocol.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
 import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, StateView } from '../../shared/monitor/frames/live-frames.ts';
@@ -130,7 +131,7 @@ function logElection(
   const outcome =
     leader === null
       ? `the ${algorithm} election had no winner`
-      : `${leader} won the ${algorithm} election (term ${term?.split('.')[0]})`;
+      : `${leader} won the ${algorithm} election (term ${termNumberOf(term)})`;
   log.info(
     { algorithm, leader, term, durationUs, sent },
     `${outcome}; it took ${formatForLog(format, durationUs)} and ${pluralise(sent, 'message')}`,

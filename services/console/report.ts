@@ -5,6 +5,7 @@
  * server log.
  */
 
+import { termNumberOf } from '../../shared/core/protocol.ts';
 import { describeDuration } from '../../shared/core/text/duration.ts';
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 
@@ -32,7 +33,7 @@ export function formatUrlLines(urls: ClusterUrls): readonly string[] {
 const largeSpreadUs = 50_000;
 
 export function formatLeaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null): string {
-  const term = state.term?.split('.')[0] ?? '-';
+  const term = termNumberOf(state.term) ?? '-';
   const leader = state.leader === null ? 'No leader yet' : `Leader ${state.leader} (term ${term})`;
   const spread =
     spreadUs === null

@@ -39,6 +39,9 @@ export const compareTerms = (a: Term, b: Term): number =>
 /** The whole term, for JSON and for keys. A text for people has only the number, beside the leader's name. */
 export const formatTerm = (t: Term): string => `${t.number}.${t.node}.${t.incarnation}`;
 
+/** Takes the term's number from the output of `formatTerm`. Returns `undefined` if there is no term. */
+export const termNumberOf = (text: string | null): string | undefined => text?.split('.')[0];
+
 /** Parses the output of `formatTerm`. */
 export function parseTerm(text: string): Term | undefined {
   const [, number, node, incarnation] = /^(\d+)\.(\d+)\.(\d+)$/.exec(text) ?? [];

@@ -1,6 +1,7 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
 import { causesOf, describeCause, describeFinding, describeVerdict } from '../../../shared/checkers/verdict.ts';
+import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { describeSplitBrain } from '../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
@@ -27,7 +28,9 @@ function leaderChange(before: StateView | undefined, after: StateView): readonly
 function describeLeaders(state: Pick<StateView, 'nodes' | 'leader' | 'term'>): string {
   const splitBrain = describeSplitBrain(state);
   if (splitBrain !== undefined) return `there are ${splitBrain}`;
-  return state.leader === null ? 'there is no leader' : `${state.leader} leads (term ${termNumber(state.term)})`;
+  return state.leader === null
+    ? 'there is no leader'
+    : `${state.leader} leads (term ${termNumberOf(state.term) ?? '-'})`;
 }
 
 function nodeChanges(before: StateView | undefined, after: StateView): readonly string[] {
@@ -81,6 +84,3 @@ function synchronisationChange(before: StateView | undefined, after: StateView):
   if (!areSynchronised(after) || (before !== undefined && areSynchronised(before))) return [];
   return [`every running clock is in sync, spread ${describeDuration(after.spreadUs ?? 0)}`];
 }
-
-/** The number of a term, without its node and incarnation. */
-const termNumber = (term: string | null): string => term?.split('.')[0] ?? '-';

@@ -1,6 +1,7 @@
 /** The state of the cluster as text: its leader, a table of the nodes, what happened last, and the verdicts. */
 
 import { toOffset } from '../../../shared/core/offset.ts';
+import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeAge, describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
@@ -142,7 +143,7 @@ function formatLeaders(state: StateView): string {
   const splitBrain = describeSplitBrain(state);
   if (splitBrain !== undefined) return splitBrain;
   const [leader] = leadersOf(state);
-  return leader === undefined ? 'leader none' : `leader ${leader.name} (term ${leader.term?.split('.')[0] ?? '-'})`;
+  return leader === undefined ? 'leader none' : `leader ${leader.name} (term ${termNumberOf(leader.term) ?? '-'})`;
 }
 
 const maxFaults = 3;
@@ -249,7 +250,7 @@ function describeRecent(state: StateView): readonly string[] {
 function electionLine({ elections: { last } }: StateView, paint: Paint): readonly string[] {
   if (last === null) return [];
   const { verdict, detail } = last.verdict;
-  const summary = `started by ${last.initiators.join(', ')}, ${last.leader ?? 'no node'} leads (term ${last.term?.split('.')[0] ?? '-'})`;
+  const summary = `started by ${last.initiators.join(', ')}, ${last.leader ?? 'no node'} leads (term ${termNumberOf(last.term) ?? '-'})`;
   return [`  last election: ${summary}, ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
 }
 

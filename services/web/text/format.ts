@@ -1,6 +1,7 @@
 /** Number formats of the web UI. A value is signed if its sign has a meaning. A dash stands for an unknown value. */
 
 import { toOffset } from '../../../shared/core/offset.ts';
+import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import type { LimitsView } from '../../../shared/monitor/frames/live-frames.ts';
 
@@ -39,7 +40,7 @@ export function formatLimits({ least, most }: LimitsView): string {
 }
 
 /** Shortens a term to its number, without the node and the incarnation that make it unique. */
-export const formatTermNumber = (text: string | null): string => text?.split('.')[0] ?? dash;
+export const formatTermNumber = (text: string | null): string => termNumberOf(text) ?? dash;
 
 /** `19:48:52.314`. `utcOffsetMinutes` is how far local time is ahead of UTC. */
 export function formatTimeOfDay(epochUs: number, utcOffsetMinutes: number): string {

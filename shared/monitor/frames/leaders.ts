@@ -3,7 +3,7 @@
  * not show a split brain.
  */
 
-import { compareTerms, parseTerm } from '../../core/protocol.ts';
+import { compareTerms, parseTerm, termNumberOf } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import type { NodeView, StateView } from './live-frames.ts';
 
@@ -29,6 +29,6 @@ export const describeWinners = (names: readonly string[]): string => `${formatAl
  * leads.
  */
 export function describeSplitBrain(state: Pick<StateView, 'nodes'>): string | undefined {
-  const leaders = leadersOf(state).map(({ name, term }) => `${name} (term ${term?.split('.')[0] ?? '-'})`);
+  const leaders = leadersOf(state).map(({ name, term }) => `${name} (term ${termNumberOf(term) ?? '-'})`);
   return leaders.length < 2 ? undefined : `${leaders.length} leaders: ${leaders.join(', ')}`;
 }

@@ -2,6 +2,8 @@
  * Finds the changes between two states that are rare enough to announce: a new leader, and a node's new state. They
  * are found in the states and not in the history, because a crashed node emits no event.
  */
+
+import { termNumberOf } from '../../core/protocol.ts';
 import type { Transition } from './highlights.ts';
 import type { StateView } from './live-frames.ts';
 
@@ -15,10 +17,8 @@ export function transitionsBetween(before: StateView, after: StateView): readonl
   return [...ofNodes, ...leaderTransitions(before, after)];
 }
 
-const numberOf = (term: string | null): string | undefined => term?.split('.')[0];
-
 function leaderTransitions(before: StateView, { leader, term, nodes }: StateView): readonly Transition[] {
-  if (before.leader === leader && numberOf(before.term) === numberOf(term)) return [];
+  if (before.leader === leader && termNumberOf(before.term) === termNumberOf(term)) return [];
   if (leader !== null) return [{ kind: 'new-leader', name: leader, term }];
   const former = nodes.find(({ name }) => name === before.leader);
   // A node that has just restarted can win before the console hears from it.

@@ -2,6 +2,8 @@
  * The monitor's bars. A console can miss events: it may start after the cluster, or lose a node for minutes. It then
  * has no bar for that time, and learns from the node's clock segment whether the node leads.
  */
+
+import { termNumberOf } from '../../core/protocol.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { ClockSegment } from '../../runtime/oracle.ts';
 import { type Bar, type BarKind, Bars } from '../../simulation/diagram/bars.ts';
@@ -69,7 +71,7 @@ export class ObservedBars extends Bars {
     if (sinceUs === undefined) return;
     this.#unknownSinceUs.delete(node);
     if (leader !== node || !this.isUp(node)) return;
-    this.open(node, 'leads', sinceUs, term === null ? '' : `term ${term.split('.')[0]}`, term);
+    this.open(node, 'leads', sinceUs, term === null ? '' : `term ${termNumberOf(term)}`, term);
     this.revision += 1;
   }
 }

@@ -5,6 +5,7 @@
  */
 
 import type { Command } from 'commander';
+import { termNumberOf } from '../../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionView, StateView, VerdictView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -150,7 +151,7 @@ function describeElection(
   const theory =
     expected.most === expected.least ? `${expected.least}` : `${expected.least} to ${expected.most ?? 'any number'}`;
   const initiatorNames = new Intl.ListFormat('en-GB').format(initiators);
-  return `${initiatorNames} suspected ${oldLeader} and started an election. ${leader} won it (term ${term?.split('.')[0]}) in ${formatIfKnown(durationUs)}, with ${delivered} messages; theory predicts ${theory}.`;
+  return `${initiatorNames} suspected ${oldLeader} and started an election. ${leader} won it (term ${termNumberOf(term)}) in ${formatIfKnown(durationUs)}, with ${delivered} messages; theory predicts ${theory}.`;
 }
 
 /** A member that starts late may still take over, so all members must be up. */

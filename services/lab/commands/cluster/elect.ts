@@ -1,6 +1,7 @@
 /** `lockstep elect`: makes a member start an election, even if the leader is healthy, and prints the winner. */
 
 import type { Command } from 'commander';
+import { termNumberOf } from '../../../../shared/core/protocol.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { type Duration, formatOffset } from '../../../../shared/core/time.ts';
 import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -72,7 +73,7 @@ async function elect(console: ConsoleEndpoint, from: string | undefined): Promis
 }
 
 const formatWinner = ({ leader, term, durationUs, delivered }: ElectionView): string =>
-  `${leader} leads (term ${term?.split('.')[0]}), after ${formatOffset(durationUs as Duration).slice(1)} and ${pluralise(delivered, 'message')}`;
+  `${leader} leads (term ${termNumberOf(term)}), after ${formatOffset(durationUs as Duration).slice(1)} and ${pluralise(delivered, 'message')}`;
 
 /** Returns the member named by `from`, or else the running member with the lowest id. */
 export function chooseInitiator({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {
