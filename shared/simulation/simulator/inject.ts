@@ -3,7 +3,7 @@
  * `services/common/control/local-faults.ts` and by the code that starts and stops the nodes.
  */
 
-import { compareTerms, type NodeId } from '../../core/protocol.ts';
+import type { NodeId } from '../../core/protocol.ts';
 import { none } from '../../core/time.ts';
 import { commit } from '../../runtime/driver/commit.ts';
 import { groupOf } from '../../runtime/faults/overlap.ts';
@@ -11,6 +11,7 @@ import { scrambleSteps } from '../../runtime/faults/scramble.ts';
 import { type FaultAction, isLinkFault, type NodeFault } from '../../runtime/faults/types.ts';
 import { type Choice, noLeaderToSwitch } from '../../runtime/node/node.ts';
 import type { ClusterRequest, LogicalRequest } from '../scenario/scenario.ts';
+import { findNewestLeader } from './newest-leader.ts';
 import type { Simulator } from './simulator.ts';
 
 /** Injects a fault now. The caller must call `expireFaults` at the end of a timed node fault. */
@@ -37,7 +38,7 @@ const isApplicable = (sim: Simulator, fault: NodeFault<NodeId>): boolean =>
  * no such node, except that a switch is declined. Returns the reason for that if no member is running to record it.
  */
 export function deliverRequest(sim: Simulator, request: ClusterRequest, id: NodeId | undefined): string | undefined {
-  if (request.verb === 'switch') return deliverSwitch(sim, request.choice, id ?? newestLeader(sim));
+  if (request.verb === 'switch') return deliverSwitch(sim, request.choice, id ?? findNewestLeader(sim.processes)?.id);
   const target = id ?? sim.members.find((member) => sim.process(member).up && !sim.process(member).paused);
   if (request.verb === 'scramble') scramble(sim);
   else if (target === undefined) return undefined;
@@ -67,7 +68,7 @@ function deliverSwitch(sim: Simulator, choice: Partial<Choice>, id: NodeId | und
 }
 
 function scramble(sim: Simulator): void {
-  const leader = newestLeader(sim);
+  const leader = findNewestLeader(sim.processes)?.id;
   const state = leader === undefined ? undefined : sim.process(leader).state;
   if (leader === undefined || state?.role !== 'member') return;
   const running = sim.processes.flatMap(({ spec: { id }, up, paused, state: own }) =>
@@ -76,16 +77,6 @@ function scramble(sim: Simulator): void {
   const errorOf = ({ id }: { readonly id: NodeId }): number => sim.process(id).clock.clockTime(sim.now()) - sim.now();
   for (const { node, by } of scrambleSteps(running, leader, state.setup, errorOf))
     injectFault(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
-}
-
-/** The member with the latest term, among those that consider themselves the leader. */
-function newestLeader(sim: Simulator): NodeId | undefined {
-  const leaders = sim.members.flatMap((id) => {
-    const { state } = sim.process(id);
-    const { leader, term } = state?.role === 'member' ? state.election.leadership : {};
-    return leader === id && term !== undefined ? [{ id, term }] : [];
-  });
-  return leaders.toSorted((a, b) => compareTerms(b.term, a.term))[0]?.id;
 }
 
 function applyNodeFault(sim: Simulator, fault: NodeFault<NodeId>): void {

@@ -29,7 +29,7 @@ import type { FaultPlan, PlannedEntry } from '../../checkers/faults.ts';
 import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
-import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../../core/protocol.ts';
+import { type NodeId, nodeId, type Protocol } from '../../core/protocol.ts';
 import { type Duration, milliseconds, none, ppm, seconds, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
@@ -46,6 +46,7 @@ import {
   totalMessagesOf,
   wholeBatchOf,
 } from './batches.ts';
+import { findNewestLeader } from './newest-leader.ts';
 import { Simulator } from './simulator.ts';
 import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
 
@@ -129,7 +130,7 @@ export function* runElectionBatch(
     const isFinished = yield* withVerdictsSoFar(runInSlices(sim, spanOf(experiment)), (at) => checker.verdicts(at));
     isSettled = hasSettled(experiment, sim);
     addMessages(messages, sim.counts);
-    leader = leaderOf(sim.processes.map(({ state }) => state));
+    leader = findNewestLeader(sim.processes)?.id ?? null;
     if (isFinished && !isSettled && minorityOf(experiment) === undefined && !followOneLeader(sim, leader))
       earlyEnds += 1;
     verdicts = mostSevereOf([...verdicts, ...checker.verdicts(sim.now())]);
@@ -299,14 +300,4 @@ function configOf({ algorithm, mode, delay, loss, span, config }: ElectionExperi
   // Without message loss or leases to renew, no failure detection is needed.
   const { detector } = loss > 0 || mode === 'safe' || span !== undefined ? derived : fixedLeaderConfig;
   return { ...derived, detector, ...config };
-}
-
-/** The leader with the highest term, among the nodes that consider themselves the leader. */
-function leaderOf(states: readonly (Node['state'] | undefined)[]): NodeId | null {
-  const terms = states.flatMap((state): readonly Term[] => {
-    if (state?.role !== 'member') return [];
-    const { leader, term, member } = state.election.leadership;
-    return leader === member.self && term !== undefined ? [term] : [];
-  });
-  return terms.toSorted(compareTerms).at(-1)?.node ?? null;
 }

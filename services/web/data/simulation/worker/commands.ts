@@ -5,7 +5,7 @@
  * release. The web UI takes a refused command out of the run again.
  */
 
-import { compareTerms, formatTerm } from '../../../../../shared/core/protocol.ts';
+import { formatTerm } from '../../../../../shared/core/protocol.ts';
 import { type Duration, later, sum, type TrueTime } from '../../../../../shared/core/time.ts';
 import { recordHeal, recordLinkFault, recordNodeFault } from '../../../../../shared/monitor/commands/fault-records.ts';
 import { isProcessCommand, recordProcessFault } from '../../../../../shared/monitor/commands/process-commands.ts';
@@ -31,6 +31,7 @@ import {
   type TimelineEntry,
   withExpiries,
 } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { findNewestLeader } from '../../../../../shared/simulation/simulator/newest-leader.ts';
 import type { Process } from '../../../../../shared/simulation/simulator/process.ts';
 import { executeScenarioEntry } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
@@ -263,11 +264,7 @@ export class SimulatedCommands {
   }
 
   #leadership(): Pick<StateView, 'leader' | 'term'> {
-    const leaders = this.#sim.processes.filter(isRunning).flatMap(({ spec: { id, name }, state }) => {
-      const { leader, term } = state?.role === 'member' ? state.election.leadership : {};
-      return leader === id && term !== undefined ? [{ name, term }] : [];
-    });
-    const [newest] = leaders.toSorted((a, b) => compareTerms(b.term, a.term));
+    const newest = findNewestLeader(this.#sim.processes.filter(isRunning));
     return newest === undefined ? { leader: null, term: null } : { leader: newest.name, term: formatTerm(newest.term) };
   }
 }
