@@ -20,7 +20,7 @@ const now = (): number => performance.now();
  */
 export function stepToEvent(to: 'before' | 'after'): void {
   const atUs = playback.at(now());
-  const stops = document.querySelector('main .strip') ? undefined : stopsAround(store, view.peek(), atUs);
+  const stops = diagram.isShown ? undefined : stopsAround(store, view.peek(), atUs);
   const source = { messages: store.messages, families: shownFamilies.peek() };
   const [before, after] =
     stops ??

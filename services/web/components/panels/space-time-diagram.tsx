@@ -6,7 +6,7 @@
  */
 
 import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Cone } from '../../data/analysis/cone.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { recording } from '../../data/playback/run-progress.ts';
@@ -85,6 +85,12 @@ export function SpaceTimeDiagram() {
   // to the list of changes.
   const host = useFocus(view.value === 'lab' || selectedMessage.value);
 
+  useLayoutEffect(() => {
+    diagramState.isShown = true;
+    return () => {
+      diagramState.isShown = false;
+    };
+  }, []);
   useEffect(() => {
     store.wantsMessages.value = true;
     return diagram.current === null ? undefined : attachDiagram(diagram.current, hover, isLogical);

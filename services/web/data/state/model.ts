@@ -71,8 +71,11 @@ export const hidesCluster = computed(
   () => lessonName.value !== undefined || view.value === 'code' || view.value === 'exercises',
 );
 
-/** The span of true time that the space-time diagram shows. */
-export const diagram: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
+/** Whether the page has the space-time diagram now, and the span of true time that it shows. */
+export const diagram: { isShown: boolean; view: Viewport } = {
+  isShown: false,
+  view: { fromUs: 0, usPerPx: 0, width: 0 },
+};
 
 /** Returns the state to store in the URL. It includes the instant only while playback is paused. */
 export function currentUrlState(run = runText.value): UrlState {
