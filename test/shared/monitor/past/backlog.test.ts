@@ -32,6 +32,25 @@ it('keeps a fault for ten minutes, however many other events follow', () => {
   expect(backlog.view().events).toEqual([]);
 });
 
+it('keeps for ten minutes that a restarted member accepted a leader, and so held no election', () => {
+  const accepted = { leader: 2, term: { number: 1, node: 2, incarnation: 7 } };
+  add(1, 'node.started', { role: 'member' });
+  add(2, 'election.elected', accepted);
+  add(3, 'node.started', { role: 'member' });
+  add(4, 'election.elected', accepted);
+  add(5, 'election.elected', accepted);
+  tick(600);
+  expect(backlog.view().events.filter(({ kind }) => kind === 'election.elected')).toMatchObject([{ trueUs: 4e6 }]);
+});
+
+it('keeps for ten minutes that a restarted member did hold an election', () => {
+  add(1, 'node.started', { role: 'member' });
+  add(2, 'node.started', { role: 'member' });
+  add(3, 'election.started');
+  tick(600);
+  expect(countOf('election.started')).toBe(1);
+});
+
 it('keeps the bar of a leader that won an hour ago', () => {
   add(1, 'election.elected', elected);
   tick(3_600);
