@@ -63,7 +63,8 @@ async function run(config: Config): Promise<void> {
     faults: config.faults,
   });
   const ticker = new Ticker(tickOffsetMs);
-  const relay = createLogRelay(config);
+  const wall = new WallAnchor();
+  const relay = createLogRelay(config, wall);
   const collector = startCollector(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),
@@ -107,7 +108,6 @@ async function run(config: Config): Promise<void> {
     nowUs,
   );
   const port = createHttpPort(createApp(access, monitor, commands, undefined, collector.handleWaitingFrames));
-  const wall = new WallAnchor();
   const live = serveLive({
     access,
     monitor,

@@ -1,3 +1,4 @@
+import { nodeNamer } from '../../shared/core/text/names.ts';
 import { MessageCounter } from '../../shared/runtime/driver/counts.ts';
 import { wallNow } from '../common/clock.ts';
 import { consoleId, fingerprint, needsConnection, type Peer } from '../common/cluster.ts';
@@ -33,8 +34,7 @@ export function createContext(
   runtime: NodeContext['runtime'],
 ): NodeContext {
   const { cluster, self, key } = config;
-  const names = new Map([...cluster, { id: consoleId, name: 'console' }].map(({ id, name }) => [id as number, name]));
-  const nameOf = (id: number): string => names.get(id) ?? `node ${id}`;
+  const nameOf = nodeNamer([...cluster, { id: consoleId, name: 'console' }]);
   const peers = cluster.filter((peer) => needsConnection(self, peer));
   const metrics = createNodeMetrics(
     { config, peers, version, oscillator: () => clock.oscillator, nameOf, processMetrics: startProcessMetrics() },

@@ -3,6 +3,7 @@
  * the node's events, as in its own log, and have the time of the event.
  */
 import { statSync } from 'node:fs';
+import { nodeNamer } from '../../../shared/core/text/names.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import type { NodeFrame } from '../../../shared/monitor/types.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
@@ -10,7 +11,7 @@ import { trueNow } from '../../common/clock.ts';
 import { eventLogger } from '../../common/event-log/event-log.ts';
 import { createLog, type Logger } from '../../common/log.ts';
 import { closeCodes } from '../../common/net/close-codes.ts';
-import { WallAnchor } from '../../common/wall-anchor.ts';
+import type { WallAnchor } from '../../common/wall-anchor.ts';
 import type { Config } from '../config.ts';
 import type { SendCommand } from '../control/process-control.ts';
 import { ProcessTracker } from './process-tracker.ts';
@@ -40,7 +41,8 @@ interface RelayedNode {
 /** Returns `undefined` if nobody needs the lines. A collector of JSON logs reads every container, and would get them twice. */
 export function createLogRelay(
   config: RelayConfig,
-  openLog: OpenLog = (name, atUs) => openTextLog(name, config.logLevel, atUs),
+  anchor: WallAnchor,
+  openLog: OpenLog = (name, atUs) => openTextLog(name, config.logLevel, anchor, atUs),
 ): LogRelay | undefined {
   if (!config.isCompose || config.logFormat !== 'text') return undefined;
   const lastComposeStart = (): number | undefined => statSync(config.keyFile, { throwIfNoEntry: false })?.mtimeMs;
@@ -79,8 +81,7 @@ export function createLogRelay(
   };
 }
 
-function openTextLog(name: string, level: string, atUs: () => number): Logger {
-  const anchor = new WallAnchor();
+function openTextLog(name: string, level: string, anchor: WallAnchor, atUs: () => number): Logger {
   return createLog(name, level, 'text', () => (anchor.now() + atUs()) / 1_000);
 }
 
@@ -89,8 +90,7 @@ function createPrinter(name: string, { cluster, average }: RelayConfig, openLog:
   let stepUs = 0;
   let endStep = (): void => undefined;
   const log = openLog(`${name} (via console)`, () => stepUs);
-  const nameOf = (id: number): string => cluster.find((peer) => peer.id === id)?.name ?? `node ${id}`;
-  const logEvent = eventLogger(log, nameOf, average, 'text', undefined, (flush) => {
+  const logEvent = eventLogger(log, nodeNamer(cluster), average, 'text', undefined, (flush) => {
     endStep = flush;
   });
   return (events) => {

@@ -1,5 +1,6 @@
 /** Reads Berkeley's first round from the console's history, for the commands that start a cluster. */
 
+import { nodeNamer } from '../../../shared/core/text/names.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
 import { Failure } from '../failure.ts';
@@ -17,7 +18,7 @@ export const hasFinishedRound = ({ setup, nodes }: StateView): boolean =>
  * does not have it.
  */
 export async function fetchFirstRound(endpoint: ConsoleEndpoint, { nodes }: StateView): Promise<readonly string[]> {
-  const nameOf = (id: number): string => nodes.find((node) => node.id === id)?.name ?? `node ${id}`;
+  const nameOf = nodeNamer(nodes);
   try {
     return await waitForResult(timeoutMs, 'no round finished', async () =>
       (await fetchHistory(endpoint)).map(firstRoundExplainer(nameOf)).find((sentences) => sentences !== undefined),

@@ -30,6 +30,12 @@ export function findNode<N extends NamedNode>(nodes: readonly N[], text: string)
   return nodes.find((node) => (name === undefined ? `${node.id}` === text : node.name === name));
 }
 
+/** Returns a function that gives the name for an id, or a text such as `node 7` if the id is unknown. */
+export function nodeNamer(nodes: readonly NamedNode[]): (id: number) => string {
+  const names = new Map(nodes.map(({ id, name }) => [id, name]));
+  return (id) => names.get(id) ?? `node ${id}`;
+}
+
 /** Up to three names that are a few keystrokes from `text`, or else that contain it. */
 export function suggestNames<T extends string>(text: string, names: readonly T[]): readonly T[] {
   const folded = foldName(text);

@@ -5,6 +5,7 @@
 
 import type { Command } from 'commander';
 import { describeSigned } from '../../../../shared/core/text/duration.ts';
+import { nodeNamer } from '../../../../shared/core/text/names.ts';
 import { maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
 import { firstRoundExplainer } from '../../../common/first-round.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
@@ -48,7 +49,7 @@ async function fetchAverage(endpoint: ConsoleEndpoint, since: number): Promise<r
   try {
     const { setup, nodes } = await fetchState(endpoint);
     if (setup?.clock !== 'berkeley') return [];
-    const nameOf = (id: number): string => nodes.find((node) => node.id === id)?.name ?? `node ${id}`;
+    const nameOf = nodeNamer(nodes);
     return await waitForResult(roundTimeoutMs, 'no round finished', async () => {
       const events = await fetchHistory(endpoint, since);
       const apart = events.findIndex(

@@ -14,6 +14,7 @@ writeFileSync(keyFile, '');
 
 const cluster = ['kmc', 'mit', 'tapmi'].map((name, i) => ({ id: i + 1, name }));
 const config = { isCompose: true, logFormat: 'text', logLevel: 'info', cluster, average: 'gamma', keyFile };
+const anchor = { now: () => 0 };
 const sent = (to, kind, trueUs) => ({ kind: 'message.sent', to, message: { kind }, trueUs });
 let composeStarts = 0;
 let processes = 0;
@@ -21,7 +22,7 @@ let processes = 0;
 /** A node whose first process runs, and the steps that can happen to it. */
 function watchNode() {
   const lines: string[] = [];
-  const relay = createLogRelay(config, (name, atUs) =>
+  const relay = createLogRelay(config, anchor, (name, atUs) =>
     pino({}, { write: (line) => lines.push(`${atUs()} ${name}: ${JSON.parse(line).msg}`) }),
   );
   const node = { name: 'kmc', incarnation: undefined, seq: 0 };
@@ -104,5 +105,5 @@ it('gives each step its own line and time, also if the events arrive together or
 });
 
 it.each([{ logFormat: 'json' }, { isCompose: false }])('prints nothing with %j', (settings) => {
-  expect(createLogRelay({ ...config, ...settings })).toBeUndefined();
+  expect(createLogRelay({ ...config, ...settings }, anchor)).toBeUndefined();
 });
