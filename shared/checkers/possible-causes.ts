@@ -72,11 +72,13 @@ function traceBack(broken: BrokenAssumption, at: TrueTime, records: Records): re
 const isSameCommand = (a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean =>
   a.fault === b.fault && (Math.abs(a.from - b.from) <= spread || a.of.every((id) => b.of.includes(id)));
 
-/** A fault that is repeated counts once too. */
 const isSameFault = (a: BrokenAssumption, b: BrokenAssumption, spread: number): boolean =>
-  isDescribedAlike(a, b) || isSameCommand(a, b, spread);
+  withoutRepeats([b, a], spread).length === 1;
 
-/** Each lost message adds its faults to the list again, so `isSameFault` for every pair would be too slow. */
+/**
+ * A fault counts once, even if it is repeated. Each lost message adds its faults to the list again, so a comparison of
+ * every pair would be too slow.
+ */
 function withoutRepeats(faults: readonly BrokenAssumption[], spread: number): readonly BrokenAssumption[] {
   const descriptions = new Set<string>();
   return faults.filter((fault, i) => {
