@@ -200,7 +200,7 @@ function summarise(
           <p class="passed-title">
             <statusIcons.good /> Your program passed all {stages.reduce((sum, { seeds }) => sum + seeds, 0)} runs.
           </p>
-          <p>To hand it in, press Report.</p>
+          <p>To hand it in, press Report. For the whole lab sheet, press Lab record in Exercises.</p>
           <details>
             <summary>Check it in a terminal</summary>
             <p class="soft">
