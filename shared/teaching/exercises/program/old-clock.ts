@@ -37,14 +37,15 @@ const linesOf = (actions: TimedExchange['actions']): readonly string[] =>
 
 /** `steps` are those of one node. Only its first adjustment is large enough to show the mistake. */
 function findOldTimeLine(steps: readonly TimedExchange[], zoneUs: number): string | undefined {
-  const step = steps.find(adjusts);
+  const [step, next] = steps.filter(adjusts);
   if (step === undefined || Math.abs(amountOf(step)) < minAdjustmentUs) return undefined;
   const { input, actions } = step;
   const by = amountOf(step);
   const hasNewTime = (line: string, newUs: number): boolean =>
     findPrintedTimes(line, zoneUs).some(({ isShort, shows }) => shows(newUs) && !(isShort && shows(newUs - by)));
+  // At the next adjustment, the same mistake prints a clock that is already corrected.
   const printsNewTime = steps
-    .slice(steps.indexOf(step))
+    .slice(steps.indexOf(step), next && steps.indexOf(next))
     .some((each) =>
       linesOf(each.actions).some((line) => hasNewTime(line, each.input.clock + (each === step ? by : 0))),
     );

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';
+import { remarkOnOldClock } from '../../../../shared/teaching/exercises/program/old-clock.ts';
 import { playTask } from '../../../../shared/teaching/exercises/program/play.ts';
 import { findPrintedTimes } from '../../../../shared/teaching/exercises/program/printed-times.ts';
 import { toProgramTask } from '../../../../shared/teaching/exercises/program/task.ts';
@@ -49,6 +50,19 @@ it.each([
   'log("Estimate:", clock + by); adjust(); log("New time:", clock)',
 ])('remarks on: %s', (code) => {
   for (const task of tasks) expect(play(task, code).outputRemark?.code).toContain('= this.adjust(');
+});
+
+it('remarks on a time without a label also in a run of several rounds, as in a check', () => {
+  const round = (clock, by) => ({
+    node: 1,
+    input: { clock, now: 0 },
+    actions: [
+      { type: 'adjust', by },
+      { type: 'log', text: `${clock / 1e6}` },
+    ],
+  });
+  const steps = [round(22_123_456, 300_000), round(25_423_456, 50)];
+  expect(remarkOnOldClock(steps, new Map([[1, 'n1']]), {})?.fact).toContain('22.123456');
 });
 
 it.each([
