@@ -126,9 +126,10 @@ export async function handInLabRecord(url) {
     const { file, text } = programs[words[1]];
     const own = JSON.parse((await lockstep(...words, '--', starterOf(file), join(folder, file))).out);
     expect(own.printed, task).not.toEqual([]);
-    expect(/\nOutput of \S+\n(.*?)\n(?:Only the|The election that)/s.exec(tasks[task])?.[1], task).toBe(
-      own.printed.join('\n'),
-    );
+    const [, output] = /\nOutput of \S+\n(.*?)\n(?:Only the|The election that)/s.exec(tasks[task]);
+    const linePattern = ['cristian', 'berkeley'].includes(words[1]) ? /^after \d+\.\d{3} s +(.*)/ : /(.*)/;
+    const printed = output.split('\n').map((line) => linePattern.exec(line)?.[1]);
+    expect(printed, task).toEqual(own.printed);
     const { working } = JSON.parse((await lockstep(...words)).out);
     for (const part of [own.summary.join('\n'), working.join('\n')]) expect(tasks[task]).toContain(part);
     expect(textOf(html).split(text.trimEnd()), file).toHaveLength(2);
