@@ -135,6 +135,11 @@ it.each([
   expect(note).toContain(`${other} could be the program, but did not run`);
 });
 
+it.each(['python3 -u', 'py -3', 'py -3.14'])('%s restricts nothing, so the other language runs', async (start) => {
+  const files = { ...programs(1, 'ring.py'), ...programs(0, 'ring.mjs') };
+  expect(await grade(files, 'ring.py', start.split(' '))).toMatchObject({ mark: 1 });
+});
+
 it.each([
   ['lamport_clock.py', 'vector-clock', 'vector_clock.py', false],
   ['ricart_agrawala.py', 'bully', 'main.py', false],
