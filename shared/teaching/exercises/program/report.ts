@@ -86,7 +86,8 @@ export const toSharedProgram = ({ sources, check }: Omit<OwnWork, 'run'>): NonNu
   sections: [...writeSources(sources), writeCheck(check)],
 });
 
-const otherDelays = 'Each message takes a random time, so the two runs have different round trips and adjustments.';
+const otherDelays =
+  'The two runs need not ask at the same moment, and each message takes a random time. So their times, round trips and adjustments differ.';
 
 /**
  * `isBrief` is for a record with many tasks. The program and its check then stand at the end of the record, and the run
