@@ -87,7 +87,7 @@ export const toSharedProgram = ({ sources, check }: Omit<OwnWork, 'run'>): NonNu
 });
 
 const otherDelays =
-  'The two runs need not ask at the same moment, and each message takes a random time. So their times, round trips and adjustments differ.';
+  'The two runs need not ask at the same moment, and each message takes a random time. So they have different round trips, times and adjustments.';
 
 /**
  * `isBrief` is for a record with many tasks. The program and its check then stand at the end of the record, and the run
