@@ -138,6 +138,8 @@ it.each([
 it.each(['python3 -u', 'py -3', 'py -3.14'])('%s restricts nothing, so the other language runs', async (start) => {
   const files = { ...programs(1, 'ring.py'), ...programs(0, 'ring.mjs') };
   expect(await grade(files, 'ring.py', start.split(' '))).toMatchObject({ mark: 1 });
+  const { note } = await grade({ ...files, ...programs(2, 'ring.mjs') }, 'ring.py', start.split(' '));
+  expect(note).toContain('ring.mjs has 2/2');
 });
 
 it.each([
