@@ -11,6 +11,7 @@ import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { waitWhileKilled } from './control/kill-marker.ts';
 import { startNode } from './node.ts';
 import { waitAfterFailure } from './program/after-failure.ts';
+import { warmUp } from './warm-up.ts';
 
 /** The exit code for a configuration error, which a restart does not fix (EX_CONFIG in sysexits). */
 const configErrorCode = 78;
@@ -37,6 +38,7 @@ const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
 await waitWhileKilled(config, log);
 const reportReady = (): void => void process.send?.({ type: 'ready' });
+warmUp(config.node);
 const node = startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
 
 /**
