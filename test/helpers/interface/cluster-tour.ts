@@ -39,7 +39,8 @@ async function takeLock(cluster) {
   ]);
   await cluster.run('enter 3 --within 10s --json', 'pause 3 --json');
   await cluster.post({ verb: 'enter', args: ['kmc'] });
-  await cluster.waitForKey('nodes[].mutex.waitingFor[]', ['tapmi']);
+  for (const key of ['nodes[].mutex.waitingFor[]', 'mutex.waits[].from[]', 'mutex.obstacle.nodes[]'])
+    await cluster.waitForKey(key, ['tapmi']);
   // The record has both outputs: the second command fails, because the node is not paused.
   await cluster.run('resume tapmi --json', 'resume 3 --json');
   await cluster.waitUntil('mutex.holders[]', async () => {

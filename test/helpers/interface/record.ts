@@ -93,7 +93,7 @@ const unsteadyKeys = {
     /\.(?:parts|summaryParts|outlookParts|possibleCauses)\b/,
     /^verdicts\[\]\.(?:outlook|isCutShort|(?:ongoing|cause|ongoing\.cause)\.(?:nodes|amountsUs))/,
     /^elections\.last\.verdict\.(?:atUs|lastUs|summary|cause|evidence|kind|nodes|amountsUs)\b/,
-    /^mutex\.(?:waits\[\]|obstacle\.)/,
+    /^mutex\.obstacle\.(?:coordinator|graceUs)$/,
     /^nodes\[\]\.clock\.(?:slew|earlyCorrections|awaitsCorrection|awaitsMember|isRefusing|strobeUs|startErrorUs)\b/,
   ],
   output: [/\b(?:parts|summaryParts|outlookParts)\b/, /^checks\[\]\.error$/],
