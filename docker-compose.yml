@@ -2,7 +2,7 @@
 # Prometheus and Grafana.
 #
 #   docker compose up                 then http://127.0.0.1:8080 and http://127.0.0.1:3000
-#   docker compose kill master        crashes the leader; `docker compose start master` brings it back
+#   docker compose kill master        crashes the leader; `docker compose restart master` brings it back
 #   docker compose run --rm lockstep status           any `lockstep` command, without Node on the host
 #   docker compose down -v            deletes all state, including the cluster key
 #
@@ -110,8 +110,8 @@ services:
     # reject that key, and newer ones ignore it.
     pull_policy: build
     restart: "no"
-    # `up` and `start` run this service, and `restart` does not. The console tells them apart by the key's modification time.
-    command: ["bash", "-c", "node services/node/key.ts && touch /run/lockstep/cluster.key && cp -r grafana/. /etc/lockstep && node services/node/targets.ts /etc/lockstep/prometheus/targets.json"]
+    # `up` and `start` run this service, and `restart` does not. The console tells them apart by the file compose-started.
+    command: ["bash", "-c", "node services/node/key.ts && touch /run/lockstep/compose-started && cp -r grafana/. /etc/lockstep && node services/node/targets.ts /etc/lockstep/prometheus/targets.json"]
     environment:
       CLUSTER: *cluster
       LOG_FORMAT: "${LOG_FORMAT:-text}"

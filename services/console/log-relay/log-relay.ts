@@ -3,6 +3,7 @@
  * the node's events, as in its own log, and have the time of the event.
  */
 import { statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { nodeNamer } from '../../../shared/core/text/names.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import type { NodeFrame } from '../../../shared/monitor/types.ts';
@@ -45,7 +46,9 @@ export function createLogRelay(
   openLog: OpenLog = (name, atUs) => openTextLog(name, config.logLevel, anchor, atUs),
 ): LogRelay | undefined {
   if (!config.isCompose || config.logFormat !== 'text') return undefined;
-  const lastComposeStart = (): number | undefined => statSync(config.keyFile, { throwIfNoEntry: false })?.mtimeMs;
+  // The service `key` of docker-compose.yml touches this file.
+  const startMarker = join(dirname(config.keyFile), 'compose-started');
+  const lastComposeStart = (): number | undefined => statSync(startMarker, { throwIfNoEntry: false })?.mtimeMs;
   const nodes = new Map<NodeRecord, RelayedNode>();
 
   function stateOf(node: NodeRecord): RelayedNode {

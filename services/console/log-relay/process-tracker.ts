@@ -1,8 +1,9 @@
 /**
  * Decides whether the terminal of `docker compose up` shows the output of a node's present process.
  *
- * Since version 2.39.2, Compose follows a container's next process only if the engine is already starting it when
- * Compose learns that the last one has ended. That is so in two cases:
+ * Since version 2.39.0, Compose shows a container's first process. It shows later ones only if the engine has once
+ * restarted that container, and from then on it shows all of them (the set `restarting` in its `monitor.go`). The engine
+ * restarts a container in two cases:
  *
  * - The process ended itself, and the restart policy applies.
  * - `docker compose restart` or `docker restart` stopped it.
@@ -14,14 +15,16 @@
 /** A `restart` usually needs less than a second. A person who stops a container and starts it again needs longer. */
 const maxRestartUs = 3_000_000;
 
-type Ending =
-  | { readonly kind: 'ended-itself' }
-  | { readonly kind: 'asked-to-stop'; readonly atUs: number; readonly composeStart: number | undefined };
+interface Stop {
+  readonly atUs: number;
+  readonly composeStart: number | undefined;
+}
 
 export class ProcessTracker {
   readonly #lastComposeStart: () => number | undefined;
   #processUs: number | undefined;
-  #ending: Ending | undefined;
+  #stop: Stop | undefined;
+  #wasRestartedByEngine = false;
   #isHidden = false;
 
   /** The value of `lastComposeStart` changes with each `docker compose up` or `start`, but not with `restart`. */
@@ -36,23 +39,22 @@ export class ProcessTracker {
   /** `processUs` is when the process that has answered began. */
   recordProcess(processUs: number): void {
     if (processUs === this.#processUs) return;
-    this.#isHidden = this.#processUs !== undefined && !this.#isRestartByEngine(processUs);
+    this.#wasRestartedByEngine ||= this.#followsStopAtOnce(processUs);
+    this.#isHidden = this.#processUs !== undefined && !this.#wasRestartedByEngine;
     this.#processUs = processUs;
-    this.#ending = undefined;
+    this.#stop = undefined;
   }
 
   recordOwnEnd(): void {
-    this.#ending = { kind: 'ended-itself' };
+    this.#wasRestartedByEngine = true;
   }
 
   recordStop(atUs: number): void {
-    this.#ending ??= { kind: 'asked-to-stop', atUs, composeStart: this.#lastComposeStart() };
+    this.#stop ??= { atUs, composeStart: this.#lastComposeStart() };
   }
 
-  #isRestartByEngine(processUs: number): boolean {
-    const ending = this.#ending;
-    if (ending === undefined) return false;
-    if (ending.kind === 'ended-itself') return true;
-    return processUs - ending.atUs < maxRestartUs && ending.composeStart === this.#lastComposeStart();
+  #followsStopAtOnce(processUs: number): boolean {
+    const stop = this.#stop;
+    return stop !== undefined && processUs - stop.atUs < maxRestartUs && stop.composeStart === this.#lastComposeStart();
   }
 }

@@ -10,7 +10,8 @@ import { createLogRelay } from '../../../../services/console/log-relay/log-relay
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-relay-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const keyFile = join(folder, 'cluster.key');
-writeFileSync(keyFile, '');
+const startMarker = join(folder, 'compose-started');
+writeFileSync(startMarker, '');
 
 const cluster = ['kmc', 'mit', 'tapmi'].map((name, i) => ({ id: i + 1, name }));
 const config = { isCompose: true, logFormat: 'text', logLevel: 'info', cluster, average: 'gamma', keyFile };
@@ -38,7 +39,7 @@ function watchNode() {
   const steps = {
     'is killed': () => relay.handleClose(node, 1006),
     'is stopped': () => relay.handleClose(node, 1001),
-    'compose start runs': () => utimesSync(keyFile, 0, ++composeStarts),
+    'compose start runs': () => utimesSync(startMarker, 0, ++composeStarts),
     'obeys kill': () => order('kill'),
     'refuses kill': () => order('kill', false),
     'obeys restart': () => order('restart'),
@@ -76,13 +77,11 @@ it.each([
   ['the buttons Kill and Restart', `${killButton}, obeys restart, runs`, false],
   ['the button Restart, with a long backoff', 'obeys restart, is killed, has a new process later, runs', false],
   ['kill, start and the buttons', `${killAndStart}, ${killButton}, obeys restart, runs`, false],
-  ['the buttons, kill and start', `${killButton}, obeys restart, runs, ${killAndStart}`, true],
+  ['the buttons, kill and start', `${killButton}, obeys restart, runs, ${killAndStart}`, false],
+  ['restart, kill and start', `is stopped, has a new process at once, runs, ${killAndStart}`, false],
+  ['kill and start, twice', `${killAndStart}, ${killAndStart}`, true],
   ['the button Kill and restart', `${killButton}, is stopped, has a new process at once, runs`, false],
-  [
-    'the button Kill, kill, start and the button Restart',
-    `${killButton}, is killed, has a new process later, waits, obeys restart, runs`,
-    true,
-  ],
+  ['the button Kill, kill and start', `${killButton}, ${killAndStart}`, false],
   ['a refused button, kill and start', `refuses kill, ${killAndStart}`, true],
   ['a pause, kill and start', `obeys pause, ${killAndStart}`, true],
 ])('after %s (%s), it prints the lines of the node: %s', async (_, story, isRelayed) => {
