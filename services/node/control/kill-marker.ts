@@ -3,8 +3,11 @@
  *
  * Before the process exits, it writes a marker file next to the node's state. The next process finds the marker and
  * stays down: it has no incarnation and no clock, and connects to no peer. It answers only health checks and the
- * console, which can restart the node. The marker expires after at most ten minutes. It also expires when the host
- * reboots, because its deadline is on the host's monotonic clock.
+ * console, which can restart the node. It also removes the marker: a user who stops or kills the container by hand
+ * expects the node to run on the next start.
+ *
+ * The marker expires after at most ten minutes. It also expires when the host reboots, because its deadline is on the
+ * host's monotonic clock.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -38,7 +41,7 @@ function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime
   }
 }
 
-/** A marker that stays does not stop this start, and it expires by itself. */
+/** A marker that cannot be removed expires by itself. */
 function removeMarker(stateDir: string, log: Logger): void {
   try {
     removeFile(markerPath(stateDir));
@@ -55,9 +58,7 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
   const remainingUs = (): number => Math.max(0, elapsed(trueNow(), until));
   const expired = Promise.withResolvers<string>();
   const expiryTimer = setTimeout(() => expired.resolve('the kill has expired'), remainingUs() / 1_000);
-  // A user who stops the container by hand expects the node to run on the next start.
   const onTerminate = (): void => {
-    removeMarker(stateDir, log);
     server.leave();
     process.exit(0);
   };
@@ -73,11 +74,11 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
     { untilUs: until },
     `was killed by the operator, and stays down for ${Math.ceil(remainingUs() / 1e6)} s or until it is restarted`,
   );
+  removeMarker(stateDir, log);
 
   const reason = await Promise.race([server.released, expired.promise]);
   clearTimeout(expiryTimer);
   process.off('SIGTERM', onTerminate);
-  removeMarker(stateDir, log);
   await server.close();
   log.info(`starts again: ${reason}`);
 }

@@ -78,13 +78,13 @@ export class Owner {
     return answer;
   }
 
-  /** Whether the node's own volume says that it must stay down. */
+  /** Whether the log of the container's present process says that the node stays down. */
   async #staysDown(node) {
     if (!this.#killed.has(node)) return false;
-    const script = 'cat /var/lib/lockstep/down.json 2>/dev/null || echo {}';
-    const { untilUs = 0 } = JSON.parse(await this.here.docker('exec', this.#container(node), 'sh', '-c', script));
-    if (untilUs <= process.hrtime.bigint() / 1_000n) this.#killed.delete(node);
-    return this.#killed.has(node);
+    const startedAt = await this.here.docker('inspect', '--format', '{{.State.StartedAt}}', this.#container(node));
+    const log = await this.here.docker('logs', '--since', startedAt.trim(), this.#container(node));
+    if (/starts again|started as/.test(log)) this.#killed.delete(node);
+    return this.#killed.has(node) && log.includes('was killed by the operator');
   }
 
   /** Waits until the console shows as up exactly the nodes that run, and its checkers count the same members. */

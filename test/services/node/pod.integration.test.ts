@@ -106,8 +106,8 @@ describe.runIf(process.platform === 'linux')("a node's pod", () => {
     rmSync(inPod('restarted'));
     await command('kill', '10min');
     await until(
-      'the node is killed',
-      () => existsSync(inPod('restarted')) && existsSync(join(env.STATE_DIR, 'down.json')),
+      'the next process has taken the marker of the kill',
+      () => existsSync(inPod('restarted')) && !existsSync(join(env.STATE_DIR, 'down.json')),
     );
     expect(await control('restart')).toBe('ok');
     await incarnationOtherThan(incarnation);

@@ -18,6 +18,8 @@ it.each([
   disk.refusesUntilMs = ms;
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   const started = waitWhileKilled(config, log);
+  // If the container is killed now, its next process runs the node.
+  expect(readdirSync(disk.folder)).toEqual(left);
   await vi.advanceTimersByTimeAsync(60_000);
   vi.useRealTimers();
   await started;
