@@ -1,6 +1,6 @@
 /** Chooses the events of the web UI's log, and gives their sentences the web UI's number formats. */
 
-import { compareTokens, type FencingToken, type NodeId } from '../../../shared/core/protocol.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
 import { type EventSentence, sentenceOf, type Tone } from '../../../shared/runtime/sentences/events.ts';
@@ -83,20 +83,12 @@ function rankOf(event: ConsoleEvent): 'hidden' | 'routine' | 'rare' {
   }
 }
 
-/** The ledger compares more than the two numbers of a token, so a rejected token can look like the newer one. */
-function explainTokenOrder(event: ConsoleEvent): string {
-  if (event.kind !== 'mutex.fenced') return '';
-  const [token, highest] = [event.token, event.highest] as readonly (FencingToken | null | undefined)[];
-  if (!token?.term || !highest?.term) return '';
-  return compareTokens(token, highest) >= 0 ? ' (newer: from a restarted or switched lock)' : '';
-}
-
 /** Returns the sentence for an event, or `undefined` if the event does not belong in the log. */
 export function toLogSentence(event: ConsoleEvent, nameOf: NameOf): Sentence | undefined {
   const rank = rankOf(event);
   const sentence = rank === 'hidden' ? undefined : toWebSentence(event, nameOf);
   if (sentence === undefined) return undefined;
   // The page shows each node's role and id elsewhere.
-  const text = event.kind === 'node.started' ? sentence.brief : `${sentence.text}${explainTokenOrder(event)}`;
+  const text = event.kind === 'node.started' ? sentence.brief : sentence.text;
   return { text, tone: sentence.tone, ...(rank === 'routine' && { routine: true }) };
 }

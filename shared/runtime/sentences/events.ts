@@ -6,7 +6,7 @@
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { isSilent } from '../../core/node-state.ts';
 import { describeClockReason } from '../../core/offset.ts';
-import { compareTerms, describeToken, type FencingToken, type NodeId } from '../../core/protocol.ts';
+import { compareTerms, compareTokens, describeToken, type FencingToken, type NodeId } from '../../core/protocol.ts';
 import { decodeReason } from '../../core/reasons.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { Duration } from '../../core/time.ts';
@@ -73,15 +73,20 @@ const reasonOf = ({ why }: { readonly why: string }, g: Grammar): string => desc
 
 const nameToken = (token: FencingToken | null): string => (token ? `token ${describeToken(token)}` : 'no token');
 
-/** Two terms can have the same number. Their leaders then decide the order of the tokens, and not the counts. */
+/**
+ * The ledger compares more than the two numbers of a token, so a rejected token can look like the newer one. The lock's
+ * generation comes first. Then come the terms, and if they have the same number, their leaders decide.
+ */
 function nameHighestToken(
   { token, highest }: Readonly<Record<'token' | 'highest', FencingToken | null>>,
   g: Grammar,
 ): string {
   const name = nameToken(highest);
-  if (!token || !highest || token.term.number !== highest.term.number) return name;
+  if (!token || !highest) return name;
+  if (compareTokens(token, highest) >= 0)
+    return `${name} (it counts as newer, because it is from a switched or restarted lock)`;
   const isLaterTerm = compareTerms(highest.term, token.term) > 0;
-  if (!isLaterTerm) return name;
+  if (token.term.number !== highest.term.number || !isLaterTerm) return name;
   const { number, node } = highest.term;
   const older = node === token.term.node ? 'before its restart' : `of ${g.nameOf(token.term.node)}`;
   return `${name} (term ${number} of ${g.nameOf(node)} counts as newer than term ${number} ${older})`;

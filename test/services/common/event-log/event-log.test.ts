@@ -84,6 +84,10 @@ it.each([
     { kind: 'ledger.refused', from: 5, token: { term, count: 3 }, highest: { term, count: 4 } },
     'warn rejected a stale write from master with token 2/3: it has already seen token 2/4',
   ],
+  [
+    { kind: 'ledger.refused', from: 5, token: { term, count: 4 }, highest: { term, count: 3 } },
+    'warn rejected a stale write from master with token 2/4: it has already seen token 2/3 (it counts as newer, because it is from a switched or restarted lock)',
+  ],
   [{ kind: 'ledger.accepted', from: 5, token: null, stale: false }, 'debug ledger.accepted'],
   [
     { kind: 'ledger.accepted', from: 5, token: { term, count: 3 }, stale: true },

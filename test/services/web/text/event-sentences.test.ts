@@ -226,7 +226,7 @@ it('marks repeated events as routine, and has no sentence for single samples', (
 
 it.each([
   [[5, 5, 18], [6, 2, 1], 'token 6/1'],
-  [[6, 2, 12], [5, 5, 17], 'token 5/17 (newer: from a restarted or switched lock)'],
+  [[6, 2, 12], [5, 5, 17], 'token 5/17 (it counts as newer, because it is from a switched or restarted lock)'],
   [[2, 1, 18], [2, 2, 4], 'token 2/4 (term 2 of mit counts as newer than term 2 of kmc)'],
   [[2, 1, 18], [2, 1, 4, 2], 'token 2/4 (term 2 of kmc counts as newer than term 2 before its restart)'],
 ])('says why token %j is older than %j, if the numbers do not', (rejected, seen, ending) => {
