@@ -5,6 +5,7 @@
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
 import { recordProcessFault } from '../../shared/monitor/commands/process-commands.ts';
+import { containerCommand } from '../../shared/monitor/frames/shell-commands.ts';
 import { Monitor } from '../../shared/monitor/monitor.ts';
 import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { switchable } from '../../shared/runtime/node/switch-arguments.ts';
@@ -149,7 +150,9 @@ async function run(config: Config): Promise<void> {
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;
   const url =
     launcher === undefined ? webUiUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
-  const logProgress = progressLogger(log, url, undefined, config.logFormat);
+  const restartCommandOf =
+    runtime === 'docker' ? (node: string): string => containerCommand(orchestrator, 'restart', node) : undefined;
+  const logProgress = progressLogger(log, url, undefined, config.logFormat, restartCommandOf);
   let lastTickUs = nowUs();
   ticker.onTick(() => {
     const now = nowUs();

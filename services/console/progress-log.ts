@@ -1,6 +1,7 @@
 /**
  * Logs what only the console can know. At intervals, it logs the leader and the spread. It also logs nodes that go down
- * or return, clocks that do not agree, the result of each election, and each verdict that becomes `bug`.
+ * or return, clocks that do not agree, the result of each election, each switch of an algorithm, and each verdict that
+ * becomes `bug`.
  */
 
 import { describeVerdict } from '../../shared/checkers/verdict.ts';
@@ -8,24 +9,34 @@ import type { NodeState } from '../../shared/core/node-state.ts';
 import { termNumberOf } from '../../shared/core/protocol.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
 import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
-import type { ElectionView, StateView } from '../../shared/monitor/frames/live-frames.ts';
+import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../shared/runtime/sentences/clock-agreement.ts';
+import { switchedParts } from '../../shared/runtime/sentences/events.ts';
 import { formatForLog, type LogFormat, type Logger } from '../common/log.ts';
 
 const statusEveryMs = 10_000;
 /** The URL of the web UI is logged this often, so that it is always on the last screen of a quiet cluster's log. */
 const urlEveryMs = 60_000;
 
+const partNames: Readonly<Record<(typeof switchedParts)[number], string>> = {
+  election: 'the election algorithm',
+  mode: 'the election mode',
+  clock: 'the clock algorithm',
+  discipline: 'the clock discipline',
+  mutex: 'the lock',
+};
+
 /**
  * Returns the function to call with each state. `url` is the URL of the web UI, or `undefined` if `lockstep up` prints
- * it instead.
+ * it instead. `restartCommandOf` gives the shell command that restarts a node's container, if the nodes have containers.
  */
 export function progressLogger(
   log: Logger,
   url: string | undefined,
   nowMs: () => number = () => performance.now(),
   format: LogFormat = 'json',
+  restartCommandOf?: (node: string) => string,
 ): (state: StateView) => void {
   /** The last state of each node that has run. */
   const states = new Map<string, NodeState>();
@@ -36,6 +47,8 @@ export function progressLogger(
   let rulesWithBug: readonly string[] = [];
   /** The last entry about the clocks. */
   let saidOfClocks = 'agree';
+  let knownSetup: SetupView | null = null;
+  let killedNodes: readonly string[] = [];
 
   function logNodeChanges({ nodes }: StateView): void {
     for (const { name, state } of nodes) {
@@ -45,6 +58,24 @@ export function progressLogger(
       if (state !== 'running') log.warn({ peer: name }, `${name} is ${state}`);
       else if (before !== undefined) log.info({ peer: name }, `${name} is up again`);
     }
+  }
+
+  /** Such a node's container still runs, so `docker compose start` would do nothing. */
+  function logKilledNodes({ nodes, faults }: StateView): void {
+    if (restartCommandOf === undefined || format !== 'text') return;
+    const isKilled = (name: string): boolean => faults.some(({ verb, args }) => verb === 'kill' && args[0] === name);
+    const killed = nodes.filter(({ name, state }) => state === 'down' && isKilled(name)).map(({ name }) => name);
+    for (const name of killed.filter((each) => !killedNodes.includes(each)))
+      log.info(`to bring ${name} back, press Restart in the web UI, or type: ${restartCommandOf(name)}`);
+    killedNodes = killed;
+  }
+
+  function logSwitch({ setup }: StateView): void {
+    const before = knownSetup;
+    knownSetup = setup ?? before;
+    if (setup === null || before === null) return;
+    for (const part of switchedParts.filter((each) => setup[each] !== before[each]))
+      log.info(`${partNames[part]} is now ${setup[part] ?? 'off'} (it was ${before[part] ?? 'off'})`);
   }
 
   /** Some verdicts describe only the present moment, so the log is the only place that keeps their detail. */
@@ -74,6 +105,8 @@ export function progressLogger(
   return (state) => {
     const now = nowMs();
     logNodeChanges(state);
+    logKilledNodes(state);
+    logSwitch(state);
     logBugs(state);
 
     const election = state.elections.last;

@@ -4,6 +4,7 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { type Cluster, cluster, eventually, inStep, json, named, pressButton } from '../helpers/e2e/cluster.ts';
@@ -21,7 +22,9 @@ let showsRepeats: boolean;
 beforeAll(async () => {
   here = await cluster({ LOG_FORMAT: '', WAIT_FOR_PROMETHEUS: 'off', SETTLE_MS: '500' });
   const version = (await here.compose('version', '--short')).trim();
-  showsRepeats = version.localeCompare('2.39.2', 'en', { numeric: true }) < 0;
+  showsRepeats = version.localeCompare('2.39.0', 'en', { numeric: true }) < 0;
+  if (showsRepeats && process.env.CI)
+    throw new Error(`Compose ${version} hides no container, so CI needs a newer one.`);
   up = here.spawnCompose('up', '--no-color');
   ended = once(up, 'close');
   up.stdout.setEncoding('utf8').on('data', (text) => {
@@ -66,23 +69,47 @@ async function expectWholeStory(): Promise<void> {
   await expect.poll(compare, { timeout: 20_000, interval: 500 }).toEqual({ missing: [], repeated: [] });
 }
 
-async function killAndStart(name: string, leader: string, by: 'Compose' | 'the web UI'): Promise<void> {
+const button = (verb: string, name: string) => () => pressButton(here, verb, name);
+const typed = (line: string) => here.compose(...line.replace(/^docker compose /, '').split(' '));
+
+async function killAndRevive(name: string, kill: () => Promise<unknown>, revive: () => Promise<unknown>) {
   const count = (text: string) => stepsIn(terminal).filter((step) => step.startsWith(`${name}: ${text}`)).length;
   const corrections = count('first clock correction');
-  await (by === 'Compose' ? here.compose('kill', name) : pressButton(here, 'kill', name));
+  const leader = name === 'master' ? 'sols' : 'master';
+  await kill();
   await waitFor(`${leader} leads without ${name}`, (now) => !named(now, name).up && now.leader === leader);
-  await (by === 'Compose' ? here.compose('start', name) : pressButton(here, 'restart', name));
+  await revive();
   await waitFor('master leads, and all are in step', (now) => now.leader === 'master' && inStep(now));
   await expect.poll(() => count('first clock correction'), { timeout: 20_000 }).toBeGreaterThan(corrections);
   await expectWholeStory();
 }
 
-test.each([
-  ['master', 'Compose', 'sols'],
-  ['mit', 'Compose', 'master'],
-  // Now mit takes part in an election, and Compose shows master's own lines again.
-  ['master', 'the web UI', 'sols'],
-] as const)('has each step once, after %s was killed and started by %s', async (name, by, leader) => {
-  await killAndStart(name, leader, by);
-  expect(stepsIn(terminal)).toContain('sols: sends COORDINATOR to kmc');
+test('has each step once in the order of chapter 1: the buttons, and then the commands', async () => {
+  const chapter = readFileSync(new URL('../../docs/1-watch-a-cluster.md', import.meta.url), 'utf8');
+  const [kill, revive] = chapter.match(/^docker compose \w+ master$/gm);
+  await killAndRevive('master', button('kill', 'master'), button('restart', 'master'));
+  await killAndRevive(
+    'master',
+    () => typed(kill),
+    () => typed(revive),
+  );
+});
+
+test('has each step once after Compose has hidden a container', async () => {
+  await killAndRevive(
+    'sols',
+    () => typed('kill sols'),
+    () => typed('start sols'),
+  );
+  expect(terminal).toContain('sols (via console): started');
+});
+
+test('names a command that brings a node back after a kill in the web UI', async () => {
+  const before = terminal.length;
+  const advice = () => /to bring master back.*: (docker .*)/.exec(terminal.slice(before))?.[1];
+  await killAndRevive('master', button('kill', 'master'), async () => {
+    await expect.poll(advice).toBeDefined();
+    await typed(advice());
+  });
+  expect(terminal.slice(before)).toContain('sols (via console): sends COORDINATOR to kmc');
 });

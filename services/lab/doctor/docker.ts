@@ -126,7 +126,7 @@ function checkBuildx(composeVersion: string): readonly DoctorCheck[] {
 /** docker-compose.yml explains the cause, at `pull_policy: build`. */
 export function checkSecondUp(composeVersion: string, imageStore: string): readonly DoctorCheck[] {
   const message =
-    'before version 5.4, a second docker compose up restarts the whole cluster: bring a node back with docker compose start NODE';
+    'before version 5.4, a second docker compose up restarts the whole cluster: bring a node back with docker compose restart NODE';
   return isOlder(composeVersion, '5.4') && imageStore.includes('containerd')
     ? [check('Compose', 'warning', message)]
     : [];

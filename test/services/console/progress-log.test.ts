@@ -25,13 +25,14 @@ const afterElection = (beganUs, leader) => ({
 });
 
 /** Returns a function that passes a state to the logger at an instant, and returns the logged messages. */
-function start(webUrl) {
+function start(webUrl, ...more) {
   let now = 0;
   const lines: string[] = [];
   const logProgress = progressLogger(
     pino({}, { write: (line) => lines.push(JSON.parse(line).msg) }),
     webUrl,
     () => now,
+    ...more,
   );
   return (ms, state) => {
     now = ms;
@@ -138,5 +139,36 @@ it("logs the members' spread, and that of all clocks, under their released keys"
   expect(entries).toMatchObject([
     { spreadUs: 310 },
     { clocks: { kind: 'stuck', spreadUs: 50_000, node: 'mobile', reason: 'frozen', remedy: 'thaw' } },
+  ]);
+});
+
+it('names the command that brings a node back, once after each kill through the console', () => {
+  const at = start(url, 'text', (node) => `revive ${node}`);
+  const advice = (state) => at(0, state).filter((line) => line.includes('revive'));
+  const crashed = { ...healthy, nodes: [up('kmc'), down('mit')] };
+  const faults = [{ verb: 'kill', args: ['mit'] }];
+  const told = ['to bring mit back, press Restart in the web UI, or type: revive mit'];
+  const states = [{ ...healthy, faults }, { ...crashed, faults }, { ...crashed, faults }, healthy, crashed];
+  expect([...states, { ...crashed, faults }].map(advice)).toEqual([[], told, [], [], [], told]);
+});
+
+it('logs each part of a switch once, but not the first setup', () => {
+  const at = start(url);
+  const first = {
+    number: 0,
+    election: 'bully',
+    mode: 'classic',
+    clock: 'berkeley',
+    discipline: 'offset',
+    mutex: 'central',
+  };
+  const second = { ...first, number: 1, election: 'ring', mutex: null };
+  const switches = (setup) => at(0, { ...healthy, setup }).filter((line) => line.includes('is now'));
+  expect([null, first, null, second, second].map(switches)).toEqual([
+    [],
+    [],
+    [],
+    ['the election algorithm is now ring (it was bully)', 'the lock is now off (it was central)'],
+    [],
   ]);
 });

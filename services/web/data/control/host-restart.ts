@@ -22,8 +22,5 @@ export function findHostRestart(
   const hasFault = faults.some(({ verb, args }) => (verb === 'kill' || verb === 'pause') && args[0] === name);
   if (hasFault || failure !== undefined) return undefined;
   if (isSilent(state)) return containerCommand(hello.orchestrator, 'resume', name);
-  if (state !== 'down') return undefined;
-  return hello.orchestrator === undefined
-    ? `docker compose start ${name}`
-    : containerCommand(hello.orchestrator, 'restart', name);
+  return state === 'down' ? containerCommand(hello.orchestrator, 'restart', name) : undefined;
 }

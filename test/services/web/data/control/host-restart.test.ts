@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { findHostRestart } from '../../../../../services/web/data/control/host-restart.ts';
 
-const command = 'docker compose start master';
+const command = 'docker compose restart master';
 const find = ({ faults = [], world = 'docker', executor = 'inside', ...node } = {}) =>
   findHostRestart({ faults }, { name: 'master', state: 'down', ...node }, { world }, executor);
 
