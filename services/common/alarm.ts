@@ -22,6 +22,12 @@ export class Alarms {
   #immediate: NodeJS.Immediate | undefined;
   #isFiring = false;
   #stopped = false;
+  readonly #afterReading: (() => void) | undefined;
+
+  /** `afterReading` runs before the callbacks that have waited for the event loop to read the sockets. */
+  constructor(afterReading?: () => void) {
+    this.#afterReading = afterReading;
+  }
 
   /** True if a callback is due but has not run yet. */
   get isLate(): boolean {
@@ -69,6 +75,7 @@ export class Alarms {
   }
 
   readonly #onImmediate = (): void => {
+    this.#afterReading?.();
     this.#immediate = undefined;
     this.#fire();
   };

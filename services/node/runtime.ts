@@ -33,6 +33,8 @@ import { Pacer } from './mesh/pacer.ts';
 export interface Mesh {
   send(to: NodeId, frame: OutgoingFrame): void;
   broadcast(frame: Frame): void;
+  /** Handles the frames that have been read from the sockets. */
+  handleWaitingFrames(): void;
 }
 
 export interface RuntimeSetup {
@@ -73,7 +75,8 @@ export class NodeRuntime implements Ports {
   readonly now = trueNow;
   readonly #setup: RuntimeSetup;
   readonly #links: Links;
-  readonly #alarms = new Alarms();
+  // A timeout must not fire before an answer that has already arrived.
+  readonly #alarms = new Alarms(() => this.#setup.mesh.handleWaitingFrames());
   readonly #pacer = new Pacer();
   /** The latest clock segment of each connected peer. Only the oracle reads it. */
   readonly #peerSegments = new Map<NodeId, ClockSegment>();

@@ -11,7 +11,8 @@ import { trueNow } from '../../common/clock.ts';
 import { closeCodes } from '../../common/net/close-codes.ts';
 import type { Session } from '../../common/net/handshake.ts';
 import { fastKeepAlive, keepAlive } from '../../common/net/liveness.ts';
-import type { Inbox, TokenBucket } from './rate-limit.ts';
+import type { Inbox } from './inbox.ts';
+import type { TokenBucket } from './rate-limit.ts';
 
 export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate' | 'overflow';
 

@@ -31,9 +31,10 @@ import {
 } from '../../common/net/handshake.ts';
 import { connectTimeoutMs } from '../../common/net/socket-limits.ts';
 import { announce } from './announce.ts';
+import { Inbox } from './inbox.ts';
 import { Link, type LinkHandlers, type RejectedFrame } from './link.ts';
 import { Outbox, type OutgoingFrame } from './outbox.ts';
-import { Inbox, TokenBucket } from './rate-limit.ts';
+import { TokenBucket } from './rate-limit.ts';
 import { type NextDial, Redial } from './redial.ts';
 
 /** The callbacks of the transport. */
@@ -135,6 +136,10 @@ export class Transport {
     const outbox = this.#outboxes.get(to);
     if (outbox === undefined) frame.onOutcome?.(false);
     else outbox.send(frame);
+  }
+
+  handleWaitingFrames(): void {
+    this.#inbox.handleWaiting();
   }
 
   /** Sends a frame to the peers that are connected. */

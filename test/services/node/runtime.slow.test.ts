@@ -61,6 +61,7 @@ function startNode(delay = milliseconds(20)): void {
         }
         outgoing.onOutcome?.(up.has(to) && accepting.has(to));
       },
+      handleWaitingFrames: () => undefined,
       broadcast: (frame) => void (frame.type === 'line' && broadcastLeaders.push(frame.line.leader)),
     },
     counts,

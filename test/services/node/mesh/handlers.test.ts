@@ -1,8 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { trueNow } from '../../../../services/common/clock.ts';
 import { createTransportHandlers } from '../../../../services/node/mesh/handlers.ts';
+import { Inbox } from '../../../../services/node/mesh/inbox.ts';
 import { Link } from '../../../../services/node/mesh/link.ts';
-import { Inbox, TokenBucket } from '../../../../services/node/mesh/rate-limit.ts';
+import { TokenBucket } from '../../../../services/node/mesh/rate-limit.ts';
 import { FakeSocket } from '../../../helpers/unit/fake-socket.ts';
 
 it('counts the fields that only a newer peer knows', async () => {

@@ -1,23 +1,26 @@
 /** One connection to a peer: pings, timeouts, the rate limit and the queue limit. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../../services/common/clock.ts';
+import { Inbox } from '../../../../services/node/mesh/inbox.ts';
 import { Link } from '../../../../services/node/mesh/link.ts';
-import { Inbox, TokenBucket } from '../../../../services/node/mesh/rate-limit.ts';
+import { TokenBucket } from '../../../../services/node/mesh/rate-limit.ts';
 import { FakeSocket } from '../../../helpers/unit/fake-socket.ts';
 
 let socket: FakeSocket;
+let inbox: Inbox;
 let link: Link;
 let received: string[];
 let closed: string[];
 beforeEach(() => {
   vi.useFakeTimers();
   socket = new FakeSocket();
+  inbox = new Inbox();
   received = [];
   closed = [];
   link = new Link(
     socket.socket,
     { peer: 2, incarnation: 1, version: 1, isNewer: false },
-    { inbox: new Inbox(), rateLimit: new TokenBucket(trueNow()), pingMs: 500 },
+    { inbox, rateLimit: new TokenBucket(trueNow()), pingMs: 500 },
     {
       onFrame: (frame) => received.push(frame.type),
       onIgnoredFields: (fields) => received.push(`${fields} left out`),
@@ -49,6 +52,7 @@ describe('a link', () => {
     vi.advanceTimersByTime(1_500);
     expect(closed).toEqual([]);
     vi.advanceTimersByTime(500);
+    inbox.handleWaiting();
     expect(closed).toEqual(['it sent nothing and answered none of 2 pings']);
     vi.advanceTimersByTime(5_000);
     expect(closed).toHaveLength(1);
@@ -102,15 +106,17 @@ describe('a link', () => {
   ])('reads the waiting frames if the peer %s, and then reports the end', (_, end) => {
     for (let i = 0; i < 201; i++) socket.receive({ type: 'tomorrow' });
     end();
+    inbox.handleWaiting();
     expect([received.length, closed.length]).toEqual([200, 0]);
-    vi.advanceTimersByTime(1);
+    vi.advanceTimersByTime(2);
     expect([received.length, closed.length]).toEqual([201, 1]);
   });
 
   it('discards the waiting frames if this node closes the connection', () => {
     for (let i = 0; i < 201; i++) socket.receive({ type: 'tomorrow' });
+    inbox.handleWaiting();
     link.close(1001, 'a newer connection replaced this one');
-    vi.advanceTimersByTime(1);
+    vi.advanceTimersByTime(2);
     expect([received.length, closed.length]).toEqual([200, 1]);
   });
 
@@ -126,6 +132,7 @@ describe('a link', () => {
   it('reports the error that closed the connection', () => {
     socket.emit('error', Object.assign(new Error('too large'), { code: 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH' }));
     socket.close(1009);
+    inbox.handleWaiting();
     expect(received).toEqual(['overflow']);
     expect(closed).toEqual(['too large']);
   });
@@ -133,6 +140,7 @@ describe('a link', () => {
   it('does not count a broken connection as a rejected frame', () => {
     socket.emit('error', Object.assign(new Error('reset'), { code: 'ECONNRESET' }));
     socket.close(1006);
+    inbox.handleWaiting();
     expect(received).toEqual([]);
     expect(closed).toEqual(['reset']);
   });
