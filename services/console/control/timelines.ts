@@ -45,8 +45,8 @@ export class Timelines {
   async execute(verb: TimelineCommandName, args: readonly (string | number)[]): Promise<CommandOutcome> {
     const chosen = planTimeline(verb, args.map(String), this.#monitor.nodes, scenarios);
     if (typeof chosen === 'string') return invalidCommand(chosen);
-    await this.#cancelAndUndo();
-    if (chosen === undefined) return { ok: true, understood: true };
+    const undone = await this.#cancelAndUndo();
+    if (chosen === undefined) return { ...undone, understood: true };
     const { span, timeline } = chosen;
     recordTimeline(this.#monitor, chosen, this.#nowUs());
     const timers = timeline.map((entry) => setTimeout(() => void this.#runEntry(entry), entry.at / 1_000));
@@ -62,33 +62,50 @@ export class Timelines {
     this.#unfinished.delete(result);
   }
 
-  /** Cancels the timeline and undoes all active faults. */
-  async #cancelAndUndo(): Promise<void> {
+  /** Cancels the timeline and undoes all active faults. The error names each fault that could not be undone. */
+  async #cancelAndUndo(): Promise<Result> {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers = [];
     const { activeFaults } = this.#monitor;
     activeFaults.end(({ verb }) => isTimelineCommand(verb));
-    const undo = (faults: readonly FaultView[]): Promise<unknown> =>
+    const undo = (faults: readonly FaultView[]): Promise<Result[]> =>
       Promise.all(faults.map((fault) => this.#undo(fault)));
     const listed = activeFaults.at(this.#nowUs());
     const unfinished = [...this.#unfinished];
     // An unfinished entry may wait for a paused node, so the listed faults are undone meanwhile.
-    await Promise.all([undo(listed), ...unfinished]);
-    if (unfinished.length > 0) await undo(activeFaults.at(this.#nowUs()).filter((fault) => !listed.includes(fault)));
+    const [results] = await Promise.all([undo(listed), ...unfinished]);
+    if (unfinished.length > 0)
+      results.push(...(await undo(activeFaults.at(this.#nowUs()).filter((fault) => !listed.includes(fault)))));
+    const failures = results.filter(({ ok }) => !ok);
+    if (failures.length === 0) return { ok: true };
+    return { ...failures[0], ok: false, error: failures.map(({ error }) => error).join('; ') };
   }
 
-  /** A stalled or paused node takes no command, so a fault inside it is undone when it runs again. */
-  async #undo(fault: FaultView): Promise<void> {
+  /**
+   * A stalled or paused node takes no command, so a fault inside it is undone when it runs again. That is no failure,
+   * and nor is a pause that only the host can end early: it ends by itself.
+   */
+  async #undo(fault: FaultView): Promise<Result> {
     const { verb, args } = fault.undo;
-    const { ok } = await this.#runCommand(verb, args);
-    if (!ok && !isProcessCommand(verb)) this.#undoWhenRunning(fault);
+    const result = await this.#runCommand(verb, args);
+    if (result.ok || !this.#isActive(fault)) return { ok: true };
+    if (!isProcessCommand(verb)) {
+      this.#undoWhenRunning(fault);
+      return { ok: true };
+    }
+    if (verb === 'resume' && result.shellCommand !== undefined) return { ok: true };
+    return { ...result, error: `cannot ${verb} ${args[0]}: ${result.error}` };
+  }
+
+  #isActive(fault: FaultView): boolean {
+    return this.#monitor.activeFaults.at(this.#nowUs()).includes(fault);
   }
 
   #undoWhenRunning(fault: FaultView): void {
     setTimeout(() => {
-      const { activeFaults, snapshot } = this.#monitor;
-      if (!activeFaults.at(this.#nowUs()).includes(fault)) return;
-      if (snapshot.state.nodes.some(({ name, up }) => up && name === fault.args[0])) void this.#undo(fault);
+      if (!this.#isActive(fault)) return;
+      const { nodes } = this.#monitor.snapshot.state;
+      if (nodes.some(({ name, up }) => up && name === fault.args[0])) void this.#undo(fault);
       else this.#undoWhenRunning(fault);
     }, undoRetryMs).unref();
   }

@@ -59,7 +59,7 @@ export async function sendCommand(command: OperatorCommand, { reportsSuccess = t
   if (!ok)
     showNotice({
       ok,
-      text: `${verb} ${args.join(' ')}: ${error}`,
+      text: `${[verb, ...args].join(' ')}: ${error}`,
       shellCommand,
     });
   const undoFault: OperatorCommand['undo'] = {

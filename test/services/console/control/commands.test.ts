@@ -346,6 +346,39 @@ describe('a timeline', () => {
     expect(monitor.activeFaults.at(0)).toEqual([]);
   });
 
+  it('makes calm fail with the reason if a node cannot be restarted, and has the other faults undone', async () => {
+    const monitor = createMonitor();
+    const run: RunProcessCommand = async (verb, node) =>
+      verb === 'restart' && node === 'kmc' ? { ok: false, error: 'port 4101 is in use' } : { ok: true };
+    const { execute } = operator(monitor, run, sendFails);
+    for (const node of ['kmc', 'mit']) await execute(command('kill', node));
+    expect(await execute(command('calm'))).toEqual({
+      ok: false,
+      understood: true,
+      error: expect.stringMatching(/restart kmc.*port 4101 is in use$/),
+    });
+    expect(monitor.activeFaults.at(0)).toMatchObject([{ verb: 'kill', args: ['kmc'] }]);
+  });
+
+  it.each([
+    [
+      'fail with a command for the host if a killed container stays down',
+      ['kill', 'kmc'],
+      'docker compose restart kmc',
+    ],
+    ['succeed although only the host can resume a container', ['pause', 'kmc', '5s'], undefined],
+    ['succeed although a node with a frozen clock is stalled', ['freeze', 'kmc'], undefined],
+  ])('makes calm %s', async (_, [verb, ...args], shellCommand) => {
+    const send = vi.fn<SendCommand>(async () => ({ ok: true }));
+    const { execute } = operator(new Monitor(cluster, 'docker', { rho: ppm(200) }), undefined, send);
+    expect(await execute(command(verb, ...args))).toMatchObject({ ok: true });
+    send.mockResolvedValue({ ok: false, error: 'kmc does not answer', isUndelivered: true });
+    const calmed = execute(command('calm'));
+    await vi.advanceTimersByTimeAsync(20_000);
+    const result = await calmed;
+    expect([result.ok, result.shellCommand]).toEqual([shellCommand === undefined, shellCommand]);
+  });
+
   it('has a kill undone that was still being executed at calm', async () => {
     const monitor = createMonitor();
     const killed = Promise.withResolvers<{ ok: true }>();
