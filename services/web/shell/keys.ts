@@ -9,7 +9,7 @@ import { views } from '../data/state/url-state.ts';
 import { isLessonListOpen } from '../lessons/progress.ts';
 
 /** Elements that handle the space bar themselves. */
-const pressable = 'button, a, summary, [role="button"]';
+const pressable = 'button, a, summary, [role="button"], [type="checkbox"]';
 
 /** Elements that handle the arrow keys, Home and End themselves. */
 const scrollable = '[tabindex="0"]:not(.term)';
@@ -66,11 +66,12 @@ export function listenToKeys(openHelp: () => void): () => void {
     // An exercise is a page to scroll, and has no playback.
     if (view.peek() === 'exercises' && lessonName.peek() === undefined && !/^[?q[\]]$/.test(event.key)) return;
     const key = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
-    if (event.key === '?') openHelp();
-    else if (/^[1-9]$/.test(event.key)) {
-      const chosen = clocks.peek()[Number(event.key) - 1];
+    if (key === '?') openHelp();
+    else if (/^[1-9]$/.test(key)) {
+      const chosen = clocks.peek()[Number(key) - 1];
       if (chosen !== undefined) store.chosen.value = chosen.name;
-    } else if (Object.hasOwn(handlers, key) && handlers[key]?.() !== false) event.preventDefault();
+    } else if (!Object.hasOwn(handlers, key) || handlers[key]?.() === false) return;
+    event.preventDefault();
   };
   document.addEventListener('keydown', onKey);
   return () => document.removeEventListener('keydown', onKey);

@@ -3,21 +3,11 @@
  * types or a dialog is open.
  */
 import { isOperating } from '../../data/control/operator.ts';
-
-const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
+import { shortcutTargetOf } from '../input/shortcut-target.ts';
 
 export function listenToOperateKeys(actions: Readonly<Record<string, () => void>>): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    const target = event.target instanceof Element && event.target.checkVisibility() ? event.target : document.body;
-    if (
-      !isOperating.peek() ||
-      event.repeat ||
-      event.ctrlKey ||
-      event.metaKey ||
-      event.altKey ||
-      target.closest(inputSelector) !== null
-    )
-      return;
+    if (!isOperating.peek() || event.repeat || shortcutTargetOf(event) === undefined) return;
     if (document.querySelector('dialog[open]') !== null || !Object.hasOwn(actions, event.key)) return;
     event.preventDefault();
     actions[event.key]?.();
