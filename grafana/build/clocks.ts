@@ -65,7 +65,7 @@ const leadership = timeline({
 
 const spread = stat({
   id: 3,
-  title: 'Spread of members (limit: 10 ms)',
+  title: 'Spread',
   description:
     'The largest difference between the clocks of two members, measured at one instant by the console. The clocks agree if it is at most 10 ms.',
   queries: [
@@ -73,7 +73,10 @@ const spread = stat({
     { expr: `lockstep_clock_spread_seconds > ${maxInSyncSeconds}`, legend: 'clocks differ' },
   ],
   unit: 's',
-  colours: ['green', [maxInSyncSeconds, 'orange']],
+  colours: [
+    [0, 'green'],
+    [maxInSyncSeconds, 'orange'],
+  ],
   shows: 'value_and_name',
 });
 
@@ -93,7 +96,10 @@ const bugs = stat({
   description:
     'The number of invariants that were violated although all their assumptions held. A violation that a fault explains is not counted.',
   queries: [{ expr: 'sum(lockstep_rule_verdict{verdict="bug"})', legend: 'bugs' }],
-  colours: ['green', [1, 'red']],
+  colours: [
+    [0, 'green'],
+    [1, 'red'],
+  ],
 });
 
 const status = timeline({
@@ -206,15 +212,15 @@ export const clocks = dashboard({
     id: 35,
     title: 'Do the clocks agree?',
     tiles: [
-      { panel: presentOffsets, x: 0, w: 14, h: 3 },
+      { panel: presentOffsets, x: 0, w: 20, h: 3 },
+      { panel: spread, x: 20, w: 4, h: 3 },
       { panel: errors, x: 0, w: 14, h: 7 },
-      { panel: spread, x: 14, w: 7, h: 3 },
-      { panel: bugs, x: 21, w: 3, h: 3 },
       { panel: leadership, x: 14, w: 10, h: 7 },
       { panel: leader(1), x: 0, w: 4, h: 3 },
       { panel: down(39), x: 4, w: 5, h: 3 },
-      { panel: lastEvent(38), x: 9, w: 7, h: 3 },
-      { panel: scrambleCommand, x: 16, w: 8, h: 3 },
+      { panel: lastEvent(38), x: 9, w: 5, h: 3 },
+      { panel: bugs, x: 14, w: 4, h: 3 },
+      { panel: scrambleCommand, x: 18, w: 6, h: 3 },
     ],
   },
   details: [
@@ -229,7 +235,8 @@ export const clocks = dashboard({
       tiles: [
         { panel: trueOffsets, x: 0, w: 16, h: 8 },
         { panel: furthestAhead, x: 16, w: 8, h: 8 },
-        ...sideBySide(8, offsets, spreadOverTime, rounds),
+        ...sideBySide(8, offsets, spreadOverTime),
+        ...sideBySide(6, rounds),
       ],
     },
     { id: 29, title: 'Drift and error bounds', tiles: sideBySide(8, drift, containment) },

@@ -30,7 +30,7 @@ const cost = stat({
 
 const prediction = stat({
   id: 20,
-  title: 'Most messages predicted',
+  title: 'Predicted maximum',
   description:
     "The most delivered messages that the algorithm's formula allows for the last election. There is no prediction if a fault has disturbed the election, for example a partition.",
   queries: [{ expr: ifKnown('lockstep_last_election_messages_expected'), legend: 'predicted' }],
@@ -97,9 +97,10 @@ const terms = timeSeries({
   decimals: 0,
 });
 
+/** After a kill by the web UI the container still runs, so `docker compose start` would do nothing. */
 const killCommand = commandsToTry(23, {
   'To start an election': 'docker compose kill master',
-  'To bring master back': 'docker compose start master',
+  'To bring master back': 'docker compose restart master',
 });
 
 export const elections = dashboard({
@@ -111,7 +112,10 @@ export const elections = dashboard({
     id: 17,
     title: 'Who won the last election, and what did it cost?',
     tiles: [
-      ...sideBySide(3, leader(1), duration, cost, prediction),
+      { panel: leader(1), x: 0, w: 4, h: 3 },
+      { panel: duration, x: 4, w: 7, h: 3 },
+      { panel: cost, x: 11, w: 7, h: 3 },
+      { panel: prediction, x: 18, w: 6, h: 3 },
       ...sideBySide(8, leadership, messages),
       ...sideBySide(2, killCommand),
     ],
@@ -121,8 +125,8 @@ export const elections = dashboard({
       id: 21,
       title: 'Failure detection',
       tiles: [
-        { panel: suspicions, x: 0, w: 18, h: 6 },
-        { panel: detection, x: 18, w: 6, h: 6 },
+        { panel: suspicions, x: 0, w: 17, h: 6 },
+        { panel: detection, x: 17, w: 7, h: 6 },
       ],
     },
     { id: 22, title: 'Terms and invariants', tiles: sideBySide(9, terms, verdicts(16, '(election|ring)[.].+')) },

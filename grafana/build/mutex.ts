@@ -8,44 +8,89 @@ import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import { algorithmOf, averageOverStep, countInLastMinute, exactIncrease, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { dashed, stat, timeSeries } from './panels.ts';
+import { dashed, type StatSpec, stat, timeSeries } from './panels.ts';
+import type { Panel } from './schema.ts';
 import { partitionCommand, verdicts } from './shared-panels.ts';
 
 const algorithm = algorithmOf('mutex');
 const writes = (result: 'refused' | 'stale_accepted'): string => `lockstep_ledger_writes_total{result="${result}"}`;
 
-const headline = [
+const wanted = 'last_over_time(lockstep_mutex_state{state="wanted"}[3s])';
+const wantedBefore = 'last_over_time(lockstep_mutex_state{state="wanted"}[3s] offset 5s)';
+
+const waiting = stat({
+  id: 31,
+  title: 'Waiting',
+  description:
+    'The members that have waited for the lock for more than five seconds. Unless the critical sections are long, the lock is blocked for them, for example by a crashed member or a partition.',
+  queries: [
+    {
+      expr: `count(${wanted} == 1 and ${wantedBefore} == 1 unless on (node) changes(lockstep_mutex_entries_total[8s]) > 0) or 0 * max(${wanted})`,
+      legend: 'members',
+    },
+  ],
+  unit: 'suffix: over 5 s',
+  decimals: 0,
+  colours: [
+    [0, 'green'],
+    [1, 'orange'],
+  ],
+});
+
+interface MinuteCount extends Pick<StatSpec, 'id' | 'title' | 'description'> {
+  readonly counter: string;
+  readonly legend: string;
+  /** The colour of a count above zero. */
+  readonly colour?: string;
+}
+
+/** Zero is not green, because a blocked lock counts nothing either. It is shown only while the counter is reported. */
+const minuteCount = ({ counter, legend, colour, ...spec }: MinuteCount): Panel =>
   stat({
-    id: 3,
-    title: 'Entries in 1 min',
-    description: 'Entries into the critical section in the last minute, by all members.',
-    queries: [{ expr: countInLastMinute('lockstep_mutex_entries_total'), legend: 'entries' }],
-  }),
-  stat({
-    id: 4,
-    title: 'Overlaps in 1 min',
-    description:
-      'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion. That can happen while there are two leaders, and the ledger is safe unless it accepts a stale write.',
-    queries: [{ expr: countInLastMinute('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
-    colours: ['green', [1, 'red']],
-  }),
-  stat({
-    id: 5,
-    title: 'Writes refused in 1 min',
-    description:
-      'Writes that the ledger refused in the last minute, because their fencing token was out of date. Such a write does no harm.',
-    queries: [{ expr: countInLastMinute(writes('refused')), legend: 'refused' }],
-    colours: ['green', [1, 'blue']],
-  }),
-  stat({
-    id: 6,
-    title: 'Unsafe writes in 1 min',
-    description:
-      'Writes with an out-of-date fencing token that the ledger accepted in the last minute. This happens when fencing is off.',
-    queries: [{ expr: countInLastMinute(writes('stale_accepted')), legend: 'stale' }],
-    colours: ['green', [1, 'red']],
-  }),
-];
+    ...spec,
+    queries: [{ expr: `${countInLastMinute(counter)} > 0 or 0 * max(last_over_time(${counter}[3s]))`, legend }],
+    unit: 'suffix: in 1 min',
+    decimals: 0,
+    colours: colour === undefined ? [] : [[1, colour]],
+  });
+
+const entryCount = minuteCount({
+  id: 3,
+  title: 'Entries',
+  description: 'Entries into the critical section in the last minute, by all members.',
+  counter: 'lockstep_mutex_entries_total',
+  legend: 'entries',
+});
+
+const overlapCount = minuteCount({
+  id: 4,
+  title: 'Overlaps',
+  description:
+    'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion. That can happen while there are two leaders, and the ledger is safe unless it accepts a stale write.',
+  counter: 'lockstep_mutex_overlaps_total',
+  legend: 'overlaps',
+  colour: 'red',
+});
+
+const refusedWrites = minuteCount({
+  id: 5,
+  title: 'Writes refused',
+  description:
+    'Writes that the ledger refused in the last minute, because their fencing token was out of date. Such a write does no harm.',
+  counter: writes('refused'),
+  legend: 'refused',
+  colour: 'blue',
+});
+
+const unsafeWrites = minuteCount({
+  id: 6,
+  title: 'Unsafe writes',
+  description:
+    'Writes with an out-of-date fencing token that the ledger accepted in the last minute. This happens when fencing is off.',
+  counter: writes('stale_accepted'),
+  legend: 'stale',
+  colour: 'red',
+});
 
 const overlaps = timeSeries({
   id: 17,
@@ -133,7 +178,15 @@ export const mutex = dashboard({
   answer: {
     id: 19,
     title: 'Did only one member hold the lock at a time?',
-    tiles: [...sideBySide(3, ...headline), ...sideBySide(8, overlaps, entries), ...sideBySide(2, partitionCommand(30))],
+    tiles: [
+      { panel: entryCount, x: 0, w: 4, h: 3 },
+      { panel: overlapCount, x: 4, w: 5, h: 3 },
+      { panel: refusedWrites, x: 9, w: 6, h: 3 },
+      { panel: unsafeWrites, x: 15, w: 5, h: 3 },
+      { panel: waiting, x: 20, w: 4, h: 3 },
+      ...sideBySide(8, overlaps, entries),
+      ...sideBySide(2, partitionCommand(30)),
+    ],
   },
   details: [
     { id: 20, title: 'Cost of an entry', tiles: sideBySide(8, cost, waits) },

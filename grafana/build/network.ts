@@ -10,7 +10,7 @@ import { down, lastEvent, notRunningState, partitionCommand } from './shared-pan
 
 const faults = stat({
   id: 5,
-  title: 'Lasting link or clock faults',
+  title: 'Link or clock faults',
   description:
     'The faults of links and clocks that were injected with `lockstep` or the web UI, and still last. A node that is killed or paused is listed under "Not running". A jump of a clock does not last, and is shown under "Last event". While the console is down, the faults are unknown.',
   // A console that has restarted no longer knows the faults inside a node, so the nodes are asked too.
@@ -23,7 +23,10 @@ const faults = stat({
       legend: '{{kind}}',
     },
   ],
-  colours: ['green', [1, 'orange']],
+  colours: [
+    [0, 'green'],
+    [1, 'orange'],
+  ],
   shows: 'name',
 });
 
@@ -39,7 +42,10 @@ const loss = stat({
   ],
   unit: 'percentunit',
   decimals: 0,
-  colours: ['green', [0.005, 'orange']],
+  colours: [
+    [0, 'green'],
+    [0.005, 'orange'],
+  ],
 });
 
 /** The largest number of unreachable members that has a state of its own: the most in a cluster of ten. */
@@ -83,9 +89,9 @@ const delayed = (part: 'sum' | 'count'): string =>
 
 const delays = timeSeries({
   id: 7,
-  title: 'Delay to running nodes, by sender (10 s mean)',
+  title: 'Delay by sender (10 s mean)',
   description:
-    'The true one-way delay of the frames that each node sent. Frames that waited more than ten seconds for a paused receiver are missing. The two directions of a link can differ, and the nodes cannot measure this difference.',
+    'The true one-way delay of the frames that each node sent to running nodes. Frames that waited more than ten seconds for a paused receiver are missing. The two directions of a link can differ, and the nodes cannot measure this difference.',
   queries: [{ expr: averageOverStep(`${delayed('sum')} / (${delayed('count')} > 0)`), legend: '{{peer}}' }],
   unit: 's',
   axis: { axisSoftMin: 0 },

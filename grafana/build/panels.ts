@@ -117,9 +117,9 @@ export function timeSeries({
 /** The value that a stat panel's query returns if it has nothing to report. */
 export const absent = -1;
 
-interface StatSpec extends PanelSpec {
-  /** The colour of the lowest values, and then each value from which another colour applies. */
-  readonly colours?: readonly [string, ...(readonly [from: number, colour: string])[]];
+export interface StatSpec extends PanelSpec {
+  /** Each colour, with the value from which it applies. A lower or unknown value has the colour of text. */
+  readonly colours?: readonly (readonly [from: number, colour: string])[];
   readonly decimals?: number;
   /** `name` shows the name of the series instead of its value. */
   readonly shows?: 'value' | 'name' | 'value_and_name';
@@ -141,14 +141,18 @@ const statOptions: Omit<Options<'stat'>, 'textMode'> = {
 
 /** A number or a name, in large type. Red is only for what needs attention now. */
 export function stat({
-  colours: [base, ...higher] = ['text'],
+  colours = [],
   decimals,
   shows = 'value',
   whenAbsent,
   hasNodeColours = false,
   ...spec
 }: StatSpec): Panel {
-  const steps = [{ color: base, value: null }, ...higher.map(([value, color]) => ({ color, value }))];
+  // Grafana gives the first step's colour to a panel without a value.
+  const steps: readonly Step[] = [
+    { color: 'text', value: null },
+    ...colours.map(([value, color]) => ({ color, value })),
+  ];
   const defaults: Defaults<'stat'> = {
     color: { mode: 'thresholds' },
     noValue: '–',
@@ -165,7 +169,7 @@ export function stat({
     {
       ...statOptions,
       textMode: shows,
-      ...(shows === 'value_and_name' ? { text: { titleSize: 16, valueSize: 24 } } : {}),
+      ...(shows === 'value_and_name' ? { text: { titleSize: 14, valueSize: 24 } } : {}),
     },
     hasNodeColours ? nodeOverrides : [],
   );
@@ -181,7 +185,7 @@ export function numberRow(spec: PanelSpec): Panel {
     thresholds: { mode: 'absolute', steps: [{ color: 'text', value: null }] },
     decimals: 2,
     noValue: '–',
-    mappings: [{ type: 'special', options: { match: 'null+nan', result: { text: '–', index: 0 } } }],
+    mappings: [{ type: 'special', options: { match: 'null+nan', result: { text: '–', color: 'text', index: 0 } } }],
   };
   // Without `valueSize`, Grafana fits the numbers into their places.
   const options: Options<'stat'> = {

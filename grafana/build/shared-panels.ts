@@ -20,7 +20,11 @@ export const leader = (id: number): Panel =>
         legend: '{{node}}',
       },
     ],
-    colours: ['red', [1, 'light-purple'], [2, 'red']],
+    colours: [
+      [0, 'red'],
+      [1, 'light-purple'],
+      [2, 'red'],
+    ],
     shows: 'name',
   });
 
@@ -46,7 +50,10 @@ export const down = (id: number): Panel =>
         legend: '{{node}}',
       },
     ],
-    colours: ['green', [1, 'red']],
+    colours: [
+      [0, 'green'],
+      [1, 'red'],
+    ],
     shows: 'name',
   });
 

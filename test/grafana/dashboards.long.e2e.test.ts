@@ -273,6 +273,7 @@ describe('a run', () => {
       'Last event',
       'Furthest ahead in the graph',
       'Failure detection time',
+      'Waiting',
     ]);
     await expectLastEvent(screen, 'The cluster started', 0, started + 5);
     // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
@@ -371,7 +372,7 @@ describe('a run', () => {
   test('in which the panels agree with the console when all is calm, and none is red', async () => {
     const screen = await readAgreeingPanels(began + rangeSeconds);
     expect(redPanels(screen)).toEqual([]);
-    expect(Object.keys(screen.figuresOf('Spread of members (limit: 10 ms)'))).toEqual(['clocks agree']);
+    expect(Object.keys(screen.figuresOf('Spread'))).toEqual(['clocks agree']);
   });
 
   test('in which the leader is killed, the leadership series shows it within two scrapes, and the panels agree', async () => {
@@ -544,7 +545,7 @@ describe('faults that break the error bounds and the election', () => {
     const cut = now();
     const screen = await readAgreeingPanels(cut + 15);
     expect(screen.figuresOf('Leader')).toEqual({ tapmi: 2, master: 2 });
-    expect(screen.figuresOf('Lasting link or clock faults')).toEqual({ partition: 1 });
+    expect(screen.figuresOf('Link or clock faults')).toEqual({ partition: 1 });
     await expectLastEvent(screen, 'The network was split', cutting, cut + 5);
   });
 });

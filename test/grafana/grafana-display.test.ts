@@ -29,7 +29,19 @@ const titled = (title) => panels.find((panel) => panel.title === title);
 
 const kindsOfElection = (name) => [...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')])];
 
+/** In pixels, in a window of 1366 with Grafana's menu and sidebar. */
+const widthOf = ({ gridPos }) => (gridPos.w * 952) / 24 - 8;
+const widthOfLetter = (letter) =>
+  /[ ijl,:]/.test(letter) ? 3.7 : /[frt()]/.test(letter) ? 5.5 : /[A-Zmw]/.test(letter) ? 11.5 : 8.4;
+const estimateWidth = (title) => [...title].reduce((sum, letter) => sum + widthOfLetter(letter), 0);
+
 describe('panel options', () => {
+  test('every title fits into its panel on a small laptop', () => {
+    // The icons and margins take 91 pixels.
+    const cut = panels.filter((panel) => 91 + estimateWidth(panel.title) > widthOf(panel));
+    expect(cut.map(({ title }) => title)).toEqual([]);
+  });
+
   test('no panel is a status history, which refuses more points than half its width in pixels', () => {
     expect(new Set(panels.map(({ type }) => type))).toEqual(new Set(['stat', 'timeseries', 'state-timeline']));
   });
@@ -76,7 +88,7 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
 
   test('says how to undo a kill or a cut', () => {
     const { content } = open.find(({ type }) => type === 'text').options;
-    expect(content.includes('compose start master')).toBe(content.includes('kill master'));
+    expect(content.includes('compose restart master')).toBe(content.includes('kill master'));
     expect(content.includes('lockstep heal')).toBe(content.includes('partition'));
   });
 
@@ -94,7 +106,7 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
 });
 
 describe('the home dashboard', () => {
-  const [, numbers, offsets, , , roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
+  const [, numbers, , offsets, roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
 
   test('calls clocks in sync within the same limit as the console', () =>
     expect(maxInSyncSeconds * 1e6).toBe(maxInSyncUs));
@@ -117,6 +129,9 @@ describe('the home dashboard', () => {
       })),
     });
   });
+
+  test('has room for the offsets of ten members and two devices', () =>
+    expect(widthOf(numbers) / 12).toBeGreaterThanOrEqual(64));
 
   test('has the roles beside the graph, which is wider', () => {
     const { x, w, y, h } = offsets.gridPos;
@@ -190,9 +205,22 @@ describe('colours', () => {
 
   test.each([
     ['Leader', 2],
-    ['Overlaps in 1 min', 1],
+    ['Overlaps', 1],
   ])('"%s" is red from %i on, as in the web UI', (title, value) => {
     expect(titled(title).fieldConfig.defaults.thresholds.steps.at(-1)).toEqual({ color: 'red', value });
+  });
+
+  test.each(ofType('stat'))('"%s" has the colour of text while it has no value', (_, { fieldConfig }) => {
+    expect(fieldConfig.defaults.thresholds.steps[0]).toEqual({ color: 'text', value: null });
+  });
+
+  test('a blocked lock, which counts nothing, leaves no figure green', () => {
+    const stats = dashboards.find(({ uid }) => uid === 'lockstep-mutex').panels.filter(({ type }) => type === 'stat');
+    const colours = stats.map(({ title, fieldConfig }) => {
+      const figure = title === 'Waiting' ? 1 : 0;
+      return fieldConfig.defaults.thresholds.steps.findLast(({ value }) => figure >= value).color;
+    });
+    expect(new Set(colours)).toEqual(new Set(['text', 'orange']));
   });
 
   test('of the past, only a bug and a node that does not run are red, as in the web UI', () => {

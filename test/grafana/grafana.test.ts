@@ -44,7 +44,6 @@ const elsewhere: readonly MetricName[] = [
   'lockstep_frame_fields_ignored_total',
   'lockstep_ntp_requests_total',
   'lockstep_election_duration_seconds',
-  'lockstep_mutex_state',
   'lockstep_mutex_hold_seconds',
   'lockstep_console_viewers',
   'lockstep_console_frames_dropped_total',

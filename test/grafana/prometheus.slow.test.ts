@@ -326,7 +326,26 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       'lockstep_mutex_entries_total{node="mit"}': '_x10 500x20',
       'process_start_time_seconds{node="mit"}': '_x10 -1000x20',
     };
-    expect(checkResults(queryOf('Entries in 1 min'), scrapes, { '25s': { '{}': 6 } })).toBe('ok');
+    expect(checkResults(queryOf('Entries'), scrapes, { '25s': { '{}': 6 } })).toBe('ok');
+  });
+
+  test('counts the members that have waited for five seconds without an entry', () => {
+    // kmc is blocked from 10 s to 30 s. mit waits at every scrape, but enters in between. Both are killed at 40 s.
+    const scrapes = {
+      'lockstep_mutex_state{node="kmc",state="wanted"}': '0x9 1x19 0x9 stale',
+      'lockstep_mutex_entries_total{node="kmc",algorithm="lamport"}': '3x29 4x9 stale',
+      'lockstep_mutex_state{node="mit",state="wanted"}': '1x39 stale',
+      'lockstep_mutex_entries_total{node="mit",algorithm="lamport"}': '0+1x39 stale',
+    };
+    const expected = { '14s': { '{}': 0 }, '16s': { '{}': 1 }, '31s': { '{}': 0 }, '50s': {} };
+    expect(checkResults(queryOf('Waiting'), scrapes, expected)).toBe('ok');
+  });
+
+  test('keeps an overlap while the console is down, but does not claim that there was none', () => {
+    const check = (values, expected) =>
+      checkResults(queryOf('Overlaps'), { 'lockstep_mutex_overlaps_total{node="console"}': values }, expected);
+    expect(check('0x19 stale', { '15s': { '{}': 0 }, '25s': {} })).toBe('ok');
+    expect(check('0x9 1x9 stale', { '25s': { '{}': 1 } })).toBe('ok');
   });
 
   test('shows a clock that is ahead of the leader as positive', () => {

@@ -131,7 +131,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Clock status': {
     figures: (state) => byNode(runningClocks(state), (node) => statusTexts[shownStatusOf(node, state)]),
   },
-  'Spread of members (limit: 10 ms)': {
+  Spread: {
     tolerance: 0.0002,
     figures: ({ spreadUs }) =>
       spreadUs === null ? {} : { [spreadUs <= maxInSyncUs ? 'clocks agree' : 'clocks differ']: spreadUs / 1e6 },
@@ -163,18 +163,18 @@ const expectations: Readonly<Record<string, Expectation>> = {
     figures: ({ elections }) => ({ duration: scaled(elections.last?.durationUs, 1e-6) ?? 'none yet' }),
   },
   'Last election: delivered': { figures: ({ elections }) => ({ delivered: elections.last?.delivered ?? 'none yet' }) },
-  'Most messages predicted': {
+  'Predicted maximum': {
     figures: ({ elections: { last } }) => ({
       predicted:
         (last !== null && ['holds', 'at-risk'].includes(last.verdict.verdict) ? last.expected.most : null) ??
         'no prediction',
     }),
   },
-  'Entries in 1 min': minuteCount('entries', ({ mutex }) => mutex?.entries),
-  'Overlaps in 1 min': minuteCount('overlaps', ({ ledger }) => ledger?.overlaps),
-  'Writes refused in 1 min': minuteCount('refused', ({ ledger }) => ledger?.refused),
-  'Unsafe writes in 1 min': minuteCount('stale', ({ ledger }) => ledger?.stale),
-  'Lasting link or clock faults': {
+  Entries: minuteCount('entries', ({ mutex }) => mutex?.entries),
+  Overlaps: minuteCount('overlaps', ({ ledger }) => ledger?.overlaps),
+  'Writes refused': minuteCount('refused', ({ ledger }) => ledger?.refused),
+  'Unsafe writes': minuteCount('stale', ({ ledger }) => ledger?.stale),
+  'Link or clock faults': {
     figures: ({ faults }) =>
       named(
         faults.map(({ verb }) => verb),
