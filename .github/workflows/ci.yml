@@ -16,7 +16,8 @@ concurrency:
   cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
 jobs:
   test:
-    runs-on: ubuntu-24.04
+    # The test of Compose's terminal needs Compose 5, which ubuntu-24.04 lacks.
+    runs-on: ubuntu-26.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -26,6 +27,8 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
+      - name: Allow unshare -rn, for the tests of lockstep sockets
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run
   laptop:
     strategy:
@@ -54,6 +57,9 @@ jobs:
       - name: Solve the assignment
         run: cp test/programs/should-pass/bully_wikipedia.py bully/bully.py
       - run: npx --no lockstep check bully python3 bully/bully.py
+      - name: Two socket programs exchange their times
+        shell: bash
+        run: npm run test:integration -- test/services/lab/sockets/exchange.integration.test.ts
       # This clone has only the packages of a first start. The cluster ends with the job.
       - name: npm start serves the web UI
         shell: bash

@@ -65,6 +65,9 @@ jobs:
       - name: Install WebKit
         if: contains(matrix.needs, 'webkit')
         run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends webkitgtk-webdriver xvfb
+      - name: Allow unshare -rn, for the tests of lockstep sockets
+        if: contains(matrix.needs, 'unshare')
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Install micromamba
         if: contains(matrix.needs, 'micromamba')
         uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0

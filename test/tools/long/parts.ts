@@ -19,7 +19,15 @@ export interface Part {
    */
   readonly load: 'computes' | 'waits' | 'alone';
   /** What the part's job in `.github/workflows/nightly.yml` needs, beyond GitHub's image of Ubuntu. */
-  readonly needs?: readonly ('git-history' | 'chrony' | 'webkit' | 'micromamba' | 'kubernetes' | 'windows')[];
+  readonly needs?: readonly (
+    | 'git-history'
+    | 'chrony'
+    | 'webkit'
+    | 'micromamba'
+    | 'kubernetes'
+    | 'unshare'
+    | 'windows'
+  )[];
 }
 
 const memory = 'test/services/web/memory.long.browser.test.ts';
@@ -161,7 +169,7 @@ export const parts: readonly Part[] = [
     name: 'endurance',
     description: 'long tests on real processes',
     load: 'waits',
-    needs: ['git-history', 'chrony'],
+    needs: ['git-history', 'chrony', 'unshare'],
     commands: [
       [
         'test:endurance',

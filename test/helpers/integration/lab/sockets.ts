@@ -9,7 +9,11 @@ import { temporaryFolder } from '../../run-command.ts';
 /** The words before a command. In its user namespace, even root cannot set the clock. */
 export const isolated = ['unshare', '-rn', 'sh', '-c', 'PATH=$PATH:/usr/sbin ip link set lo up && exec "$@"', 'sh'];
 const python = process.env.SOCKETS_PYTHON ?? 'python3';
-export const canIsolate = spawnSync(isolated[0], [...isolated.slice(1), python, '-V']).status === 0;
+const probe = spawnSync(isolated[0], [...isolated.slice(1), python, '-V'], { encoding: 'utf8' });
+export const canIsolate = probe.status === 0;
+// In CI, nobody would notice that the tests were skipped.
+if (!canIsolate && process.env.CI)
+  throw new Error(`CI must be able to run ${python} under unshare -rn: ${probe.error?.message ?? probe.stderr}`);
 export const socketsCommand = [join(import.meta.dirname, '../../../../services/lab/lockstep.cjs'), 'sockets'];
 
 export function writePrograms(files: Record<string, string>): string {
