@@ -1,10 +1,12 @@
 /** Describes a fault in a sentence for the user, with the unit of every number. */
 
 import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
+import type { NodeState } from '../../core/node-state.ts';
 import { amount, Clause, clause, type Text } from '../../core/text/clause.ts';
+import { describeDuration } from '../../core/text/duration.ts';
 import type { Duration } from '../../core/time.ts';
-import { formatDelay } from './delay.ts';
-import type { LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
+import type { Delay } from './delay.ts';
+import type { LinkCommandName, LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
 
 /** A running cluster ends every fault after this time. A scenario does not. */
 const liveLimit = ', for ten minutes at most';
@@ -39,11 +41,31 @@ function describeShaping(fault: Exclude<ShapingFault<string>, { verb: 'hold' }>)
   const traffic = describeTraffic(fault);
   switch (fault.verb) {
     case 'delay':
-      return `${traffic} is delayed by ${formatDelay(fault.delay)}`;
+      return `${traffic} is delayed by ${describeDelay(fault.delay)}`;
     case 'burst':
       return `${traffic} is lost in bursts: one message in ${formatReciprocal(fault.begins)} starts a burst, and the mean burst length is ${formatReciprocal(fault.ends)}`;
     default:
       return `${fault.probability === 1 && fault.nth !== undefined ? '' : `${formatPercent(fault.probability)} of `}${traffic} ${effects[fault.verb]}`;
+  }
+}
+
+function describeDelay(delay: Delay): string {
+  const exact = (us: number): string => describeDuration(us, 1);
+  switch (delay.distribution) {
+    case 'constant':
+      return exact(delay.value);
+    case 'uniform':
+      return `${exact(delay.least)} to ${exact(delay.most)}`;
+    case 'normal':
+      return `${exact(delay.mean)} on average (standard deviation ${exact(delay.deviation)})`;
+    case 'exponential':
+      return `${exact(delay.mean)} on average (exponential)`;
+    case 'shifted':
+      return `${exact(delay.least)} plus ${exact(delay.mean)} on average (exponential)`;
+    case 'pareto':
+      return `at least ${exact(delay.least)} (Pareto, shape ${delay.shape})`;
+    case 'trace':
+      return `${delay.delays.map(exact).join(', ')} in turn`;
   }
 }
 
@@ -76,6 +98,30 @@ const listNodes = (side: readonly string[] | undefined): string =>
   side === undefined
     ? 'all nodes'
     : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
+
+const activeLinkFaults: Readonly<Partial<Record<LinkCommandName, string>>> = {
+  partition: 'the network is partitioned',
+  delay: 'links delay messages',
+  lose: 'links lose messages',
+  burst: 'links lose bursts of messages',
+  duplicate: 'links duplicate messages',
+  reorder: 'links reorder messages',
+  corrupt: 'links corrupt messages',
+  hold: 'links hold messages back',
+};
+
+/** `Active faults: kmc and mit are down; the network is partitioned.` */
+export function describeActiveFaults(
+  absent: readonly { readonly node: string; readonly state: NodeState }[],
+  linkFaults: readonly LinkCommandName[],
+  formatNames: (names: readonly string[]) => string,
+): string {
+  const nodes = [...Map.groupBy(absent, ({ state }) => state)].map(
+    ([state, group]) => `${formatNames(group.map(({ node }) => node))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
+  );
+  const clauses = [...nodes, ...linkFaults.flatMap((verb) => activeLinkFaults[verb] ?? [])];
+  return `Active ${absent.length + linkFaults.length === 1 ? 'fault' : 'faults'}: ${clauses.join('; ')}.`;
+}
 
 /** Describes a node fault. The caller puts the node's name in front. */
 export const explainNodeFault = (fault: NodeFault<string>, untimed = liveLimit): Clause =>

@@ -92,7 +92,7 @@ describe('a link fault', () => {
     ).toEqual([
       'kmc and mit are cut off from sols, for 30 s',
       'traffic from kmc to mit is cut, for ten minutes at most',
-      'traffic from kmc to mit is delayed by constant:5000us, for ten minutes at most',
+      'traffic from kmc to mit is delayed by 5 ms, for ten minutes at most',
       '25 % of traffic between all nodes is lost, for ten minutes at most',
       'all links are back to their configuration',
     ]);
