@@ -1,7 +1,8 @@
 /**
  * Random scenario files that draw every setting and every command. Most files describe a small cluster that can work,
  * and some have extreme values. A third slow their time settings down, a third switch algorithms around a fault, a
- * third have live settings, and a sixth duplicate messages on all links.
+ * third have live settings, and a sixth duplicate messages on all links. Some have the long stays, slow links or large
+ * clusters that the chapters suggest.
  * `test/shared/simulation/scenario/scenario-generator.test.ts` fails if the reader accepts something that is never drawn.
  */
 import { stringify } from 'yaml';
@@ -45,7 +46,7 @@ const wrongValues: Values = [
 const refusedDurations: Values = [0, '1us', '-1us', '1ms', '-1s', '1000000h', '-1000000h', '1000001h', '1,500ms', 5];
 
 /** The random choices of one file. */
-class Dice {
+export class Dice {
   readonly random: Random;
   readonly #extremeShare: number;
   readonly #refusedShare: number;
@@ -104,10 +105,14 @@ interface Cluster {
   readonly mutex: string | undefined;
 }
 
-function drawNodes(dice: Dice): Pick<Cluster, 'members' | 'names'> & { readonly field: unknown } {
-  const members = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'p6', 'p7'].slice(
+function drawNodes(
+  dice: Dice,
+  largeCount: number | undefined,
+): Pick<Cluster, 'members' | 'names'> & { readonly field: unknown } {
+  const count = dice.pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7]);
+  const members = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'p6', 'p7', 'p8', 'p9', 'p10'].slice(
     0,
-    dice.pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7]),
+    largeCount ?? count,
   );
   const refused = [
     0,
@@ -123,7 +128,7 @@ function drawNodes(dice: Dice): Pick<Cluster, 'members' | 'names'> & { readonly 
       names: members,
       field: dice.value([members.length, members], [members.length > 1 ? members.join(', ') : 1], refused),
     };
-  const ids = dice.chance(0.5) ? dice.shuffled([0, 1, 2, 3, 7, 50, 100, 9_999]) : undefined;
+  const ids = dice.chance(0.5) ? [...dice.shuffled([0, 1, 2, 3, 7, 50, 100, 9_999]), 20, 30] : undefined;
   const clockOf = (): Fields =>
     dice.some(0.6, {
       offset: dice.signedTime(`${dice.integer(-500, 500)}ms`, `${dice.integer(-500, 500)}ms`, '0ms', '-2 s'),
@@ -494,6 +499,16 @@ function drawLiveSettings(dice: Dice, file: Fields, { names }: Cluster): Fields 
   );
 }
 
+/** The stays in the critical section, and the delays of the links, that the chapters suggest. */
+export const chapterHolds = ['800ms', '2s', '5s', '1s:5s'];
+export const chapterDelays = ['10ms', '100ms', 'uniform:50ms:300ms', '500ms', '1s'];
+
+function drawChapterSettings(dice: Dice, file: Fields, { mutex }: Cluster): Fields {
+  const delayed = dice.chance(0.05) ? { ...file, delay: dice.pick(chapterDelays) } : file;
+  if (mutex === undefined || !dice.chance(0.1)) return delayed;
+  return withField(delayed, ['mutex', 'hold'], dice.pick(chapterHolds)) as Fields;
+}
+
 type TimedLine = readonly [ms: number, command: string];
 
 const drawExpectations = (dice: Dice, { members }: Cluster, version: number): Fields =>
@@ -515,7 +530,8 @@ const drawExpectations = (dice: Dice, { members }: Cluster, version: number): Fi
  */
 export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}): RandomFile {
   const dice = new Dice(seed, mayBeRefused);
-  const { field: nodes, ...names } = drawNodes(dice);
+  const chapters = new Dice(seed, false, 'settings of the chapters');
+  const { field: nodes, ...names } = drawNodes(dice, chapters.chance(0.03) ? chapters.integer(8, 10) : undefined);
   const cluster: Cluster = {
     ...names,
     clock: dice.pick(choices.clock),
@@ -575,7 +591,7 @@ export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}):
   };
   const slowed = slow.reduce<Fields>(
     (all, { path, ms }) => withField(all, path.split('.'), `${ms}ms`) as Fields,
-    fields,
+    drawChapterSettings(chapters, fields, cluster),
   );
   const value =
     election === undefined ? slowed : drawLiveSettings(new Dice(seed, false, 'live settings'), slowed, cluster);
