@@ -122,7 +122,7 @@ export class Monitor {
       this.nodes,
       isOrdered,
     );
-    this.#lockTracker = new LockTracker(this.nodes, this.lock);
+    this.#lockTracker = new LockTracker(this.nodes, { mutex: this.lock, election, faults });
     this.#states = new NodeStates(this.activeFaults, runtime !== 'browser', (node, note) => {
       const { id, state, stateSinceUs } = node;
       if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);
@@ -317,7 +317,7 @@ export class Monitor {
         elections,
         checkDelayUs,
         faults: this.activeFaults.at(nowUs),
-        ...this.#mutexState(snapshot),
+        ...this.#mutexState(snapshot, nowUs),
       },
     };
     this.recentCurves.addSnapshot(this.#snapshot);
@@ -348,9 +348,9 @@ export class Monitor {
   }
 
   /** Returns who is in the critical section, who waits for what, and the state of the ledger. */
-  #mutexState({ atUs, state: { nodes } }: Snapshot): Pick<StateView, 'nodes' | 'mutex' | 'ledger'> {
+  #mutexState({ atUs, state: { nodes } }: Snapshot, nowUs: number): Pick<StateView, 'nodes' | 'mutex' | 'ledger'> {
     const { mutex: algorithm } = this.running;
-    const waits = this.#lockTracker.advanceTo(atUs, algorithm);
+    const waits = this.#lockTracker.advanceTo(atUs, algorithm, this.activeFaults.at(nowUs));
     // A silent node has not left, as for the checkers.
     const holders = this.nodes.flatMap(({ name, state, sections }) =>
       (state === 'running' || isSilent(state)) && sectionStateAt(sections, atUs).state === 'held' ? [name] : [],

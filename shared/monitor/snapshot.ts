@@ -175,7 +175,7 @@ export function withWaitingFor(node: NodeView, { waits, tokenAt }: Waits): NodeV
   if (node.mutex?.state !== 'wanted') return node;
   const senders = waits
     .filter((wait) => wait.node === node.name)
-    .flatMap(({ from }) => (from.length === 0 && tokenAt !== null ? [tokenAt] : from));
+    .flatMap(({ from, via }) => via ?? (from.length === 0 && tokenAt !== null ? [tokenAt] : from));
   return { ...node, mutex: { ...node.mutex, waitingFor: [...new Set(senders)] } };
 }
 

@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
 import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { bans } from '../helpers/architecture/bans.ts';
 import { bannedUses, folderCycles, forbiddenImports, importCycles } from '../helpers/architecture/checks.ts';
@@ -21,6 +22,10 @@ const under = (...folders: readonly string[]): Sources =>
   );
 const programs = under('shared/', 'services/', 'grafana/');
 
+const importsOneLock = new RegExp(`/locks/(?:${lockNames.join('|')})/`);
+/** Compares with the name of a lock, or with the displayed name of a message that only some locks have. */
+const recognisesLock = new RegExp(`(?:[=!]==|case) '(?:${lockNames.join('|')}|RELEASE|REPLY|ACK)'`);
+
 describe('the source', () => {
   it('imports only what its layer allows', () => expect(forbiddenImports(architecture, programs)).toEqual([]));
   it('has no import cycle between files', () => expect(importCycles(programs)).toEqual([]));
@@ -30,6 +35,12 @@ describe('the source', () => {
     expect(bannedUses(bans, programs)).toEqual([]));
   it('reads none of its own sentences or source, and needs each exception to that rule', () =>
     expect(findTextReaders(programs).toSorted()).toEqual(Object.keys(textReaderExceptions).toSorted()));
+  it('knows no single lock in the monitor, the Lock view or `run`', () => {
+    const sources = under('shared/monitor/', 'services/web/', 'services/lab/runner/');
+    expect([...sources].filter(([, text]) => importsOneLock.test(text)).map(([path]) => path)).toEqual([]);
+    const readers = under('shared/monitor/lock/', 'services/web/views/lock/', 'services/lab/runner/');
+    expect([...readers].filter(([, text]) => recognisesLock.test(text)).map(([path]) => path)).toEqual([]);
+  });
   it('names no message kind of a lock or an election in checkers, metrics or services', () => {
     const kinds = Object.values(catalogue).flatMap(({ family, purposes }) =>
       family === 'clock' ? [] : Object.keys(purposes),
@@ -61,6 +72,11 @@ const violations = (files: Readonly<Record<string, string>>): readonly string[] 
 };
 
 describe('the architecture checks', () => {
+  it('find code that knows a single lock', () => {
+    expect("import { pathBetween } from '../../algorithms/locks/raymond/trees.ts';").toMatch(importsOneLock);
+    expect("waits.filter(({ message }) => message === 'RELEASE')").toMatch(recognisesLock);
+  });
+
   it("find a view that uses the browser's storage", () =>
     expect(bannedUses(bans, new Map([['services/web/views/a.ts', 'window.sessionStorage.clear();']]))).toHaveLength(1));
 

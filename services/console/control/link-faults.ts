@@ -7,9 +7,10 @@
  */
 
 import { programPartsOf } from '../../../shared/core/program.ts';
-import { isNth, recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
+import { recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
 import { invalidCommand, noSuchFault } from '../../../shared/monitor/commands/refusals.ts';
 import type { CommandOutcome } from '../../../shared/monitor/commands/results.ts';
+import { isNth } from '../../../shared/monitor/frames/fault-view.ts';
 import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';

@@ -1,6 +1,6 @@
 /**
- * Tells what happened in a run, in a few lines and in order. Nodes that do the same at about the same time share a
- * line. The memory that this needs does not grow with the length of the run.
+ * Tells what happened in a run, in a few lines and in order. The memory that this needs does not grow with the length
+ * of the run.
  */
 
 import type { NodeId } from '../../../shared/core/protocol.ts';
@@ -8,25 +8,20 @@ import { describeDuration, describeSigned } from '../../../shared/core/text/dura
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { type Duration, formatDuration, minus, sum } from '../../../shared/core/time.ts';
-import { absentNodesOf, explainWaits, waitsFor } from '../../../shared/monitor/frames/waits.ts';
+import { waitsFor } from '../../../shared/monitor/frames/waits.ts';
 import { purposeOf } from '../../../shared/monitor/lock/facts.ts';
 import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
-import { explainLinkFault, explainNodeFault } from '../../../shared/runtime/faults/descriptions.ts';
-import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
 import { objectsOf, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Group, Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
 import { listCounted } from '../../../shared/runtime/sentences/round.ts';
 import { nameOf } from '../../../shared/simulation/report/transcript.ts';
-import {
-  isClusterRequest,
-  namesOf,
-  type RunStart,
-  type Scenario,
-} from '../../../shared/simulation/scenario/scenario.ts';
+import { namesOf, type RunStart, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { wrapLine } from '../terminal/text.ts';
+import { AppliedFaults } from './applied-faults.ts';
 import { RunWaits } from './run-waits.ts';
+import { joinSteps, type Line, type Step } from './story-lines.ts';
 
 /** In order of importance. Each topic after `main` is told only if all its steps fit. */
 const topics = [
@@ -37,34 +32,32 @@ const topics = [
   'readings',
   'suspicions',
   'candidates',
+  'first candidates',
   'followers',
   'requests',
 ] as const;
 type Topic = (typeof topics)[number];
 
-type Say = (group: Required<Group>) => string;
+/** Several nodes take these steps in answer to the same event, and their order tells nothing. */
+const reactions: readonly Topic[] = [
+  'corrections',
+  'readings',
+  'suspicions',
+  'candidates',
+  'first candidates',
+  'followers',
+];
+
+/** How far apart the reactions of a line may be. The wide limit applies only if the lines would not fit otherwise. */
+const spreadsMs = { narrow: 9, wide: 300 };
+
+type Say = Step['say'];
 /** Without `say`, a step is the brief sentence of its event. */
 type Action = readonly [topic: Topic, say?: Say];
+type ToldStep = Step & { readonly topic: Topic };
 
-interface Step {
-  readonly topic: Topic;
-  /** Since the start of the run. */
-  readonly atUs: number;
-  readonly subjects: NodeId[];
-  /** The sentence without its subjects and objects. Steps in which it is equal can share a line. */
-  readonly text: string;
-  readonly say: Say;
-  readonly objects: readonly NodeId[];
-}
-
-const sameTimeUs = 300_000;
-/**
- * Entries follow one another, so a shared line would look like a violation. A fair lock serves requests in their order,
- * so they share a line only within the millisecond that it shows.
- */
-const sharedWithinUs: Partial<Record<Topic, number>> = { entries: 0, requests: 1_000 };
-/** More steps of a topic than any terminal shows. Later ones are only counted. */
-const maxSteps = 200;
+/** More steps of a topic than any terminal shows, even if they share lines. Later ones are only counted. */
+const maxSteps = 5_000;
 
 /** In other scenarios, the clocks are only the background. */
 export const isAboutClocks = ({ election, mutex, timeline }: Scenario): boolean =>
@@ -75,7 +68,7 @@ export class Story {
   readonly #run: RunStart;
   readonly #names: ReadonlyMap<NodeId, string>;
   readonly #isAboutClocks: boolean;
-  readonly #steps: Step[] = [];
+  readonly #steps: ToldStep[] = [];
   readonly #counts = new Map<Topic, number>();
   readonly #down = new Set<NodeId>();
   /** The last value that was told about a node, so that a repetition is left out. */
@@ -84,6 +77,7 @@ export class Story {
   readonly #surveys = new Map<NodeId, Map<NodeId, Duration>>();
   readonly #written = new Map<NodeId, EventOf<'mutex.written'>>();
   readonly #reclaims = new Reclaims();
+  readonly #faults: AppliedFaults;
   readonly #waits: RunWaits;
   #entries = 0;
   #hasHadRound = false;
@@ -99,10 +93,12 @@ export class Story {
     this.#run = run;
     this.#names = namesOf(run.scenario);
     this.#isAboutClocks = isAboutClocks(run.scenario);
-    this.#waits = new RunWaits(run, this.#style.nameOf);
+    this.#faults = new AppliedFaults(run);
+    this.#waits = new RunWaits(run, this.#faults, this.#style.nameOf);
   }
 
   observe(event: HistoryEvent): void {
+    this.#faults.observe(event);
     this.#waits.observe(event);
     if (!isMessageEvent(event.kind)) this.#select(this.#reclaims.explain(event));
     if (event.kind === 'node.stopped') this.#addLoss(event, event.node);
@@ -110,10 +106,10 @@ export class Story {
       this.#addLoss(event, event.to);
   }
 
-  /** Who still waits for a node that is down at the end of `span`, and what would end that wait. Empty if nobody does. */
+  /** Who still waits at the end of `span`, and why. Empty if there is nothing to explain. */
   explainLastWaits(span: Duration): string {
-    const waits = this.#waits.at(this.#run.from + span);
-    return absentNodesOf(waits.obstacle).length === 0 ? '' : `At the end: ${explainWaits(waits).join(' ')}`;
+    const text = this.#waits.explainEnd(this.#run.from + span);
+    return text === '' ? '' : `At the end: ${text}`;
   }
 
   #select(event: HistoryEvent): void {
@@ -126,54 +122,78 @@ export class Story {
   #addLoss(event: HistoryEvent, node: NodeId): void {
     const { waits, obstacle } = this.#waits.at(event.trueUs);
     const name = this.#style.nameOf(node);
-    const waiting = waitsFor(waits, [name]).filter(({ message }) => message === 'RELEASE');
+    const waiting = waitsFor(waits, [name]).filter(({ purpose }) => purpose === 'release');
     const isTokenLost = obstacle?.until === 'token' && obstacle.nodes.includes(name);
     const text = isTokenLost
       ? `the token is lost with ${name}`
-      : waiting.length > 0 && `${formatAll(waiting.map((wait) => wait.node))} must wait for RELEASE from ${name}`;
+      : waiting.length > 0 &&
+        `${formatAll(waiting.map((wait) => wait.node))} must wait for ${waiting[0]?.message} from ${name}`;
     if (text && this.#isNew({ ...event, node }, 'loss', text)) this.#add(event, ['main', () => text]);
   }
 
   /** A node's own event names the peers that it suspects, but not the message. On a ring it names the wrong peer. */
-  #selectBlocked({ node, on, trueUs }: EventOf<'mutex.blocked'>): Action | undefined {
+  #addBlocked(event: EventOf<'mutex.blocked'>): void {
+    const { node, on, trueUs } = event;
     const { nameOf } = this.#style;
+    if (on.length === 0) return;
     const own = this.#waits.at(trueUs).waits.filter((wait) => wait.node === nameOf(node));
-    const messages = waitsFor(own, on.map(nameOf)).map(({ message }) => message);
-    if (messages.length === 0) return undefined;
-    return [
-      'main',
-      ({ subjects, objects }) =>
-        `${this.#list(subjects)} must wait for ${messages.join(' or ')} from ${this.#list(objects)}`,
-    ];
+    for (const waits of Map.groupBy(waitsFor(own, on.map(nameOf)), ({ from }) => `${from}`).values()) {
+      const messages = formatAll(waits.map(({ message }) => message));
+      const isSender = (id: NodeId): boolean => waits.some(({ from }) => from.includes(nameOf(id)));
+      const say: Say = ({ subjects, objects }) =>
+        `${this.#list(subjects)} must wait for ${messages} from ${this.#list(objects)}`;
+      this.#add({ ...event, on: on.filter(isSender) }, ['main', say]);
+    }
   }
 
   /** The run up to `span`, in at most `rows` lines. */
   lines(span: Duration, rows: number, columns: number): readonly string[] {
-    const steps = mergeObjects([...this.#plannedSteps(), ...this.#steps])
-      .filter(({ atUs }) => atUs <= span)
-      .toSorted((a, b) => a.atUs - b.atUs || Number(a.topic === 'followers') - Number(b.topic === 'followers'));
+    const steps = this.#listSteps(span);
     const timeWidth = formatDuration(steps.at(-1)?.atUs ?? 0, 's', 3).length + 2;
     const format = (time: string, text: string): readonly string[] =>
       wrapLine(`${time.padStart(timeWidth)}  ${printable(text)}`, columns, ' '.repeat(timeWidth + 4));
-    const formatStep = (step: Step): readonly string[] => format(formatDuration(step.atUs, 's', 3), step.say(step));
+    const formatLine = ({ atUs, text }: Line): readonly string[] => format(formatDuration(atUs, 's', 3), text);
+    const join = (told: readonly Topic[], spreadMs: number): readonly Line[] =>
+      joinSteps(
+        steps.filter(({ topic }) => told.includes(topic)),
+        spreadMs,
+      );
     const untold = (topic: Topic): number => Math.max(0, (this.#counts.get(topic) ?? 0) - maxSteps);
     const total =
       this.#entries === 0 ? [] : format('', `nodes enter the critical section ${formatTimes(this.#entries)}`);
-    const tell = (told: readonly Topic[]): readonly string[] => [
-      ...steps.filter(({ topic }) => told.includes(topic)).flatMap(formatStep),
+    const tell = (told: readonly Topic[], spreadMs = spreadsMs.wide): readonly string[] => [
+      ...join(told, spreadMs)
+        .slice(0, rows + 1)
+        .flatMap(formatLine),
       ...(told.includes('entries') ? [] : total),
     ];
 
     let told: readonly Topic[] = [];
-    for (const topic of topics)
+    for (const topic of topics) {
+      // The first election alone would look like the only one.
+      if (topic === 'first candidates' && !told.includes('candidates')) continue;
       if (untold(topic) === 0 && tell([...told, topic]).length <= rows) told = [...told, topic];
       else if (topic === 'main') break;
-    if (told.length > 0) return tell(told);
+    }
+    const detailed = tell(told, spreadsMs.narrow);
+    if (told.length > 0) return detailed.length <= rows ? detailed : tell(told);
 
-    const main = steps.filter(({ topic }) => topic === 'main').map(formatStep);
-    const fitting = main.slice(0, rows).filter((_, i) => main.slice(0, i + 1).flat().length < rows - total.length);
+    const main = join(['main'], spreadsMs.wide);
+    const first = main.slice(0, rows).map(formatLine);
+    const fitting = first.filter((_, i) => first.slice(0, i + 1).flat().length < rows - total.length);
     const rest = pluralise(main.length - fitting.length + untold('main'), 'more step');
     return [...fitting.flat(), ...format('...', `and ${rest}`), ...total];
+  }
+
+  /** The steps of the history and the faults, in order. A node takes its steps of an instant before it is paused. */
+  #listSteps(span: Duration): readonly ToldStep[] {
+    const faults = this.#faults.listUpTo(span).map(({ atUs, text, suspends }) => {
+      const step = { topic: 'main', atUs, text, say: () => text, objects: [], isReaction: false } as const;
+      return { ...step, node: undefined, suspends };
+    });
+    return [...faults.filter(({ suspends }) => !suspends), ...this.#steps, ...faults.filter(({ suspends }) => suspends)]
+      .filter(({ atUs }) => atUs <= span)
+      .sort((a, b) => a.atUs - b.atUs);
   }
 
   #say(event: HistoryEvent, group: Group, length: 'brief' | 'text' = 'brief'): string {
@@ -186,21 +206,18 @@ export class Story {
   }
 
   #add(event: HistoryEvent, [topic, say = (group) => this.#say(event, group)]: Action): void {
-    // Only the main topic is told if it has too many steps.
-    if (topic !== 'main' && (this.#counts.get(topic) ?? 0) > maxSteps) return;
-    const { node, trueUs } = event;
-    const objects = objectsOf(event);
-    const text = say({ subjects: [], objects: [] });
-    const atUs = Math.max(0, trueUs - this.#run.from);
-    const last = this.#steps.findLast((step) => step.text === text && `${step.objects}` === `${objects}`);
-    const withinUs = sharedWithinUs[topic] ?? sameTimeUs;
-    if (last !== undefined && atUs - last.atUs < withinUs && !last.subjects.includes(node)) {
-      last.subjects.push(node);
-      return;
-    }
     const count = (this.#counts.get(topic) ?? 0) + 1;
     this.#counts.set(topic, count);
-    if (count <= maxSteps) this.#steps.push({ topic, atUs, subjects: [node], text, say, objects });
+    if (count > maxSteps) return;
+    const { node, trueUs, kind } = event;
+    const atUs = Math.max(0, trueUs - this.#run.from);
+    const isReaction = reactions.includes(topic) || kind === 'mutex.blocked' || kind === 'mutex.skipped';
+    const text = say({ subjects: [], objects: [] });
+    const step = { topic, atUs, node, text, say, objects: objectsOf(event), isReaction };
+    // Nodes that start with a known leader accept it in order of their ids.
+    const isLeader = kind === 'election.elected' && event.leader === node;
+    const isItsFollower = (other: ToldStep): boolean => isLeader && other.topic === 'followers' && other.atUs === atUs;
+    this.#steps.splice(this.#steps.findLastIndex((other) => !isItsFollower(other) || other.node === node) + 1, 0, step);
   }
 
   #isNew({ node }: HistoryEvent, subject: string, value = ''): boolean {
@@ -208,32 +225,6 @@ export class Story {
     const isNew = this.#told.get(key) !== value;
     this.#told.set(key, value);
     return isNew;
-  }
-
-  /** A pause leaves no event, and a link fault leaves one on every node. So these faults come from the timeline. */
-  #plannedSteps(): readonly Step[] {
-    const { scenario, hasUnknownFaults } = this.#run;
-    const step = (atUs: number, text: string): Step => ({
-      topic: 'main',
-      atUs,
-      subjects: [],
-      text,
-      say: () => text,
-      objects: [],
-    });
-    return (hasUnknownFaults ? [] : scenario.timeline).flatMap((entry) => {
-      if (entry.verb === 'heal') return [step(entry.at, 'the network is repaired')];
-      if (isLinkFault(entry)) return [step(entry.at, explainLinkFault(entry, '').describe())];
-      if (isClusterRequest(entry) || !['pause', 'resume', 'stall', 'slow', 'wipe'].includes(entry.verb)) return [];
-      const end = entry.verb === 'pause' && entry.lasts !== undefined ? [entry.at + entry.lasts] : [];
-      return [
-        step(
-          entry.at,
-          `${entry.node} ${entry.verb === 'wipe' ? 'loses its disk' : explainNodeFault(entry, '').describe()}`,
-        ),
-        ...end.map((atUs) => step(atUs, `${entry.node} resumes`)),
-      ];
-    });
   }
 
   #selectNode(event: HistoryEvent): Action | undefined {
@@ -261,7 +252,7 @@ export class Story {
       case 'heartbeat.suspected':
         return ['suspicions'];
       case 'election.started':
-        return ['candidates'];
+        return [this.#told.has(`${event.node} leader`) ? 'candidates' : 'first candidates'];
       case 'election.stepped-down':
         return ['main'];
       case 'election.elected': {
@@ -295,7 +286,8 @@ export class Story {
         return ['entries', (group) => `${this.#say(write, group)}, and ${this.#say(event, { subjects: [] })}`];
       }
       case 'mutex.blocked':
-        return this.#selectBlocked(event);
+        this.#addBlocked(event);
+        return undefined;
       case 'mutex.skipped':
         return ['main'];
       case 'mutex.reclaimed':
@@ -380,17 +372,4 @@ export class Story {
     const text = `${this.#list([node])} reads ${offsets}, and uses the interval ${interval}, on which ${this.#list(truechimers)} agree`;
     return [falsetickers.length === 0 ? 'readings' : 'main', () => text];
   }
-}
-
-/** Joins `kmc suspects sols` and `kmc suspects master`. */
-function mergeObjects(steps: readonly Step[]): readonly Step[] {
-  const merged: Step[] = [];
-  const keyOf = ({ text, subjects }: Step): string => `${subjects.toSorted()} ${text}`;
-  for (const step of steps) {
-    const index = step.objects.length === 0 ? -1 : merged.findLastIndex((other) => keyOf(other) === keyOf(step));
-    const earlier = merged[index];
-    if (earlier === undefined || step.atUs - earlier.atUs >= sameTimeUs) merged.push(step);
-    else merged[index] = { ...earlier, objects: [...new Set([...earlier.objects, ...step.objects])] };
-  }
-  return merged;
 }

@@ -2,6 +2,7 @@
 import type { Assumption } from '../../core/assumptions.ts';
 import type { Descriptor } from '../../core/descriptor.ts';
 import type { Duration } from '../../core/time.ts';
+import type { Explanation } from './explanation.ts';
 import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
@@ -36,6 +37,8 @@ export interface LockDescriptor extends Descriptor {
   readonly fairness?: 'request-order' | 'bounded-bypass';
   /** The lock can skip a suspected peer if `onCrash` is `suspect`. */
   readonly maySkipSuspects?: true;
+  /** Says who waits for what. Without it, the views say only who has asked, for how long, and who is down. */
+  readonly explanation?: Explanation;
   /**
    * Creates the lock: the published algorithm, wrapped in the code that handles a new coordinator, a restarted voter or
    * a lost token.

@@ -14,7 +14,7 @@ import {
   undoActionOf,
 } from '../../runtime/faults/types.ts';
 import { commandOf } from '../../simulation/scenario/text.ts';
-import type { FaultView } from '../frames/live-frames.ts';
+import { isNth } from '../frames/fault-view.ts';
 import type { Monitor } from '../monitor.ts';
 
 /** Call this after a node has accepted a fault. A lasting fault becomes active, and an undo command ends one. */
@@ -41,12 +41,6 @@ export function recordLinkFault(
   const args = formatLinkFaultArguments(withoutDuration as LastingLinkFault<string>);
   return activeFaults.begin({ verb: fault.verb, args, untilUs }, overlapOf(fault));
 }
-
-/**
- * An `--nth` fault affects only the nth matching message, and is sent to a node only once. If it were sent again, the
- * node would restart its count and apply the fault to a second message.
- */
-export const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
 
 /**
  * Ends the link fault with the number `id`, or all of them. To end one, the nodes heal all their links and then receive

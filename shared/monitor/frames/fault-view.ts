@@ -11,3 +11,9 @@ export interface FaultView {
   /** The command that undoes the fault. */
   readonly undo: { readonly verb: string; readonly args: readonly (string | number)[] };
 }
+
+/**
+ * An `--nth` fault affects only the nth matching message, and is sent to a node only once. If it were sent again, the
+ * node would restart its count and apply the fault to a second message.
+ */
+export const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));

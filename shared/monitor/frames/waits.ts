@@ -2,58 +2,74 @@
  * Who waits for what at the lock, and the sentences for it. `shared/monitor/lock/find-waits.ts` computes the answer,
  * which the web UI, `status` and the summary of `run` lay out. Nodes are given by their names.
  */
-import type { NodeState } from '../../core/node-state.ts';
+import type { Obstacle } from '../../algorithms/locks/explanation.ts';
+import type { Purpose } from '../../core/descriptor.ts';
+import { isSilent, type NodeState } from '../../core/node-state.ts';
 import { describeDuration } from '../../core/text/duration.ts';
-import { formatAll } from '../../core/text/plural.ts';
+import { formatAll, pluralise } from '../../core/text/plural.ts';
+import { describeActiveFaults } from '../../runtime/faults/descriptions.ts';
+import type { LinkCommandName } from '../../runtime/faults/types.ts';
 
 /** A message that a running member needs and has not received. A coordinator waits even if it does not want to enter. */
 export interface WaitView {
   readonly node: string;
   /** The textbook's name, such as `RELEASE`. */
   readonly message: string;
+  readonly purpose: Purpose;
   /** The nodes that must send it. Empty for a token that is still travelling. */
   readonly from: readonly string[];
+  /** The neighbour through which the token must come, if the lock says so. */
+  readonly via?: string;
 }
 
-/** What keeps the lock from going on. `until` names the event that ends it. */
-export type ObstacleView =
-  /**
-   * The lock needs `nodes`, which are all in `state`. `return`: they are paused or unreachable, and must run again.
-   * `token`: the token is with them or was sent to them, and a leader must create a new one.
-   */
-  | {
-      readonly until: 'restart' | 'return' | 'lease' | 'suspicion' | 'token';
-      readonly nodes: readonly string[];
-      readonly state: NodeState;
-    }
-  /** No coordinator runs. */
-  | { readonly until: 'election' }
-  /** A new coordinator grants nothing for `graceUs`. */
-  | { readonly until: 'grace'; readonly coordinator: string; readonly graceUs: number }
-  /** Nobody has entered for a while, although every node that the lock needs is running. */
-  | { readonly until: 'message' };
+/** `isCertain`: the event that `until` names will end the wait, and nothing else will do so first. */
+export type ObstacleView = Obstacle<string> & { readonly isCertain: boolean };
 
 export interface Waits {
   readonly waits: readonly WaitView[];
+  /** The members that have asked, and of which it is not known what they lack. */
+  readonly otherWaits: readonly { readonly node: string; readonly forUs: number }[];
   readonly obstacle: ObstacleView | null;
   /** The member that has the token; `null` while the token is on its way or lost, and in a lock without one. */
   readonly tokenAt: string | null;
+  /** The active faults: the members that do not run, and the kinds of link fault. */
+  readonly absent: readonly { readonly node: string; readonly state: NodeState }[];
+  readonly linkFaults: readonly LinkCommandName[];
 }
 
 const maxNames = 4;
+const maxClauses = 4;
 const formatNames = (names: readonly string[]): string =>
   names.length > maxNames ? `${names.length} nodes` : formatAll(names);
 
 /** `GRANT from master`, or `the TOKEN`. */
-export const describeAwaited = ({ message, from }: Omit<WaitView, 'node'>): string =>
+export const describeAwaited = ({ message, from }: Pick<WaitView, 'message' | 'from'>): string =>
   from.length === 0 ? `the ${message}` : `${message} from ${formatNames(from)}`;
 
 /** One clause for all nodes that wait for the same, such as `kmc and mit wait for GRANT from master`. */
-export const describeWaits = (waits: readonly WaitView[], tense: 'present' | 'past' = 'present'): readonly string[] =>
-  [...Map.groupBy(waits, describeAwaited)].map(([awaited, group]) => {
-    const verb = tense === 'past' ? 'waited' : group.length === 1 ? 'waits' : 'wait';
-    return `${formatNames(group.map(({ node }) => node))} ${verb} for ${awaited}`;
-  });
+export function describeWaits(waits: readonly WaitView[], tense: 'present' | 'past' = 'present'): readonly string[] {
+  const groups = [...Map.groupBy(waits, describeAwaited)];
+  const verbOf = (count: number): string => (tense === 'past' ? 'waited' : count === 1 ? 'waits' : 'wait');
+  const told = groups.slice(0, maxClauses);
+  const named = new Set(told.flatMap(([, group]) => group.map(({ node }) => node)));
+  const { size } = new Set(waits.map(({ node }) => node).filter((node) => !named.has(node)));
+  return [
+    ...told.map(
+      ([awaited, group]) => `${formatNames(group.map(({ node }) => node))} ${verbOf(group.length)} for ${awaited}`,
+    ),
+    ...(size === 0 ? [] : [`${pluralise(size, 'more node')} ${verbOf(size)}`]),
+  ];
+}
+
+/** Who waits, as a sentence; empty if nobody does. */
+export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>): string {
+  const longest = describeDuration(Math.max(0, ...otherWaits.map(({ forUs }) => forUs)));
+  const names = formatNames(otherWaits.map(({ node }) => node));
+  const others =
+    otherWaits.length === 1 ? `${names} has waited for ${longest}` : `${names} have waited for up to ${longest}`;
+  const clauses = [...describeWaits(waits), ...(otherWaits.length === 0 ? [] : [others])];
+  return clauses.length === 0 ? '' : `${clauses.join('; ')}.`;
+}
 
 /** The nodes that the lock needs, and that do not run. */
 export const absentNodesOf = (obstacle: ObstacleView | null | undefined): readonly string[] =>
@@ -73,28 +89,29 @@ export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitVie
     case 'grace':
       return `${obstacle.coordinator} is a new coordinator, and grants nothing for ${describeDuration(obstacle.graceUs)}`;
     case 'message':
-      return describeWaits(waits).join('; ') || 'Nodes wait, but nobody enters';
+      return 'Nodes wait, but nobody enters';
     case 'token':
-      return obstacle.state === 'paused' || obstacle.state === 'unreachable'
+      return isSilent(obstacle.state)
         ? `The TOKEN is stuck at ${formatNames(obstacle.nodes)}`
         : `The TOKEN was lost with ${formatNames(obstacle.nodes)}`;
     default:
-      return describeWaits(waitsFor(waits, obstacle.nodes)).join('; ');
+      return (
+        describeWaits(waitsFor(waits, obstacle.nodes)).join('; ') || `The lock needs ${formatNames(obstacle.nodes)}`
+      );
   }
 }
 
-/** What ends the wait, as a sentence; empty if that is not known, or if the obstacle's clause says it. */
-function describeEnding(obstacle: ObstacleView): string {
-  const names = formatNames(absentNodesOf(obstacle));
+/** What ends the wait, as a sentence; empty if the obstacle's clause says it. */
+function describeEnding(obstacle: ObstacleView, absent: Waits['absent']): string {
+  // Only one member is absent, or the end would not be certain.
+  const [{ node = '', state = 'down' } = {}] = absent;
+  if (obstacle.until === 'restart' || obstacle.until === 'return' || 'fixedLeader' in obstacle)
+    return `No time-out ends this wait. ${isSilent(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`}.`;
   switch (obstacle.until) {
-    case 'restart':
-      return `No time-out ends this wait. A restart of ${names} does.`;
-    case 'return':
-      return `No time-out ends this wait. It ends when ${names} can answer again.`;
     case 'lease':
-      return `The wait ends when the lease of ${names} expires.`;
+      return `The wait ends when the lease of ${node} expires.`;
     case 'suspicion':
-      return `The wait ends when the failure detector suspects ${names}.`;
+      return `The wait ends when the failure detector suspects ${node}.`;
     case 'token':
       return 'The wait ends when a leader creates a new token.';
     case 'election':
@@ -104,13 +121,28 @@ function describeEnding(obstacle: ObstacleView): string {
   }
 }
 
-/** The whole answer in up to three parts, each of whole sentences; none if nothing holds the lock up. */
-export function explainWaits({ waits = [], obstacle }: Partial<Waits>): readonly string[] {
+/** The active faults as a sentence; empty if there are none but those of the `named` nodes. */
+export const describeFaults = (
+  { absent = [], linkFaults = [] }: Partial<Waits>,
+  named: readonly string[] = [],
+): string =>
+  linkFaults.length === 0 && absent.every(({ node }) => named.includes(node))
+    ? ''
+    : describeActiveFaults(absent, linkFaults, formatNames);
+
+/** The whole answer in a few parts, each of whole sentences; none if nothing holds the lock up. */
+export function explainWaits(lock: Partial<Waits>): readonly string[] {
+  const { waits = [], obstacle } = lock;
   if (obstacle == null) return [];
-  const absent = absentNodesOf(obstacle);
+  const needed = absentNodesOf(obstacle);
   const state = 'state' in obstacle && obstacle.state !== 'running' ? obstacle.state : undefined;
-  const which = state === undefined ? '' : `, which ${absent.length === 1 ? 'is' : 'are'} ${state}`;
-  const others = obstacle.until === 'message' ? [] : waits.filter((wait) => waitsFor([wait], absent).length === 0);
-  const rest = others.length === 0 ? '' : `${describeWaits(others).join('; ')}.`;
-  return [`${describeObstacle(obstacle, waits)}${which}.`, rest, describeEnding(obstacle)].filter((one) => one !== '');
+  const which = state === undefined ? '' : `, which ${needed.length === 1 ? 'is' : 'are'} ${state}`;
+  const clause = describeObstacle(obstacle, waits);
+  const rest = describeWaiting({ ...lock, waits: waits.filter((wait) => waitsFor([wait], needed).length === 0) });
+  return [
+    obstacle.until === 'message' && rest !== '' ? '' : `${clause}${which}.`,
+    rest,
+    'fixedLeader' in obstacle ? `There is no election, so no node replaces the leader, ${obstacle.fixedLeader}.` : '',
+    obstacle.isCertain ? describeEnding(obstacle, lock.absent ?? []) : describeFaults(lock, which === '' ? [] : needed),
+  ].filter((part) => part !== '');
 }

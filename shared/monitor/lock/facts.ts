@@ -3,14 +3,17 @@
  * it has given, and where the token is. It knows only the purposes of a lock's messages, so it works for every lock.
  * The events must come in order of true time.
  */
+import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../algorithms/locks/config.ts';
+import type { GrantRecord, MemberRecord, TokenRecord } from '../../algorithms/locks/explanation.ts';
 import { lockNames, locks } from '../../algorithms/locks/index.ts';
+import { type TokenMessage, TokenTrail } from '../../algorithms/locks/token/token-trail.ts';
 import type { Purpose } from '../../core/descriptor.ts';
-import { compareTerms, formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
+import { formatTerm, type NodeId } from '../../core/protocol.ts';
+import { ActiveLinkFaults, type ConfiguredLinks } from '../../runtime/faults/active-link-faults.ts';
 import { type EventOf, type HistoryEvent, isMutexEvent } from '../../runtime/history.ts';
 
-/** The facts of a member's present process. Those of a member that is down are its last ones. */
-export interface MemberFacts {
+export interface MemberFacts extends MemberRecord {
   isDown: boolean;
   readonly startedUs: number;
   /** `undefined` if the history has neither its start nor a switch. */
@@ -18,39 +21,19 @@ export interface MemberFacts {
   generation: number | undefined;
   /** False between a switch of the lock and its opening. */
   isOpen: boolean;
-  phase: 'idle' | 'wanted' | 'held';
-  /** The true time and the Lamport time of its last request. */
   requestedUs: number;
-  timestamp: number;
-  leader: NodeId | undefined;
   /** The last term that it accepted, and since when its lock has run in that term. */
   term: string | undefined;
   termSinceUs: number;
-  readonly suspects: Set<NodeId>;
-  /** For each peer that it has asked in this wait, whether the answer has arrived. */
-  readonly answers: Map<NodeId, boolean>;
-  /** The suspected peers that it says it needs. A request to such a peer may never have been sent. */
-  blockedOn: readonly NodeId[];
-  /** The grant that it gave as a coordinator or an arbiter, until that comes back. */
-  grant: { readonly to: NodeId; readonly atUs: number } | undefined;
+  grant: (GrantRecord & { readonly atUs: number }) | undefined;
+  /** The Lamport time of its last message to each peer, until the peer receives that or suspects the sender. */
+  readonly inTransit: Map<NodeId, number>;
 }
 
-export interface TokenFacts {
-  readonly epoch: Term;
-  readonly hop: number;
-  /** The member that has the token, or to which `from` has sent it. */
-  readonly at: NodeId;
-  readonly from: NodeId | undefined;
-  readonly atUs: number;
-  readonly status: 'sent' | 'arrived' | 'refused';
-}
-
-interface LockMessage {
-  readonly kind: string;
-  readonly setup?: number | undefined;
-  readonly inside?: boolean;
-  readonly epoch?: Term | null;
-  readonly hop?: number;
+export interface LockSettings {
+  readonly mutex: MutexConfig;
+  readonly election: ElectionConfig | undefined;
+  readonly faults?: ConfiguredLinks | undefined;
 }
 
 const purposes: ReadonlyMap<string, Purpose> = new Map(
@@ -69,6 +52,7 @@ const otherKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
   'heartbeat.suspected',
   'heartbeat.trusted',
   'clock.line',
+  'link.shaped',
 ]);
 
 const progressKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
@@ -87,16 +71,25 @@ export const isAboutLock = (event: HistoryEvent): boolean =>
 
 export class LockFacts {
   readonly config: MutexConfig;
-  token: TokenFacts | undefined;
+  readonly linkFaults: ActiveLinkFaults;
+  /** `undefined` if the cluster has a fixed leader. */
+  election: ElectionConfig | undefined;
   /** When a member last entered, left or started, or a new lock or term began. */
   progressUs = 0;
   readonly #members: Map<NodeId, MemberFacts>;
-  /** The newest generation of the lock. */
-  #generation = 0;
+  readonly #trail = new TokenTrail();
+  /** When the newest token last arrived. */
+  #arrivalUs: number | undefined;
 
-  constructor(members: readonly NodeId[], config: MutexConfig) {
-    this.config = config;
-    this.#members = new Map(members.toSorted((a, b) => a - b).map((id) => [id, createFacts(0)]));
+  constructor(members: readonly NodeId[], { mutex, election, faults }: LockSettings) {
+    this.config = mutex;
+    this.election = election;
+    this.linkFaults = new ActiveLinkFaults(faults);
+    this.#members = new Map(members.toSorted((a, b) => a - b).map((id) => [id, createFacts(id, 0)]));
+  }
+
+  get token(): TokenRecord | undefined {
+    return this.#trail.token;
   }
 
   /** In order of their ids. */
@@ -108,17 +101,30 @@ export class LockFacts {
   recordStop(node: NodeId): void {
     const member = this.#members.get(node);
     if (member !== undefined) member.isDown = true;
+    this.linkFaults.addStop(node);
   }
 
   addEvent(event: HistoryEvent): void {
     const member = this.#members.get(event.node);
     if (member === undefined) return;
     const { node, trueUs } = event;
-    member.isDown = event.kind === 'node.stopped';
+    member.isDown = false;
     if (progressKinds.has(event.kind)) this.progressUs = trueUs;
     switch (event.kind) {
       case 'node.started':
-        this.#members.set(node, { ...createFacts(trueUs), algorithm: this.config.algorithm, generation: 0 });
+        this.#members.set(node, { ...createFacts(node, trueUs), algorithm: this.config.algorithm, generation: 0 });
+        for (const { grant, answers, restartedPeers, inTransit } of this.#members.values()) {
+          inTransit.delete(node);
+          if (grant?.to === node) grant.since.add('restart');
+          if (answers.has(node)) restartedPeers.add(node);
+        }
+        this.#trail.loseAt(node);
+        break;
+      case 'node.stopped':
+        this.recordStop(node);
+        break;
+      case 'link.shaped':
+        this.linkFaults.addRecord(event, trueUs, node);
         break;
       case 'node.switched':
         this.#switch(member, event);
@@ -142,8 +148,8 @@ export class LockFacts {
         break;
       case 'heartbeat.suspected':
         member.suspects.add(event.peer);
-        // An arbiter takes its vote back without an event.
-        if (member.grant?.to === event.peer && this.#isArbiterThatSuspects(member)) member.grant = undefined;
+        if (member.grant?.to === event.peer) member.grant.since.add('suspicion');
+        this.#members.get(event.peer)?.inTransit.delete(node);
         break;
       case 'message.sent':
         this.#addSent(member, event);
@@ -157,21 +163,13 @@ export class LockFacts {
     }
   }
 
-  /** Whether the locks treat a suspected peer as crashed. */
-  get trustsDetector(): boolean {
-    return this.config.onCrash === 'suspect' && this.config.links === 'perfect';
-  }
-
-  #isArbiterThatSuspects({ algorithm }: MemberFacts): boolean {
-    return this.trustsDetector && locks[algorithm ?? this.config.algorithm].basis === 'permission';
-  }
-
   #addLockEvent(member: MemberFacts, event: HistoryEvent): void {
     const { node, trueUs } = event;
     switch (event.kind) {
       case 'mutex.requested':
         Object.assign(member, { phase: 'wanted', requestedUs: trueUs, timestamp: event.timestamp, blockedOn: [] });
         member.answers.clear();
+        member.restartedPeers.clear();
         break;
       case 'mutex.entered':
       case 'mutex.exited':
@@ -184,68 +182,63 @@ export class LockFacts {
         if (member.grant?.to === event.from) member.grant = undefined;
         break;
       case 'mutex.regenerated':
-        this.token = { epoch: event.term, hop: 0, at: node, from: undefined, atUs: trueUs, status: 'arrived' };
+        this.#trail.create(event.term, node);
         break;
       // The token was sent to an earlier process of this member.
       case 'mutex.refused':
-        if (event.why === 'outdated' && purposeOf(event.message) === 'token' && this.token?.atUs === trueUs)
-          this.token = { ...this.token, status: 'refused' };
+        if (event.why === 'outdated' && purposeOf(event.message) === 'token' && this.#arrivalUs === trueUs)
+          this.#trail.loseAt(node);
         break;
     }
   }
 
-  #switch(member: MemberFacts, { generation, number, mutex }: EventOf<'node.switched'>): void {
+  #switch(member: MemberFacts, { generation, number, mutex, mode }: EventOf<'node.switched'>): void {
     const isNewLock = member.generation === undefined ? generation === number : generation !== member.generation;
     Object.assign(member, { algorithm: mutex, generation }, isNewLock && { ...createLockFacts(), isOpen: false });
-    this.#raiseGeneration(generation);
+    this.#trail.raiseGeneration(generation);
+    this.election &&= { ...this.election, mode };
   }
 
-  #raiseGeneration(generation: number): void {
-    if (generation <= this.#generation) return;
-    this.#generation = generation;
-    this.token = undefined;
-  }
-
-  #addSent(member: MemberFacts, { node, to, message, trueUs }: EventOf<'message.sent'>): void {
+  #addSent(member: MemberFacts, { node, to, message, trueUs, lamport }: EventOf<'message.sent'>): void {
     const purpose = purposeOf(message.kind);
-    if (isGrant(purpose)) member.grant = { to, atUs: trueUs };
+    if (!this.#members.get(to)?.suspects.has(node)) member.inTransit.set(to, lamport);
+    if (purpose === 'request') member.restartedPeers.delete(to);
+    if (isGrant(purpose)) member.grant = { to, atUs: trueUs, since: new Set() };
     // A waiting member that gives a grant back needs it again.
     else if (purpose === 'request' || purpose === 'release') member.answers.set(to, false);
-    else if (purpose === 'token') this.#moveToken(message, { from: node, at: to, atUs: trueUs, status: 'sent' });
+    else if (purpose === 'token') this.#trail.move(message, { from: node, at: to, status: 'sent' });
   }
 
   #addReceived(member: MemberFacts, event: EventOf<'message.received' | 'mutex.recovered'>): void {
     const { node, from, trueUs } = event;
-    const message: LockMessage = event.message;
+    const message: TokenMessage & { readonly inside?: boolean; readonly time?: number } = event.message;
     const purpose = purposeOf(message.kind);
+    const inTransit = this.#members.get(from)?.inTransit;
+    if (event.kind === 'message.received' && inTransit?.get(node) === event.sentLamport) inTransit.delete(node);
+    if (purpose === 'request') member.requests.set(from, message.time);
     if (isGrant(purpose) || purpose === 'reply') member.answers.set(from, true);
     // The sender entered with the grant of an earlier coordinator or arbiter.
-    else if (purpose === 'request' && message.inside === true) member.grant = { to: from, atUs: trueUs };
+    else if (message.inside === true) member.grant = { to: from, atUs: trueUs, since: new Set() };
     else if (purpose === 'release' && member.grant?.to === from) member.grant = undefined;
-    else if (purpose === 'token')
-      this.#moveToken({ setup: member.generation, ...message }, { from, at: node, atUs: trueUs, status: 'arrived' });
-  }
-
-  /** Follows only the newest token, and not the copies of an earlier transfer. */
-  #moveToken({ epoch, hop, setup = 0 }: LockMessage, move: Omit<TokenFacts, 'epoch' | 'hop'>): void {
-    this.#raiseGeneration(setup);
-    if (epoch == null || hop === undefined || setup < this.#generation) return;
-    const { token } = this;
-    const order = token === undefined ? 1 : compareTerms(epoch, token.epoch) || hop - token.hop;
-    if (order > 0 || (order === 0 && token?.status === 'sent')) this.token = { epoch, hop, ...move };
+    else if (purpose === 'token') {
+      const isNews = this.#trail.move({ setup: member.generation, ...message }, { from, at: node, status: 'arrived' });
+      if (isNews) this.#arrivalUs = trueUs;
+    }
   }
 }
 
 /** A new lock starts without the requests and grants of the last one. */
-const createLockFacts = (): Pick<MemberFacts, 'phase' | 'answers' | 'blockedOn' | 'grant'> => ({
+const createLockFacts = (): Pick<MemberFacts, 'phase' | 'answers' | 'requests' | 'blockedOn' | 'grant'> => ({
   phase: 'idle',
   answers: new Map(),
+  requests: new Map(),
   blockedOn: [],
   grant: undefined,
 });
 
-const createFacts = (startedUs: number): MemberFacts => ({
+const createFacts = (id: NodeId, startedUs: number): MemberFacts => ({
   ...createLockFacts(),
+  id,
   isDown: false,
   startedUs,
   algorithm: undefined,
@@ -257,11 +250,14 @@ const createFacts = (startedUs: number): MemberFacts => ({
   term: undefined,
   termSinceUs: 0,
   suspects: new Set(),
+  restartedPeers: new Set(),
+  inTransit: new Map(),
 });
 
 function follow(member: MemberFacts, leader: NodeId, term: string, atUs: number): void {
   member.leader = leader;
   if (term === member.term) return;
+  if ((member.grant?.atUs ?? atUs) < atUs) member.grant?.since.add('term');
   member.term = term;
   member.termSinceUs = atUs;
 }

@@ -3,10 +3,10 @@ import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import { locks } from '../../algorithms/locks/index.ts';
 import { formatTerm, type NodeId } from '../../core/protocol.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { Reclaims } from '../../runtime/sentences/reclaims.ts';
 import type { CrashStep, CrashView } from '../frames/highlights.ts';
 import { type Waits, waitsFor } from '../frames/waits.ts';
 import { isGrant, type LockFacts, purposeOf } from './facts.ts';
-import { graceOf } from './find-waits.ts';
 
 /** The lock has recovered this long after the last restart, so later steps have another cause. */
 const aftermathUs = 10_000_000;
@@ -19,6 +19,7 @@ export class CrashRecorder {
   /** A new object after each change. */
   view: CrashView | null = null;
   readonly #facts: LockFacts;
+  readonly #reclaims = new Reclaims();
   #algorithm: MutexAlgorithm = 'program';
   #untilUs = 0;
   /** The newest entries, of which only some are steps. */
@@ -34,7 +35,7 @@ export class CrashRecorder {
     const member = members.get(node);
     if (member === undefined || member.isDown) return;
     const { basis } = locks[algorithm];
-    const hasToken = token?.at === node && token.atUs >= member.startedUs;
+    const hasToken = token?.at === node;
     const role = member.leader !== node ? 'follower' : basis === 'coordinator' ? 'coordinator' : 'leader';
     const hadToken = hasToken && token.status === 'arrived';
     this.view = { fromUs: atUs, node, how, phase: member.phase, role, hadToken, steps: [] };
@@ -54,13 +55,14 @@ export class CrashRecorder {
   }
 
   /** Call this before the facts know the event. */
-  addEvent(event: HistoryEvent): void {
+  addEvent(recorded: HistoryEvent): void {
+    const event: HistoryEvent & { readonly hasRestarted?: boolean } = this.#reclaims.explain(recorded);
     const { node, trueUs: atUs } = event;
     const member = this.#facts.members.get(node);
     // On a busy machine the console can lose the connection to a member that is still running.
     if (node === this.view?.node && member?.isDown && event.kind !== 'node.started') this.view = null;
     if (this.view === null || member === undefined || atUs > this.#untilUs) return;
-    const lock = locks[this.#algorithm];
+    const { basis, explanation } = locks[this.#algorithm];
     switch (event.kind) {
       case 'node.started':
         this.#add({ kind: 'restarted', atUs, node });
@@ -72,18 +74,15 @@ export class CrashRecorder {
         break;
       case 'election.elected':
         if (event.leader !== node || formatTerm(event.term) === member.term) break;
-        if (lock.basis === 'coordinator')
-          this.#add({ kind: 'coordinator', atUs, node, graceUs: graceOf(this.#facts, lock) });
-        else if (lock.basis === 'token') this.#add({ kind: 'leader', atUs, node });
+        if (explanation?.graceOf !== undefined)
+          this.#add({ kind: 'coordinator', atUs, node, graceUs: explanation.graceOf(this.#facts.config) });
+        else if (explanation !== undefined && basis === 'token') this.#add({ kind: 'leader', atUs, node });
         break;
       case 'message.sent':
         this.#addSent(event);
         break;
       case 'mutex.reclaimed': {
-        const hasRestarted = (this.#facts.members.get(event.from)?.startedUs ?? 0) > this.view.fromUs;
-        // Only a lock that trusts the failure detector takes a grant back from a node that is still down.
-        const why =
-          event.why === 'lapsed' ? 'lease' : hasRestarted || !this.#facts.trustsDetector ? 'restart' : 'suspicion';
+        const why = event.why === 'lapsed' ? 'lease' : event.hasRestarted ? 'restart' : 'suspicion';
         this.#add({ kind: 'reclaimed', atUs, node, from: event.from, why, grantedUs: member.grant?.atUs ?? null });
         break;
       }
@@ -114,13 +113,12 @@ export class CrashRecorder {
   #addSent({ node, to, message, trueUs: atUs }: EventOf<'message.sent'>): void {
     const { members } = this.#facts;
     const purpose = purposeOf(message.kind);
-    const { basis, topology } = locks[this.#algorithm];
+    const { basis, explanation } = locks[this.#algorithm];
     const isDown = (id: NodeId): boolean => members.get(id)?.isDown === true;
     if (isDown(to) && (purpose === 'token' || (isGrant(purpose) && basis === 'coordinator')))
       this.#addOnce({ kind: 'undelivered', atUs, node, to, message: purpose === 'token' ? 'TOKEN' : 'GRANT' });
     const past = this.view?.node as NodeId;
-    const isBetween = node < to ? node < past && past < to : node < past || past < to;
-    if (purpose === 'token' && topology === 'ring' && isDown(past) && isBetween)
+    if (purpose === 'token' && isDown(past) && explanation?.isSkipped?.(past, node, to))
       this.#addOnce({ kind: 'skipped', atUs, node, past, isOnRing: true });
   }
 

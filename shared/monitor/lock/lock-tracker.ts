@@ -2,13 +2,15 @@
  * The monitor's view of the lock. The nodes report independently and run ahead of the snapshot, so their events wait
  * here until a snapshot has reached them. The checkers' merged history would not do: it is seconds behind after a crash.
  */
-import type { MutexAlgorithm, MutexConfig } from '../../algorithms/locks/config.ts';
+import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { isLinkCommandName } from '../../runtime/faults/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import { type FaultView, isNth } from '../frames/fault-view.ts';
 import type { CrashView } from '../frames/highlights.ts';
 import type { Waits } from '../frames/waits.ts';
 import type { NodeRecord } from '../node-record.ts';
-import { isAboutLock, LockFacts } from './facts.ts';
+import { isAboutLock, LockFacts, type LockSettings } from './facts.ts';
 import { findWaits } from './find-waits.ts';
 import { CrashRecorder } from './last-crash.ts';
 
@@ -23,19 +25,16 @@ interface Stop {
 const maxPending = 5_000;
 
 export class LockTracker {
-  readonly #members: ReadonlyMap<number, NodeRecord>;
+  readonly #members: ReadonlyMap<NodeId, NodeRecord>;
   readonly #facts: LockFacts;
   readonly #crashes: CrashRecorder;
   #pending: (HistoryEvent | Stop)[] = [];
   #algorithm: MutexAlgorithm | undefined;
 
-  constructor(nodes: readonly NodeRecord[], config: MutexConfig) {
+  constructor(nodes: readonly NodeRecord[], settings: LockSettings) {
     const members = nodes.filter(({ role }) => role === 'member');
     this.#members = new Map(members.map((node) => [node.id, node]));
-    this.#facts = new LockFacts(
-      members.map(({ id }) => id),
-      config,
-    );
+    this.#facts = new LockFacts([...this.#members.keys()], settings);
     this.#crashes = new CrashRecorder(this.#facts);
   }
 
@@ -53,17 +52,20 @@ export class LockTracker {
   }
 
   /** Returns the waits at the time of a snapshot; `undefined` if the cluster runs no lock. */
-  advanceTo(atUs: number, algorithm: MutexAlgorithm | undefined): Waits | undefined {
+  advanceTo(atUs: number, algorithm: MutexAlgorithm | undefined, faults: readonly FaultView[]): Waits | undefined {
     this.#algorithm = algorithm;
     this.#applyUpTo(atUs);
     if (algorithm === undefined) return undefined;
+    // A node that is down records no fault of its links.
+    const injected = faults.flatMap((fault) => (isLinkCommandName(fault.verb) && !isNth(fault) ? [fault.verb] : []));
     const waits = findWaits(this.#facts, {
       atUs,
       algorithm,
+      linkFaults: [...this.#facts.linkFaults.at(atUs), ...injected],
       stateOf: (id) => this.#members.get(id)?.state ?? 'down',
       nameOf: (id) => this.#members.get(id)?.name ?? `${id}`,
     });
-    const crashed = this.lastCrash && this.#members.get(this.lastCrash.node);
+    const crashed = this.lastCrash && this.#members.get(this.lastCrash.node as NodeId);
     if (crashed) this.#crashes.addWaits(waits, crashed.name, atUs);
     return waits;
   }

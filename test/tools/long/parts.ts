@@ -41,7 +41,9 @@ const enduranceTests = (names: RegExp): readonly string[] =>
   testsIn('endurance', []).filter((path) => names.test(basename(path, '.endurance.test.ts')));
 const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
 const releases = enduranceTests(/^released-(?!histories)/);
-const simulations = enduranceTests(/^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|thousand)$/);
+const simulations = enduranceTests(
+  /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|statements|thousand)$/,
+);
 /** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
 const compute = (...files: readonly string[]): Command => [
   'test:endurance',

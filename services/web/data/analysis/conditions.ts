@@ -55,9 +55,15 @@ const longWaitUs = 10_000_000;
 /** Returns the time at which a node began to wait for the lock, if it waits. */
 export type WaitingSince = (id: number) => number | undefined;
 
-export function findDeadlock({ nodes, faults }: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {
+export function findDeadlock(
+  { nodes, faults, mutex }: StateView,
+  sinceUs: WaitingSince,
+  atUs: number,
+): string | undefined {
   // Across a faulty link, nodes wait for each other only because their messages are lost.
-  const names = faults.length > 0 ? [] : [...deadlockedNodes(nodes, sinceUs, atUs)];
+  // The two ends of a link point at each other while a token crosses it.
+  const awaitsToken = mutex?.waits?.some(({ purpose }) => purpose === 'token');
+  const names = faults.length > 0 || awaitsToken ? [] : [...deadlockedNodes(nodes, sinceUs, atUs)];
   return names.length === 0 ? undefined : `${formatAll(names)} wait for each other, which is a deadlock`;
 }
 

@@ -63,7 +63,7 @@ export function Queue({
     if (!isPresent || !isUp(id)) return [];
     const isWaiting = waiting.some(({ node }) => node === id);
     const waits = (lock?.waits ?? []).filter(
-      ({ node, message }) => node === name && (isWaiting || message === 'RELEASE'),
+      ({ node, purpose }) => node === name && (isWaiting || purpose === 'release'),
     );
     const isInside = inside.some(({ node }) => node === id);
     return [

@@ -5,6 +5,7 @@ import { withGracePeriod } from '../grace.ts';
 import { withLeaderEpochs } from '../leader-epochs.ts';
 import { noMutation } from '../options.ts';
 import { centralLease as algorithm } from './central-lease.ts';
+import { explanation } from './explanation.ts';
 import { leaseTimeout } from './types.ts';
 
 export const centralLease = {
@@ -28,6 +29,7 @@ export const centralLease = {
   maxWait: (options, _, down) => ((1 + down) * leaseTimeout(options)) as Duration,
   // Excludes renewals, which cost two messages each.
   cost: coordinatorCost,
+  explanation,
   lock: (options) =>
     withLeaderEpochs(
       withGracePeriod(

@@ -4,6 +4,7 @@ import { withGracePeriod } from '../grace.ts';
 import { withLeaderEpochs } from '../leader-epochs.ts';
 import { noMutation } from '../options.ts';
 import { central as algorithm } from './central.ts';
+import { explanation } from './explanation.ts';
 
 export const central = {
   name: 'central',
@@ -19,6 +20,7 @@ export const central = {
   liveness: stableCluster,
   maxWait: ({ grace }) => grace,
   cost: coordinatorCost,
+  explanation,
   lock: ({ grace, plant = noMutation }) =>
     withLeaderEpochs(
       withGracePeriod(

@@ -1,6 +1,7 @@
 /** Descriptor of Lamport's lock: publication, assumptions and message cost. */
 import { exactCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
+import { explanation } from './explanation.ts';
 import { lamport as algorithm } from './lamport.ts';
 
 export const lamport = {
@@ -18,5 +19,6 @@ export const lamport = {
   liveness: ['no-crash', ...stableCluster],
   cost: (n) => exactCost(3 * (n - 1)),
   maySkipSuspects: true,
+  explanation,
   lock: ({ plant = noMutation }) => plant('lamport', algorithm),
 } as const satisfies LockDescriptor;

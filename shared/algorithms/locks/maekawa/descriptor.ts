@@ -4,6 +4,7 @@ import type { NodeId } from '../../../core/protocol.ts';
 import { type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { withGracePeriod } from '../grace.ts';
 import { noMutation } from '../options.ts';
+import { explanation } from './explanation.ts';
 import { maekawa as algorithm } from './maekawa.ts';
 import { quorumsOf } from './quorums.ts';
 
@@ -37,6 +38,7 @@ export const maekawa = {
     light: 3 * (quorum - 1),
     saturated: 4 * (quorum - 1),
   }),
+  explanation,
   lock: ({ quorums, yields, grace, plant = noMutation }) => {
     const quorumOf = (self: NodeId, others: readonly NodeId[]): readonly NodeId[] => {
       const members = [...others, self].toSorted((a, b) => a - b);

@@ -3,6 +3,7 @@ import { type LockDescriptor, stableCluster, tokenSearchTime } from '../descript
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { withTokenRegeneration } from '../token/regeneration.ts';
+import { explanation } from './explanation.ts';
 import { raymond as algorithm } from './raymond.ts';
 import { treeDistances } from './trees.ts';
 
@@ -28,6 +29,7 @@ export const raymond = {
     const { diameter, mean } = treeDistances(tree, n);
     return { least: 0, most: 2 * diameter, each: false, light: 2 * mean, saturated: (4 * (n - 1)) / n };
   },
+  explanation,
   lock: ({ tree, resend, plant = noMutation }) =>
     withTokenRegeneration(plant('raymond', algorithm(tree)), 'raymond.token', resend),
 } as const satisfies LockDescriptor;

@@ -1,6 +1,7 @@
 /** Descriptor of Ricart and Agrawala's lock: publication, assumptions and message cost. */
 import { exactCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
+import { findReplyWaits } from '../reply-waits.ts';
 import { ricartAgrawala as algorithm } from './ricart-agrawala.ts';
 
 export const ricartAgrawala = {
@@ -18,5 +19,6 @@ export const ricartAgrawala = {
   liveness: ['no-crash', ...stableCluster],
   cost: (n) => exactCost(2 * (n - 1)),
   maySkipSuspects: true,
+  explanation: { findWaits: findReplyWaits },
   lock: ({ plant = noMutation }) => plant('ricart-agrawala', algorithm),
 } as const satisfies LockDescriptor;

@@ -1,6 +1,7 @@
 /** Descriptor of Carvalho and Roucairol's lock: publication, assumptions and message cost. */
 import { type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
+import { explanation } from './explanation.ts';
 import { roucairolCarvalho as algorithm } from './roucairol-carvalho.ts';
 
 export const roucairolCarvalho = {
@@ -19,5 +20,6 @@ export const roucairolCarvalho = {
   // always requesting, all peers have.
   cost: (n) => ({ least: 0, most: 2 * (n - 1), each: true, light: n - 1, saturated: 2 * (n - 1) }),
   maySkipSuspects: true,
+  explanation,
   lock: ({ plant = noMutation }) => plant('roucairol-carvalho', algorithm),
 } as const satisfies LockDescriptor;

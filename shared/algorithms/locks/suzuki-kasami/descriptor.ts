@@ -3,6 +3,7 @@ import { type LockDescriptor, stableCluster, tokenSearchTime } from '../descript
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { withTokenRegeneration } from '../token/regeneration.ts';
+import { findTokenWaits } from '../token/token-waits.ts';
 import { suzukiKasami as algorithm } from './suzuki-kasami.ts';
 
 export const suzukiKasami = {
@@ -30,6 +31,7 @@ export const suzukiKasami = {
     light: n - 1,
     saturated: n === 1 ? 0 : n,
   }),
+  explanation: { findWaits: findTokenWaits },
   lock: ({ resend, plant = noMutation }) =>
     withTokenRegeneration(plant('suzuki-kasami', algorithm), 'suzuki-kasami.token', resend),
 } as const satisfies LockDescriptor;

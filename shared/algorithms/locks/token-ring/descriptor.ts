@@ -4,6 +4,7 @@ import { type LockDescriptor, stableCluster, tokenSearchTime } from '../descript
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { withTokenRegeneration } from '../token/regeneration.ts';
+import { explanation } from './explanation.ts';
 import { tokenRing as algorithm } from './token-ring.ts';
 
 export const tokenRing = {
@@ -24,6 +25,7 @@ export const tokenRing = {
   liveness: stableCluster,
   maxWait: (options, n) => (tokenSearchTime(options) + n * options.idlePause) as Duration,
   cost: (n) => ({ least: 0, most: Number.POSITIVE_INFINITY, each: false, ...(n === 1 ? {} : { saturated: 1 }) }),
+  explanation,
   lock: ({ idlePause, resend, plant = noMutation }) =>
     withTokenRegeneration(plant('token-ring', algorithm(idlePause)), 'token-ring.token', resend),
 } as const satisfies LockDescriptor;

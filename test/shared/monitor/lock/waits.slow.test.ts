@@ -1,5 +1,6 @@
 /** Draws locks, kills, restarts and switches, and checks each statement on who waits for what against the history. */
 import { describe, expect, it } from 'vitest';
+import { AppliedFaults } from '../../../../services/lab/runner/applied-faults.ts';
 import { RunWaits } from '../../../../services/lab/runner/run-waits.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
@@ -132,13 +133,15 @@ describe.each(lockNames)('who waits for what, beginning with %s', (mutex) => {
     const { edits, experiment } = draw(mutex, seed);
     const { cluster, store, moments } = play(experiment);
     const events = cluster.history;
-    const inRun = new RunWaits(cluster.run, nameOf);
+    const faults = new AppliedFaults(cluster.run);
+    const inRun = new RunWaits(cluster.run, faults, nameOf);
     const isRelevant = (e) => e.kind !== 'clock.line' && !/^(?:berkeley|cristian)\./.test(e.message?.kind ?? e.kind);
     const relevant = events.filter(isRelevant);
     const past = [];
     let observed = 0;
     for (const { atUs, count, state } of moments) {
       for (; observed < count; observed += 1) {
+        faults.observe(events[observed]);
         inRun.observe(events[observed]);
         if (isRelevant(events[observed])) past.push(events[observed]);
       }
@@ -152,9 +155,9 @@ describe.each(lockNames)('who waits for what, beginning with %s', (mutex) => {
         expect(members.map(({ id }) => store.lanes.at(id, 'wanted', atUs) !== undefined)).toEqual(
           members.map(({ id }) => isWaiting(past, id)),
         );
-        const { waits, obstacle, tokenAt } = state.mutex;
-        if (state.mutex.algorithm === (past.findLast((e) => e.kind === 'node.switched')?.mutex ?? mutex))
-          expect(inRun.at(atUs)).toEqual({ waits, obstacle, tokenAt });
+        const { algorithm, holders, entries, ...waits } = state.mutex;
+        if (algorithm === (past.findLast((e) => e.kind === 'node.switched')?.mutex ?? mutex))
+          expect(inRun.at(atUs)).toEqual(waits);
       } catch (error) {
         error.message = `${edits.join(', ')}; at ${atUs}us: ${JSON.stringify(state.mutex)}\n${error.message}`;
         throw error;

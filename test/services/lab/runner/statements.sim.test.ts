@@ -1,0 +1,175 @@
+/**
+ * What the summary of `run` says about order and waits. `checkStatements` compares each run with its history, and
+ * carries out what is said to end a wait.
+ */
+import { describe, expect, it } from 'vitest';
+import { drawChapterScenario } from '../../../helpers/swarm/chapter-scenario.ts';
+import { checkStatements } from '../../../helpers/swarm/statement-oracle.ts';
+import { checkSummary } from '../../../helpers/swarm/summary-oracle.ts';
+
+const check = (nodes, span, timeline, ...settings) =>
+  checkStatements(
+    ['lockstep: 5', 'name: a', `nodes: [${nodes}]`, `span: ${span}`, `timeline: [${timeline}]`, ...settings].join('\n'),
+  );
+const bully = 'election: bully';
+
+it.each([3, 4, 5, 6, 7, 8])('says only what is true in the run of seed %i', (seed) => {
+  expect(checkStatements(drawChapterScenario(seed)).lines).not.toEqual([]);
+});
+
+describe('the lines', () => {
+  const secondCrash = () =>
+    check(
+      'p1, p2, p3, p4',
+      '5s',
+      '2s kill p4, 2.1s elect p1, 2.15s kill p3',
+      'election: { algorithm: bully, begins: manual }',
+      'delay: 10ms',
+    );
+
+  it('keep a crash during an election in its place', () =>
+    expect(secondCrash().lines.slice(2, 6)).toEqual([
+      '2.000 s  p4 crashes',
+      '2.100 s  p1 starts an election',
+      '2.110 s  p2 and p3 start an election',
+      '2.150 s  p3 crashes',
+    ]));
+
+  it.each([
+    [['2.000 s  p3 and p4 crash']],
+    [['2.100 s  p1, p2 and p3 start an election']],
+    [['2.150 s  p3 crashes', '2.000 s  p4 crashes']],
+    [['2.000 s  p4 resumes']],
+  ])('are refused by the oracle if they are %j', (lines) =>
+    expect(() => checkSummary(lines, secondCrash().run, [])).toThrow(),
+  );
+
+  it('let a node wait only after its request', () => {
+    const { lines } = check(
+      'a, b, c, d',
+      '8s',
+      '2s kill c, 4s enter a, 4.25s enter b',
+      bully,
+      'mutex: ricart-agrawala',
+    );
+    expect(lines.slice(-4)).toEqual([
+      '4.000 s  a requests the lock',
+      '4.000 s  a must wait for REPLY from c',
+      '4.250 s  b requests the lock',
+      '4.250 s  b must wait for REPLY from c',
+    ]);
+  });
+
+  it('let a paused node become the leader only after it has resumed', () => {
+    const { lines } = check('a, b, c', '6s', '2s pause c --for 1s', bully);
+    expect(lines.filter((line) => /paused|resumes|term 2/.test(line))).toEqual([
+      '2.000 s  c is paused, for 1 s',
+      '2.858 s  b becomes the leader (term 2)',
+      '3.000 s  c resumes',
+      '3.000 s  c becomes the leader (term 2)',
+    ]);
+  });
+
+  it.each([
+    ['2s pause a --for 5s, 4s kill a', ['2.000 s  a is paused']],
+    ['2s kill a, 3s pause a --for 1s, 5s slow a 2, 6s stall a 1s', []],
+    ['2s resume a', []],
+    ['2s pause a --for 5s, 3s resume a', ['2.000 s  a is paused', '3.000 s  a resumes']],
+    ['2s pause a --for 5s, 3s restart a', ['2.000 s  a is paused']],
+    ['2s pause a --for 1s, 2.5s pause a', ['2.000 s  a is paused, for 1 s', '2.500 s  a is paused']],
+    ['2s partition a/b --for 5s, 3s heal', ['2.000 s  a is cut off from b']],
+    ['2s delay a/b constant:50ms', ['2.000 s  traffic between a and b is delayed by 50 ms']],
+  ])('tell the faults of %s as they happened', (timeline, told) => {
+    const { lines } = check('a, b, c', '10s', timeline, bully);
+    expect(lines.filter((line) => /paused|resumes|slower|stalls|cut off|delayed/.test(line))).toEqual(told);
+  });
+});
+
+describe('the end', () => {
+  const held = (algorithm, more = '') => `mutex: { algorithm: ${algorithm}, hold: 800ms, ${more} }`;
+  const queue = '3s enter a, 3.3s enter b, 3.4s enter c';
+
+  it('names a fixed coordinator that is down', () => {
+    const { end, promise } = check('a, b, c', '15s', '3s kill c, 4s enter a, 4.5s enter b', 'mutex: central');
+    expect(end).toMatch(/a and b wait for GRANT from c, which is down\. There is no election.* restart of c/);
+    expect(promise).toBe('restart');
+  });
+
+  it('promises no new token if no leader can come', () => {
+    const mutex = 'mutex: { algorithm: token-ring, hold: 2s }';
+    const { end, promise } = check('a, b, c', '10s', '2s enter c, 3s kill c, 4s enter a', mutex);
+    expect(end).toMatch(/lost with c, which is down.* no election, so no node replaces the leader, c/);
+    expect(promise).toBe('restart');
+  });
+
+  it('names a paused holder', () => {
+    const { end, promise } = check('a, b, c, d', '12s', `${queue}, 3.5s pause a`, bully, held('central'));
+    expect(end).toMatch(/d waits for RELEASE from a, which is paused\. b and c wait for GRANT from d\./);
+    expect(promise).toBe('return');
+  });
+
+  it.each([
+    ['lease', held('central-lease'), 'a'],
+    ['suspicion', held('central', 'onCrash: suspect'), 'a'],
+    ['suspicion', held('lamport', 'onCrash: suspect'), 'a'],
+    ['restart', held('maekawa'), 'a'],
+    ['token', held('suzuki-kasami'), 'a'],
+    ['election', held('central'), 'd'],
+    ['token', held('raymond', 'tree: star'), 'a'],
+    // The new token cannot pass the root of the tree.
+    [undefined, held('raymond'), 'a'],
+    [undefined, held('central', 'links: fair-loss'), 'a'],
+  ])('promises %s after one crash under %s', (promise, mutex, victim) =>
+    expect(check('a, b, c, d', '3.7s', `${queue}, 3.6s kill ${victim}`, bully, mutex).promise).toBe(promise),
+  );
+
+  it('promises no election without a majority', () => {
+    const safe = 'election: { algorithm: bully, mode: safe }';
+    const { end } = check('a, b', '8s', '3s kill b, 4s enter a', safe, 'mutex: central');
+    expect(end).toMatch(/no coordinator.* Active fault: b is down\.$/);
+  });
+
+  it('promises nothing while the RELEASE of a crashed node is on its way', () => {
+    const { end } = check('a, b', '9.5s', '6s enter a, 9s kill a', held('central'), 'delay: 1s');
+    expect(end).toBe('At the end: b waits for RELEASE from a, which is down.');
+  });
+
+  it('names both nodes that are down', () => {
+    const { end } = check('a, b, c, d', '10s', `${queue}, 3.6s kill a, 4s kill b`, bully, held('central'));
+    expect(end).toMatch(/c waits for GRANT from d\. Active faults: a and b are down\.$/);
+  });
+
+  it.each(['c/a,b', 'c:a,b'])('names the partition %s beside a crash', (sides) => {
+    const timeline = `2s kill c, 3s enter a, "2500ms partition ${sides}"`;
+    expect(check('a, b, c', '8s', timeline, 'mutex: ricart-agrawala').end).toMatch(
+      /a waits for REPLY from c.* Active faults: c is down; the network is partitioned\.$/,
+    );
+  });
+
+  it('names a holder that is cut off', () => {
+    const { end } = check('a, b, c, d', '4s', `${queue}, "3.5s partition a/b,c,d"`, held('central'));
+    expect(end).toMatch(/d waits for RELEASE from a; b and c wait for GRANT from d\. Active fault: .* partitioned/);
+  });
+
+  it('names a lost RELEASE', () => {
+    const mutex = held('central', 'links: fair-loss');
+    const { end } = check('a, b, c, d', '4s', `${queue}, 3.5s drop central.release`, mutex);
+    expect(end).toBe('At the end: d waits for RELEASE from a; b and c wait for GRANT from d.');
+  });
+
+  it('leaves out a peer that the lock skips', () => {
+    const mutex = 'mutex: { algorithm: ricart-agrawala, hold: 2s, onCrash: suspect }';
+    const { lines, end } = check('a, b, c', '9s', '2s kill a, 5s enter b, 6s enter c, 8500ms enter b', bully, mutex);
+    expect(lines.join()).not.toContain('must wait');
+    expect(end).toBe('At the end: c is inside. b waits for REPLY from c. Active fault: a is down.');
+  });
+
+  it('leaves out a permission that a restart has given back', () => {
+    const timeline = '2s enter b, 3s kill c, 3.1s enter a, 3.15s restart b';
+    const { end } = check('a, b, c', '3.6s', timeline, 'mutex: roucairol-carvalho', 'delay: 100ms');
+    expect(end).not.toContain('from b');
+  });
+
+  it('says nothing about the queue of a healthy cluster', () =>
+    expect(check('a, b, c, d', '3.5s', queue, bully, held('central')).end).toBe(''));
+});
