@@ -39,14 +39,17 @@ const topics = [
 type Topic = (typeof topics)[number];
 
 /** Several nodes take these steps in answer to the same event, and their order tells nothing. */
-const reactions: readonly Topic[] = [
-  'corrections',
-  'readings',
-  'suspicions',
-  'candidates',
-  'first candidates',
-  'followers',
-];
+const reactionKinds: ReadonlySet<HistoryEvent['kind']> = new Set([
+  'heartbeat.suspected',
+  'election.started',
+  'mutex.blocked',
+  'mutex.skipped',
+  'cristian.read',
+  'berkeley.adjusted',
+  'program.adjusted',
+]);
+const isReaction = (event: HistoryEvent): boolean =>
+  event.kind === 'election.elected' ? event.leader !== event.node : reactionKinds.has(event.kind);
 
 /** How far apart the reactions of a line may be. The wide limit applies only if the lines would not fit otherwise. */
 const spreadsMs = { narrow: 9, wide: 300 };
@@ -211,9 +214,8 @@ export class Story {
     if (count > maxSteps) return;
     const { node, trueUs, kind } = event;
     const atUs = Math.max(0, trueUs - this.#run.from);
-    const isReaction = reactions.includes(topic) || kind === 'mutex.blocked' || kind === 'mutex.skipped';
     const text = say({ subjects: [], objects: [] });
-    const step = { topic, atUs, node, text, say, objects: objectsOf(event), isReaction };
+    const step = { topic, atUs, node, text, say, objects: objectsOf(event), isReaction: isReaction(event) };
     // Nodes that start with a known leader accept it in order of their ids.
     const isLeader = kind === 'election.elected' && event.leader === node;
     const isItsFollower = (other: ToldStep): boolean => isLeader && other.topic === 'followers' && other.atUs === atUs;

@@ -22,7 +22,7 @@ export interface WaitView {
   readonly via?: string;
 }
 
-/** `isCertain`: the event that `until` names will end the wait, and nothing else will do so first. */
+/** `isCertain`: the event that `until` names will end the wait, unless the one fault is undone first. */
 export type ObstacleView = Obstacle<string> & { readonly isCertain: boolean };
 
 export interface Waits {
@@ -66,7 +66,9 @@ export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>)
   const longest = describeDuration(Math.max(0, ...otherWaits.map(({ forUs }) => forUs)));
   const names = formatNames(otherWaits.map(({ node }) => node));
   const others =
-    otherWaits.length === 1 ? `${names} has waited for ${longest}` : `${names} have waited for up to ${longest}`;
+    otherWaits.length === 1
+      ? `${names} has waited for the lock for ${longest}`
+      : `${names} have waited for the lock for up to ${longest}`;
   const clauses = [...describeWaits(waits), ...(otherWaits.length === 0 ? [] : [others])];
   return clauses.length === 0 ? '' : `${clauses.join('; ')}.`;
 }

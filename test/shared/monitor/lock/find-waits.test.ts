@@ -37,7 +37,7 @@ it('gives only recorded facts for a lock without an explanation', () => {
   vi.spyOn(locks.maekawa, 'explanation', 'get').mockReturnValue(undefined);
   const { state } = storeAfterFile(file('6s', 'algorithm: maekawa', '2s kill a, 3s enter b'));
   expect(state.mutex).toMatchObject({ waits: [], obstacle: { until: 'message', isCertain: false } });
-  expect(explainWaits(state.mutex)).toEqual(['b has waited for 3 s.', 'Active fault: a is down.']);
+  expect(explainWaits(state.mutex)).toEqual(['b has waited for the lock for 3 s.', 'Active fault: a is down.']);
 });
 
 it.each([
