@@ -5,7 +5,7 @@ import { formatAll } from '../../../shared/core/text/plural.ts';
 import { describeFaults, describeWaiting, explainWaits, type Waits } from '../../../shared/monitor/frames/waits.ts';
 import { isAboutLock, LockFacts } from '../../../shared/monitor/lock/facts.ts';
 import { findWaits } from '../../../shared/monitor/lock/find-waits.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { checkedClusterOf, type RunStart } from '../../../shared/simulation/scenario/scenario.ts';
 import type { AppliedFaults } from './applied-faults.ts';
@@ -16,8 +16,9 @@ export class RunWaits {
   readonly #facts: LockFacts;
   readonly #faults: AppliedFaults;
   readonly #nameOf: (id: NodeId) => string;
-  #algorithm: MutexAlgorithm | null;
-  #setupNumber = 0;
+  readonly #firstAlgorithm: MutexAlgorithm | null;
+  /** The last switch of each node's present process. */
+  readonly #switches = new Map<NodeId, EventOf<'node.switched'>>();
   #hasLostMessage = false;
 
   /** `faults` must get each event first. */
@@ -27,23 +28,26 @@ export class RunWaits {
     this.#facts = new LockFacts(members, { mutex: mutex ?? mutexConfigOf({}), election, faults: run.scenario });
     this.#faults = faults;
     this.#nameOf = nameOf;
-    this.#algorithm = mutex?.algorithm ?? null;
+    this.#firstAlgorithm = mutex?.algorithm ?? null;
   }
 
   observe(event: HistoryEvent): void {
     this.#hasLostMessage ||= event.kind === 'message.dropped';
     if (!isAboutLock(event)) return;
     this.#facts.addEvent(event);
-    if (event.kind !== 'node.switched' || event.number < this.#setupNumber) return;
-    this.#setupNumber = event.number;
-    this.#algorithm = event.mutex;
+    if (event.kind === 'node.switched') this.#switches.set(event.node, event);
+    else if (event.kind === 'node.started') this.#switches.delete(event.node);
   }
 
   /** `atUs` must not be before the last event. `isOver`: that instant has no more events. */
   at(atUs: number, isOver = false): Waits {
-    const algorithm = this.#algorithm;
-    if (algorithm === null) return noWaits;
     const { stateOf, linkFaults: planned } = this.#faults.at(atUs, isOver);
+    // A leader may crash before any other node has learnt of its switch.
+    const [newest] = [...this.#switches.values()]
+      .filter(({ node }) => stateOf(node) === 'running')
+      .sort((a, b) => b.number - a.number);
+    const algorithm = newest === undefined ? this.#firstAlgorithm : newest.mutex;
+    if (algorithm === null) return noWaits;
     const linkFaults = [...this.#facts.linkFaults.at(atUs), ...planned];
     return findWaits(this.#facts, { atUs, algorithm, linkFaults, stateOf, nameOf: this.#nameOf });
   }

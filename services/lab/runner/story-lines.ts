@@ -54,7 +54,7 @@ export function joinSteps(steps: readonly Step[], maxSpreadMs: number): readonly
     ({ first, lastUs, subjects, objects }) => {
       const spreadMs = toMs(lastUs) - toMs(first.atUs);
       const spread = spreadMs === 0 ? '' : ` (within ${describeDuration(spreadMs * 1_000)})`;
-      return { atUs: first.atUs, text: `${first.say({ subjects, objects })}${spread}` };
+      return { atUs: toMs(first.atUs) * 1_000, text: `${first.say({ subjects, objects })}${spread}` };
     },
   );
 }

@@ -26,8 +26,8 @@ export interface MemberRecord {
   readonly suspects: Set<NodeId>;
   /** For each peer that it has asked in this wait, whether the answer has arrived. */
   readonly answers: Map<NodeId, boolean>;
-  /** The peers that have restarted since it last asked them. */
-  readonly restartedPeers: Set<NodeId>;
+  /** The peers that have started after it, until it has heard from the new process and has then asked it. */
+  readonly restartedPeers: Map<NodeId, 'unheard' | 'heard'>;
   /** The Lamport time of the last request that it has received from each peer. */
   readonly requests: Map<NodeId, number | undefined>;
   /** The suspected peers that it says it needs. A request to such a peer may never have been sent. */

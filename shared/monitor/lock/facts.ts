@@ -5,7 +5,7 @@
  */
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../algorithms/locks/config.ts';
-import type { GrantRecord, MemberRecord, TokenRecord } from '../../algorithms/locks/explanation.ts';
+import type { GrantRecord, MemberRecord } from '../../algorithms/locks/explanation.ts';
 import { lockNames, locks } from '../../algorithms/locks/index.ts';
 import { type TokenMessage, TokenTrail } from '../../algorithms/locks/token/token-trail.ts';
 import type { Purpose } from '../../core/descriptor.ts';
@@ -39,6 +39,7 @@ export interface LockSettings {
 const purposes: ReadonlyMap<string, Purpose> = new Map(
   lockNames.flatMap((name) => Object.entries(locks[name].purposes)),
 );
+const upkeepKinds: ReadonlySet<string> = new Set(lockNames.flatMap((name) => locks[name].upkeep ?? []));
 export const purposeOf = (kind: string): Purpose | undefined => purposes.get(kind);
 export const isGrant = (purpose: Purpose | undefined): boolean => purpose === 'grant' || purpose === 'lease';
 
@@ -66,19 +67,19 @@ const progressKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
 /** Whether `LockFacts` reads the event. */
 export const isAboutLock = (event: HistoryEvent): boolean =>
   event.kind === 'message.sent' || event.kind === 'message.received'
-    ? purposes.has(event.message.kind)
+    ? purposes.has(event.message.kind) || upkeepKinds.has(event.message.kind)
     : isMutexEvent(event.kind) || otherKinds.has(event.kind);
 
 export class LockFacts {
   readonly config: MutexConfig;
   readonly linkFaults: ActiveLinkFaults;
+  readonly tokens = new TokenTrail();
   /** `undefined` if the cluster has a fixed leader. */
   election: ElectionConfig | undefined;
   /** When a member last entered, left or started, or a new lock or term began. */
   progressUs = 0;
   readonly #members: Map<NodeId, MemberFacts>;
-  readonly #trail = new TokenTrail();
-  /** When the newest token last arrived. */
+  /** When a token last arrived. */
   #arrivalUs: number | undefined;
 
   constructor(members: readonly NodeId[], { mutex, election, faults }: LockSettings) {
@@ -86,10 +87,6 @@ export class LockFacts {
     this.election = election;
     this.linkFaults = new ActiveLinkFaults(faults);
     this.#members = new Map(members.toSorted((a, b) => a - b).map((id) => [id, createFacts(id, 0)]));
-  }
-
-  get token(): TokenRecord | undefined {
-    return this.#trail.token;
   }
 
   /** In order of their ids. */
@@ -113,12 +110,12 @@ export class LockFacts {
     switch (event.kind) {
       case 'node.started':
         this.#members.set(node, { ...createFacts(node, trueUs), algorithm: this.config.algorithm, generation: 0 });
-        for (const { grant, answers, restartedPeers, inTransit } of this.#members.values()) {
+        for (const { grant, restartedPeers, inTransit } of this.#members.values()) {
           inTransit.delete(node);
           if (grant?.to === node) grant.since.add('restart');
-          if (answers.has(node)) restartedPeers.add(node);
+          restartedPeers.set(node, 'unheard');
         }
-        this.#trail.loseAt(node);
+        this.tokens.restart(node);
         break;
       case 'node.stopped':
         this.recordStop(node);
@@ -169,7 +166,6 @@ export class LockFacts {
       case 'mutex.requested':
         Object.assign(member, { phase: 'wanted', requestedUs: trueUs, timestamp: event.timestamp, blockedOn: [] });
         member.answers.clear();
-        member.restartedPeers.clear();
         break;
       case 'mutex.entered':
       case 'mutex.exited':
@@ -182,12 +178,12 @@ export class LockFacts {
         if (member.grant?.to === event.from) member.grant = undefined;
         break;
       case 'mutex.regenerated':
-        this.#trail.create(event.term, node);
+        this.tokens.create(event.term, node);
         break;
       // The token was sent to an earlier process of this member.
       case 'mutex.refused':
         if (event.why === 'outdated' && purposeOf(event.message) === 'token' && this.#arrivalUs === trueUs)
-          this.#trail.loseAt(node);
+          this.tokens.loseAt(node);
         break;
     }
   }
@@ -195,33 +191,38 @@ export class LockFacts {
   #switch(member: MemberFacts, { generation, number, mutex, mode }: EventOf<'node.switched'>): void {
     const isNewLock = member.generation === undefined ? generation === number : generation !== member.generation;
     Object.assign(member, { algorithm: mutex, generation }, isNewLock && { ...createLockFacts(), isOpen: false });
-    this.#trail.raiseGeneration(generation);
+    this.tokens.raiseGeneration(generation);
     this.election &&= { ...this.election, mode };
   }
 
   #addSent(member: MemberFacts, { node, to, message, trueUs, lamport }: EventOf<'message.sent'>): void {
     const purpose = purposeOf(message.kind);
     if (!this.#members.get(to)?.suspects.has(node)) member.inTransit.set(to, lamport);
-    if (purpose === 'request') member.restartedPeers.delete(to);
+    if (purpose === 'request' && member.restartedPeers.get(to) === 'heard') member.restartedPeers.delete(to);
     if (isGrant(purpose)) member.grant = { to, atUs: trueUs, since: new Set() };
     // A waiting member that gives a grant back needs it again.
     else if (purpose === 'request' || purpose === 'release') member.answers.set(to, false);
-    else if (purpose === 'token') this.#trail.move(message, { from: node, at: to, status: 'sent' });
+    else if (purpose === 'token') this.tokens.move(message, { from: node, at: to, status: 'sent' });
   }
 
   #addReceived(member: MemberFacts, event: EventOf<'message.received' | 'mutex.recovered'>): void {
     const { node, from, trueUs } = event;
     const message: TokenMessage & { readonly inside?: boolean; readonly time?: number } = event.message;
     const purpose = purposeOf(message.kind);
-    const inTransit = this.#members.get(from)?.inTransit;
-    if (event.kind === 'message.received' && inTransit?.get(node) === event.sentLamport) inTransit.delete(node);
+    const sender = this.#members.get(from);
+    if (event.kind === 'message.received' && sender !== undefined) {
+      if (sender.inTransit.get(node) === event.sentLamport) sender.inTransit.delete(node);
+      if (member.restartedPeers.has(from) && trueUs - event.delayUs >= sender.startedUs)
+        member.restartedPeers.set(from, 'heard');
+    }
+    this.tokens.learn(message, node);
     if (purpose === 'request') member.requests.set(from, message.time);
     if (isGrant(purpose) || purpose === 'reply') member.answers.set(from, true);
     // The sender entered with the grant of an earlier coordinator or arbiter.
     else if (message.inside === true) member.grant = { to: from, atUs: trueUs, since: new Set() };
     else if (purpose === 'release' && member.grant?.to === from) member.grant = undefined;
     else if (purpose === 'token') {
-      const isNews = this.#trail.move({ setup: member.generation, ...message }, { from, at: node, status: 'arrived' });
+      const isNews = this.tokens.move({ setup: member.generation, ...message }, { from, at: node, status: 'arrived' });
       if (isNews) this.#arrivalUs = trueUs;
     }
   }
@@ -250,7 +251,7 @@ const createFacts = (id: NodeId, startedUs: number): MemberFacts => ({
   term: undefined,
   termSinceUs: 0,
   suspects: new Set(),
-  restartedPeers: new Set(),
+  restartedPeers: new Map(),
   inTransit: new Map(),
 });
 

@@ -77,7 +77,7 @@ function createRecord(facts: LockFacts, { atUs, algorithm, stateOf }: Moment): C
     leader,
     fixedLeader: election === undefined ? members.at(-1)?.id : undefined,
     willHaveLeader: !lacksMajority && (leader !== undefined || canElect),
-    token: facts.token,
+    token: facts.tokens.find((id) => stateOf(id) === 'running'),
     stateOf,
     termAgeOf: (id) => (atUs - (facts.members.get(id)?.termSinceUs ?? 0)) as Duration,
   };

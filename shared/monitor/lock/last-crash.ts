@@ -31,7 +31,8 @@ export class CrashRecorder {
 
   /** Call this before the facts know of the stop. */
   addStop(node: NodeId, atUs: number, how: CrashView['how'], algorithm: MutexAlgorithm): void {
-    const { members, token } = this.#facts;
+    const { members, tokens } = this.#facts;
+    const token = tokens.find((id) => members.get(id)?.isDown === false);
     const member = members.get(node);
     if (member === undefined || member.isDown) return;
     const { basis } = locks[algorithm];

@@ -164,10 +164,21 @@ describe('the end', () => {
     expect(end).toBe('At the end: c is inside. b waits for REPLY from c. Active fault: a is down.');
   });
 
-  it('leaves out a permission that a restart has given back', () => {
-    const timeline = '2s enter b, 3s kill c, 3.1s enter a, 3.15s restart b';
+  it('reports no loss of a token that only a crashed node knew', () => {
+    const timeline = '"2s partition c/a,b,d --for 3s", 4.5s kill c';
+    expect(check('a, b, c, d', '7s', timeline, bully, 'mutex: suzuki-kasami').end).toBe('');
+  });
+
+  it.each(['3.1s', '3.2s'])('leaves out a permission that a restart has given back, for a request at %s', (time) => {
+    const timeline = `2s enter b, 3s kill c, ${time} enter a, 3.15s restart b`;
     const { end } = check('a, b, c', '3.6s', timeline, 'mutex: roucairol-carvalho', 'delay: 100ms');
     expect(end).not.toContain('from b');
+  });
+
+  it('explains the old lock while only a crashed leader knows of a switch', () => {
+    const timeline = '6s enter a, 6.1s enter b, 6.5s switch --mutex raymond, 6.51s kill c';
+    const { end } = check('a, b, c', '6.52s', timeline, bully, held('ricart-agrawala'), 'delay: 100ms');
+    expect(end).toContain('b waits for REPLY from a');
   });
 
   it('says nothing about the queue of a healthy cluster', () =>
