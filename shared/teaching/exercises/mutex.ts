@@ -45,7 +45,7 @@ export const mutex: Exercise = {
   assignment: 'ricart-agrawala',
   prepare(typed, isRealTime) {
     const { question, input, remarks } = readQuestion(readMutex, typed, isRealTime);
-    const { algorithm, ids, requesters, timestamps } = question;
+    const { algorithm, ids, ring, requesters, timestamps } = question;
     const nameOf = processNamer(question);
     const gapMs = isRealTime && timestamps !== undefined ? realRequestGapMs : 0;
     const holdTime = milliseconds(100 + 2 * gapMs);
@@ -65,7 +65,7 @@ export const mutex: Exercise = {
     const when = gapMs === 0 ? 'at the same time' : `${gapMs} ms apart`;
     const scenario: Scenario = {
       ...baseScenario('mutex', title),
-      nodes: ids.map(processNode),
+      nodes: ids.map((id) => ({ ...processNode(id), name: processName(processOf(question, id)) })),
       election: { begins: 'when-told' },
       mutex: {
         algorithm,
@@ -92,6 +92,7 @@ export const mutex: Exercise = {
       ],
       scenario: isRing && isRealTime ? withSlowFirstPass(scenario, requestsAt) : scenario,
       ...(isRing && { adaptProtocol: (protocol) => withTokenAtLowest(protocol, requestsAt) }),
+      ...(`${ring}` !== `${ids}` && { programError: { flag: 'nodes', kind: 'program-ring', source: 'nodes', ids } }),
       ...(question.areLetters && { programError: { flag: 'requests', kind: 'program-letters' } }),
       ...(timestamps !== undefined && {
         adaptProtocol: (protocol) => withTimestamps(protocol, timestamps),
@@ -101,6 +102,12 @@ export const mutex: Exercise = {
     };
   },
 };
+
+/**
+ * The process that a node stands for. The lock passes the token in the order of the nodes' ids, so the nodes stand for the
+ * processes in the order of the student's ring.
+ */
+const processOf = ({ ids, ring }: MutexQuestion, node: number): NodeId => ring[ids.indexOf(node as NodeId)] as NodeId;
 
 const treeOf = ({ isLine }: MutexQuestion): TreeShape => (isLine ? 'line' : 'binary');
 const gridWidthOf = (ids: readonly NodeId[]): number => Math.ceil(Math.sqrt(ids.length));
@@ -112,7 +119,7 @@ function listAssumptions(question: MutexQuestion): readonly RemarkDetail[] {
   const name = nameOf(Math.max(...ids));
   switch (algorithm) {
     case 'token-ring':
-      return [{ kind: 'token-ring', names: ids.map(nameOf) }];
+      return [{ kind: 'token-ring', names: question.ring.map(nameOf), isAscending: `${question.ring}` === `${ids}` }];
     case 'suzuki-kasami':
       return [{ kind: 'token', name }];
     case 'raymond': {
@@ -226,7 +233,7 @@ function locateToken(
 
 function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
   const { algorithm, ids, requesters, timestamps } = question;
-  const nameOf = processNamer(question);
+  const nameOf: Namer = (node) => processNamer(question)(processOf(question, node));
   const turns = turnsIn(run);
   if (turns.length < requesters.length) return undefined;
   // The ring's token never stops, so only the passes between the first request and the last entry count.
@@ -275,7 +282,7 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
       `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,
     ]),
     result: {
-      order: order.map((id) => idToJson(question, id)),
+      order: order.map((id) => idToJson(question, processOf(question, id))),
       messages: Object.fromEntries(counts),
       total,
     },

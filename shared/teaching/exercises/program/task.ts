@@ -130,7 +130,8 @@ const withoutAlgorithm = (given: Task['given']): Task['given'] => given.filter((
 
 function requireRingOfIds(ring: readonly NodeId[]): void {
   const descents = ring.filter((id, i) => id > (ring[(i + 1) % ring.length] ?? id));
-  if (descents.length > 1) throw new InputError('order', { kind: 'program-ring', ids: ring.toSorted((a, b) => a - b) });
+  if (descents.length > 1)
+    throw new InputError('order', { kind: 'program-ring', source: 'order', ids: ring.toSorted((a, b) => a - b) });
 }
 
 /** A program holds an election when it starts. That election must end before the processes crash. */

@@ -13,6 +13,8 @@ export interface MutexQuestion extends Processes {
   readonly algorithm: BuiltInLock;
   /** Whether Raymond's tree is a line from the lowest id to the highest. */
   readonly isLine: boolean;
+  /** The order in which the token of `token-ring` travels, from the lowest id. It is ascending for other locks. */
+  readonly ring: readonly NodeId[];
   readonly requesters: readonly NodeId[];
   /** The Lamport time of each request, if the student gave them. */
   readonly timestamps: ReadonlyMap<NodeId, number> | undefined;
@@ -67,6 +69,11 @@ function assumeProcesses(form: Form, { ids, areLetters }: Processes): Processes 
   return all;
 }
 
+function startAtLowest(ring: readonly NodeId[]): readonly NodeId[] {
+  const start = ring.indexOf(Math.min(...ring) as NodeId);
+  return [...ring.slice(start), ...ring.slice(0, start)];
+}
+
 function readLockQuestion(form: Form): Read<MutexQuestion> {
   const { nodes, requests: typed } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ricart-agrawala'), lockNames);
@@ -89,11 +96,13 @@ function readLockQuestion(form: Form): Read<MutexQuestion> {
   const isLine = algorithm === 'raymond' && arrows.length > 0;
   if (isLine && (arrows.length !== all.ids.length - 1 || `${unsorted.ids}` !== `${all.ids}`))
     throw new InputError('nodes', { kind: 'tree', names: all.ids.map(nameOf) });
+  const ring = algorithm === 'token-ring' ? startAtLowest(unsorted.ids) : all.ids;
+  const hasOrder = isLine || `${ring}` !== `${all.ids}`;
   return {
-    question: { ...all, algorithm, isLine, requesters, timestamps },
+    question: { ...all, algorithm, isLine, ring, requesters, timestamps },
     input: {
       algorithm,
-      ...(nodes !== undefined && { nodes: isLine ? all.ids.map(nameOf).join('->') : formatNodes(all) }),
+      ...(nodes !== undefined && { nodes: hasOrder ? ring.map(nameOf).join('->') : formatNodes(all) }),
       requests: requesters.map((id) => (timestamps ? `${nameOf(id)}=${timestamps.get(id)}` : nameOf(id))).join(),
     },
   };

@@ -266,8 +266,8 @@ const onRuntimes = {
   'program-recovery': (_: unknown, { omit }: Voice) => `your program is run in one election only: ${omit('recover')}`,
   'program-crash': () => 'your program has its own messages, so a process cannot crash after its OK',
   'program-letters': () => 'the ids in your program are numbers: write numbers instead of letters',
-  'program-ring': (m: { ids: readonly number[] }, { setting }: Voice) =>
-    `a program's ring is in the order of the ids: use ${setting('order', m.ids.join())}`,
+  'program-ring': (m: { source: Flag; ids: readonly number[] }, { setting }: Voice) =>
+    `a program's ring is in the order of the ids: use ${setting(m.source, m.ids.join())}`,
   'program-timestamps': (m: Names, { setting }: Voice) =>
     `your program has its own Lamport clock, so it cannot be given timestamps: use ${setting('requests', m.names.join())}`,
 };

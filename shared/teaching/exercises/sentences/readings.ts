@@ -93,12 +93,15 @@ export function restateDrift({ rates, names }: DriftQuestion, formatNumber: (val
 
 const countProcesses = (all: Processes): string => `${all.ids.length} processes: ${describeIds(all)}`;
 
+const describeRing = (ring: Processes): string =>
+  `${ring.ids.length} processes: ${shorten([...ring.ids, ...ring.ids.slice(0, 1)].map(processNamer(ring))).join(' → ')}`;
+
 export function restateElection(question: ElectionQuestion): Readings {
   const { algorithm, ids, down, crashing, initiators, recovering } = question;
   const nameOf = processNamer(question);
   const say = (some: readonly number[], singular: string, plural: string): string =>
     `${formatAll(shorten(some.map(nameOf))) || 'no process'} ${some.length > 1 ? plural : singular}`;
-  const ring = `${ids.length} processes: ${shorten([...ids, ...ids.slice(0, 1)].map(nameOf)).join(' → ')}`;
+  const ring = describeRing(question);
   const later = crashing.length === 0 ? '' : `; ${say(crashing, 'crashes after its OK', 'crash after their OK')}`;
   return {
     ...(algorithm === 'bully' ? { nodes: countProcesses(question) } : { nodes: ring, order: ring }),
@@ -109,13 +112,14 @@ export function restateElection(question: ElectionQuestion): Readings {
 }
 
 export function restateMutex(question: MutexQuestion): Readings {
-  const { requesters, timestamps } = question;
+  const { ids, ring, requesters, timestamps } = question;
   const nameOf = processNamer(question);
   const requests = requesters.map(
     (id) => `process ${nameOf(id)}${timestamps ? ` with timestamp ${timestamps.get(id)}` : ''}`,
   );
   const when = requests.length > 1 ? ', all at the same time' : '';
-  return { nodes: countProcesses(question), requests: `${countAndList(requests, 'request')}${when}` };
+  const nodes = `${ring}` === `${ids}` ? countProcesses(question) : describeRing({ ...question, ids: ring });
+  return { nodes, requests: `${countAndList(requests, 'request')}${when}` };
 }
 
 export function restateLogical({ processes, events, senders, starts, rates, compared }: LogicalQuestion): Readings {
