@@ -18,6 +18,16 @@ export function assumptionsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorit
   return { safety: onCrash === 'suspect' ? ['all-permissions', ...safety] : safety, liveness };
 }
 
+/** A lock that asks for permissions needs no leader. A user's program may. */
+export const needsLeader = ({ algorithm }: Pick<MutexConfig, 'algorithm'>): boolean =>
+  locks[algorithm].basis !== 'permission' || algorithm === 'program';
+
+const leaderAssumptions: readonly Assumption[] = ['one-coordinator', 'stable-leader'];
+
+/** The assumptions that can explain a wait that is too long. */
+export const waitAssumptionsOf = (lock: Pick<MutexConfig, 'algorithm'>): readonly Assumption[] =>
+  locks[lock.algorithm].liveness.filter((assumption) => needsLeader(lock) || !leaderAssumptions.includes(assumption));
+
 /**
  * The assumptions from whose failure a lock never recovers, for one invariant. On perfect links there is none.
  * Fair-loss links may deliver a duplicate, a message from before a restart, or messages in the wrong order, and one

@@ -10,6 +10,7 @@ import type { Observer } from '../observer.ts';
 import { pastViolations } from '../verdict.ts';
 import { checkBypass } from './bypass.ts';
 import { checkMessageCost } from './cost.ts';
+import { trackDeadlocks } from './deadlocks.ts';
 import { checkEntries } from './entries.ts';
 import { checkRequestOrder } from './order.ts';
 import { checkProgress } from './progress.ts';
@@ -28,11 +29,12 @@ export function createLockCheckers(
   const run = createLockRun(lock, observer, isRunBy);
   const { basis, fairness, topology } = run.descriptor;
   const tokens = basis === 'token' ? trackTokens(run) : undefined;
+  const deadlocks = topology === 'quorums' ? trackDeadlocks(run) : undefined;
   const bypassChecker = checkBypass(run);
   const costChecker = checkMessageCost(run, tokens);
   const specific = [
     fairness === 'request-order' ? checkRequestOrder(run) : undefined,
-    topology === 'quorums' ? checkVotes(run) : undefined,
+    deadlocks && checkVotes(run, deadlocks),
     tokens,
   ].filter((checker) => checker !== undefined);
   const progress = checkProgress(run, tokens, heartbeat);
@@ -40,7 +42,7 @@ export function createLockCheckers(
   const { handlers, verdicts } = combineCheckers(checkers);
   return {
     algorithm: lock.algorithm,
-    route: routeTo([...handlers, run.on]),
+    route: routeTo([...handlers, deadlocks?.on ?? {}, run.on]),
     verdicts,
     tokens,
     resume: progress.resume,

@@ -14,7 +14,7 @@ import { amount, clause, joinClauses } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../core/time.ts';
 import type { Violation } from '../findings.ts';
-import { assumptionsOf } from '../invariant-assumptions.ts';
+import { assumptionsOf, waitAssumptionsOf } from '../invariant-assumptions.ts';
 import { detectionHeartbeats, messagesPerMember, waitCheckInterval } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { UncheckedWait } from './active-locks.ts';
@@ -107,7 +107,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
     const description = clause`${cluster.name(node)} waited ${amount(at - request.trueUs)} for the critical section, longer than the limit of ${amount(limit)}`;
     const wait = { kind: 'late' as const, at, description, proof: [request], grows: true };
     const down = neededBy(node).filter((id) => !cluster.up.has(id));
-    const period = { at, since: (at - limit) as TrueTime, calm: run.calmLevel };
+    const period = { at, since: (at - limit) as TrueTime, calm: run.calmLevel, assumptions: waitAssumptionsOf(lock) };
     return down.length > 0
       ? [{ ...wait, since: at, about: down, assumptions: ['no-crash'], alsoPossible: period }]
       : [{ ...wait, ...period }];

@@ -8,6 +8,7 @@ import { locks } from '../../algorithms/locks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, longest, microseconds, seconds, type TrueTime } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
+import { needsLeader } from '../invariant-assumptions.ts';
 import type { EventHandlers, InvariantChecker } from '../invariant-checker.ts';
 import { maxRounds } from '../limits.ts';
 import type { Observer } from '../observer.ts';
@@ -30,8 +31,10 @@ export const isWriteOf = (
 /** The maximum time that the nodes ahead in the queue may spend in the critical section. */
 export const maxQueueTimeOf = ({ workload }: MutexConfig, members: number): number =>
   maxRounds * members * workload.longest;
+/** The maximum time for a few messages in a row, if none is lost. */
+export const exchangeTimeOf = (maxDelay: Duration): Duration => microseconds(12 * maxDelay);
 /** Within this time, lost messages have been retransmitted and a lost token has been searched for. */
-export const recoveryTimeOf = (maxDelay: Duration): Duration => longest(seconds(2), microseconds(12 * maxDelay));
+export const recoveryTimeOf = (maxDelay: Duration): Duration => longest(seconds(2), exchangeTimeOf(maxDelay));
 
 /** The checker of one invariant of one lock. */
 export interface LockChecker extends InvariantChecker {
@@ -65,9 +68,7 @@ export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (n
     cluster,
     waiting,
     on,
-    /** A lock that asks for permissions needs no leader. A user's program may. */
-    calmLevel:
-      descriptor.basis === 'permission' && lock.algorithm !== 'program' ? ('trusted' as const) : ('led' as const),
+    calmLevel: needsLeader(lock) ? ('led' as const) : ('trusted' as const),
     /** Whether all members are up, trust each other and run this lock, so that a broadcast reaches all of them. */
     isHealthy: (): boolean => cluster.allTrusted && cluster.ids.every((id) => cluster.up.has(id) && isRunBy(id)),
     /**
@@ -77,7 +78,7 @@ export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (n
     maxMessageTime: (at: TrueTime): Duration =>
       longest(
         seconds(faults.findLoss({ since: (at - seconds(10)) as TrueTime, at }) === undefined ? 1 : 10),
-        microseconds(12 * faults.maxDelay),
+        exchangeTimeOf(faults.maxDelay),
       ),
     /** Whether the message kind counts towards this lock's message cost. */
     isCounted: (kind: string): boolean => purposes.has(kind),
