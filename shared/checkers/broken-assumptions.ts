@@ -25,6 +25,8 @@ export interface BrokenAssumption {
   readonly reason?: Described | undefined;
   /** The description at a later time, if another fault can have taken over as the reason. */
   readonly describeAt?: (at: TrueTime) => Described;
+  /** For an expired lease: the nodes whose faults can have kept the holder from renewing it. Default: all members. */
+  readonly dependsOn?: readonly NodeId[];
   readonly proof: readonly HistoryEvent[];
   /** The start of a real cluster, or its first election. It can explain a violation, but puts no invariant at risk. */
   readonly isClusterStart?: boolean;
@@ -49,6 +51,8 @@ export interface Cause {
    * cannot explain the violation.
    */
   readonly since: TrueTime;
+  /** A broken assumption that ended before this time is no cause, because the cluster has recovered from it. */
+  readonly overBy?: TrueTime | undefined;
   /** All nodes of the broken assumption must be in this list. Defaults to all nodes. */
   readonly of?: readonly NodeId[];
   /** At least one node of the broken assumption must be in this list. Defaults to all nodes. */
@@ -194,7 +198,8 @@ export class BrokenAssumptions {
     return [...(this.#records.get(assumption)?.values() ?? [])][0]?.[0];
   }
 
-  #canExplain(broken: BrokenAssumption, { since, at, of, about, canDependOn }: Cause): boolean {
+  #canExplain(broken: BrokenAssumption, { since, at, overBy, of, about, canDependOn }: Cause): boolean {
+    if (overBy !== undefined && broken.until < overBy) return false;
     if (broken.from > at || later(broken.until, this.#aftermath) < since) return false;
     const concernsNodes =
       broken.of.length === 0 ||

@@ -25,6 +25,8 @@ import { minLookInterval } from './limits.ts';
 
 export type CalmLevel = 'quiet' | 'trusted' | 'led';
 
+type Scope = Pick<Cause, 'since' | 'at' | 'overBy' | 'of'>;
+
 /** A start comes last, because every run begins with one, and any other disturbance says more. */
 const assumptionsOf: Readonly<Record<CalmLevel, readonly Assumption[]>> = {
   quiet: ['no-long-pause', 'no-loss', 'bounded-delay', 'stable-membership'],
@@ -116,31 +118,25 @@ export class Calm {
    * The reason why the cluster was not calm at some time from `since` until now, which is `at`. With `of`, only the
    * faults among these nodes count. Otherwise those of all nodes but the devices do.
    */
-  findDisturbance(
-    level: CalmLevel,
-    { since, at, of }: Pick<Cause, 'since' | 'at' | 'of'>,
-  ): BrokenAssumption | undefined {
+  findDisturbance(level: CalmLevel, { since, at, overBy, of }: Scope): BrokenAssumption | undefined {
     const { aftermath, isNeeded = () => true } = this.#needs;
     const nodes = of ?? this.#cluster.membersAndLedger;
     return (
       this.conflictsAt(level)[0] ??
-      this.#faults.findDisturbance({ since: (since - aftermath) as TrueTime, at }, nodes, isNeeded) ??
+      this.#faults.findDisturbance({ since: (since - aftermath) as TrueTime, at, overBy }, nodes, isNeeded) ??
       (level === 'led' ? this.#findMissingLeader(at) : undefined) ??
-      this.#broken.findExplanation(assumptionsOf[level], { since, at, of: nodes }) ??
+      this.#broken.findExplanation(assumptionsOf[level], { since, at, overBy, of: nodes }) ??
       (level === 'quiet' ? undefined : this.#findUnnoticedChange(since))
     );
   }
 
   /** All the faults and broken assumptions from which `findDisturbance` chooses. */
-  listDisturbances(
-    level: CalmLevel,
-    { since, at, of }: Pick<Cause, 'since' | 'at' | 'of'>,
-  ): readonly BrokenAssumption[] {
+  listDisturbances(level: CalmLevel, { since, at, overBy, of }: Scope): readonly BrokenAssumption[] {
     const { aftermath, isNeeded = () => true } = this.#needs;
     const nodes = of ?? this.#cluster.membersAndLedger;
     return [
-      ...this.#faults.listDisturbances({ since: (since - aftermath) as TrueTime, at }, nodes, isNeeded),
-      ...this.#broken.listExplanations(assumptionsOf[level], { since, at, of: nodes }),
+      ...this.#faults.listDisturbances({ since: (since - aftermath) as TrueTime, at, overBy }, nodes, isNeeded),
+      ...this.#broken.listExplanations(assumptionsOf[level], { since, at, overBy, of: nodes }),
     ];
   }
 

@@ -64,6 +64,8 @@ const noPlan: FaultPlan = { nodes: [], delay: null, loss: 0 };
 export interface Period {
   readonly since: TrueTime;
   readonly at: TrueTime;
+  /** See `Cause`. */
+  readonly overBy?: TrueTime | undefined;
 }
 
 interface Span {
@@ -304,7 +306,7 @@ export class Faults {
         return this.listDisturbances(period, of, () => true);
       case 'stable-leader':
       case 'unexpired-lease':
-        return this.listDisturbances(period, this.#cluster.ids, () => true);
+        return this.listDisturbances(period, broken.dependsOn ?? this.#cluster.ids, () => true);
       default:
         return [];
     }
@@ -316,12 +318,20 @@ export class Faults {
     return fault && this.#describe(fault, [sender], [receiver]);
   }
 
-  /** The same, for the silence that made a node suspect its peer, and lasted until `at`. */
+  /**
+   * The same, for the silence that made a node suspect its peer, and lasted until `at`. A fault that began after the
+   * suspicion counts only once the first one has ended, and only if it is no fault of the suspecting node.
+   */
   findSuspicionCause(
     { node, peer, trueUs }: EventOf<'heartbeat.suspected'>,
     at = trueUs,
   ): BrokenAssumption | undefined {
-    return this.findSilenceCause({ since: (trueUs - this.detectionTime) as TrueTime, at }, peer, node);
+    const since = (trueUs - this.detectionTime) as TrueTime;
+    const first = this.findSilenceCause({ since, at: trueUs }, peer, node);
+    if (at <= trueUs || (first !== undefined && first.until >= at)) return first;
+    const canCount = (one: Fault): boolean => one.from <= trueUs || 'rule' in one || one.node === peer;
+    const fault = this.#find({ since, at }, (one) => canCount(one) && this.#silences(one, peer, node));
+    return fault && this.#describe(fault, [peer], [node]);
   }
 
   /** A partition during the period between one of `some` and one of `others`. */
@@ -355,15 +365,15 @@ export class Faults {
 
   /** The faults that match, the most harmful first. The usual delay and loss of the links are no faults. */
   #list(
-    { since, at }: Period,
+    period: Period,
     senders: readonly NodeId[],
     receivers: readonly NodeId[],
     matches: (fault: Fault) => boolean,
   ): readonly BrokenAssumption[] {
     const badLinks = this.#configured.filter((one) => 'rule' in one && !isHarmless(one.rule, this.maxDelay));
     return [...this.#recorded, ...this.#planned, ...badLinks]
-      .filter((one) => one.from <= at && one.until >= since && matches(one))
-      .sort((a, b) => this.#compareHarm(b, a, { since, at }))
+      .filter((one) => isDuring(one, period) && matches(one))
+      .sort((a, b) => this.#compareHarm(b, a, period))
       .map((one) => this.#describe(one, senders, receivers))
       .filter((one) => one.fault !== undefined && !isInferredRestart(one));
   }
@@ -373,12 +383,7 @@ export class Faults {
     let found: Fault | undefined;
     for (const faults of [this.#recorded, this.#planned, this.#configured])
       for (const fault of faults)
-        if (
-          fault.from <= period.at &&
-          fault.until >= period.since &&
-          (!found || this.#compareHarm(fault, found, period) > 0) &&
-          matches(fault)
-        )
+        if (isDuring(fault, period) && (!found || this.#compareHarm(fault, found, period) > 0) && matches(fault))
           found = fault;
     return found;
   }
@@ -469,6 +474,9 @@ export class Faults {
     };
   }
 }
+
+const isDuring = ({ from, until }: Span, { since, at, overBy = since }: Period): boolean =>
+  from <= at && until >= Math.max(since, overBy);
 
 /** A stop and its restart have the same key, and so have all the links of a partition. A switch is no fault. */
 function keyOf(fault: Fault): string | undefined {

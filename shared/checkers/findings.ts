@@ -241,7 +241,8 @@ export class Findings {
 
   /** Describes a cause with what has become known since it was recorded. */
   #update(cause: BrokenAssumption, violation: Violation | undefined): BrokenAssumption {
-    const described = violation && cause.describeAt?.(Math.min(violation.at, cause.until) as TrueTime);
+    const described =
+      violation && cause.describeAt?.(Math.min(violation.beganAt ?? violation.at, cause.until) as TrueTime);
     return described ? { ...cause, ...described } : this.#premises.faults.presumedCrashes.correct(cause);
   }
 
@@ -272,7 +273,8 @@ export class Findings {
 
   /** When and where the cluster had to be calm. */
   #scopeOf(violation: Cause): Cause {
-    return this.#premises.areFaultsLocal ? violation : { at: violation.at, since: violation.since };
+    const { at, since, overBy } = violation;
+    return this.#premises.areFaultsLocal ? violation : { at, since, overBy };
   }
 
   /** This is too slow to do for every violation, so it is done for those that are kept or shown. */

@@ -25,7 +25,8 @@ interface Records {
 
 /**
  * The faults behind `cause` and the `others`, earliest first. The list is empty unless there are several. A `cause`
- * that leads to no known fault is listed too. The probable one is the fault behind `cause`.
+ * that leads to no known fault is listed too. A fault is probable if `cause` names it, or has no other fault behind it.
+ * Otherwise the history does not single one out.
  */
 export function listPossibleCauses(
   cause: BrokenAssumption,
@@ -39,7 +40,9 @@ export function listPossibleCauses(
   const spread = records.faults.isComplete ? 0 : maxCommandSpread;
   const distinct = withoutRepeats(all, spread);
   if (distinct.length < 2) return [];
-  const probable = behindCause.find((fault) => namesFault(cause, fault)) ?? behindCause[0] ?? cause;
+  const named = behindCause.find((fault) => namesFault(cause, fault));
+  if (named === undefined && withoutRepeats(behindCause, spread).length > 1) return distinct;
+  const probable = named ?? behindCause[0] ?? cause;
   const rest = distinct.filter((one) => !isSameFault(probable, one, spread) && !isSameFault(one, probable, spread));
   const rank: CauseRank = { isProbable: true, ...(namesFault(cause, probable) && { isInCause: true }) };
   return rest.length === 0 ? [] : [{ ...probable, ...rank }, ...rest].sort(byStart);

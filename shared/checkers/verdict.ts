@@ -60,7 +60,7 @@ export interface Judgement extends SentenceData {
   readonly cause?: VerdictCause | undefined;
   /**
    * Present if several faults can explain an expected violation: all of them, each with its start, earliest first.
-   * `cause` then describes the probable one, or its effect.
+   * `cause` then describes the probable one, or its effect. If none is probable, it describes an effect of several.
    */
   readonly possibleCauses?: readonly (VerdictCause & CauseRank & { readonly atUs: number })[] | undefined;
   /** The true time at which the violation was found. */
@@ -126,7 +126,15 @@ export function causesOf({ cause, possibleCauses = [] }: Judgement): readonly Ve
 }
 
 /** Names the causes of an expected violation, without the last full stop. `when` follows the word "cause". */
-export function nameCauses([first, ...others]: readonly string[], { when = '', namesOthers = true } = {}): string {
+export function nameCauses(
+  judgement: Judgement,
+  write: (cause: VerdictCause) => string,
+  { when = '', namesOthers = true } = {},
+): string {
+  const { possibleCauses = [] } = judgement;
+  if (possibleCauses.length > 0 && !possibleCauses.some(({ isProbable }) => isProbable))
+    return `Possible causes${when}: ${possibleCauses.toReversed().map(write).join('; ')}`;
+  const [first, ...others] = causesOf(judgement).map(write);
   if (others.length === 0) return `Cause${when}: ${first}`;
   return `Probable cause${when}: ${first}${namesOthers ? `. Also possible: ${others.join('; ')}` : ''}`;
 }
@@ -141,13 +149,10 @@ type Explained = Judgement & Pick<VerdictFacts, 'summary' | 'summaryParts' | 'un
 
 /** The text follows the name of the invariant, so it starts in lower case. */
 function writeDetail(facts: Explained, write: (text: string, parts: SentenceData['parts']) => string): string {
-  const { verdict, finding, parts, summary, summaryParts, under } = facts;
+  const { finding, parts, summary, summaryParts, under } = facts;
   const sentences = [
     write(finding, parts),
-    ...explainCause(
-      verdict,
-      causesOf(facts).map((cause) => ({ ...cause, description: write(cause.description, cause.parts) })),
-    ),
+    ...explainCause(facts, (cause) => write(cause.description, cause.parts)),
     summary && `In all, ${write(summary, summaryParts)}`,
   ].filter(Boolean);
   const detail = sentences.length > 1 ? `${sentences.join('. ')}.` : sentences.join('');
@@ -187,15 +192,17 @@ export const pastViolations = (verdicts: readonly Verdict[], under: string): rea
   verdicts.filter(({ isViolated }) => isViolated).map((found) => verdictOf({ ...found, under, ongoing: undefined }));
 
 /** The sentences that follow the first one of a verdict, and give its cause. */
-function explainCause(verdict: VerdictKind, causes: readonly VerdictCause[]): readonly string[] {
+function explainCause(judgement: Judgement, write: (cause: VerdictCause) => string): readonly string[] {
+  const { verdict } = judgement;
+  const causes = causesOf(judgement);
   const [cause] = causes;
   if (cause === undefined) return verdict === 'bug' ? ['Every assumption held'] : [];
-  const { assumption, description } = cause;
-  if (observerAssumptions.includes(assumption)) return [`This cannot be decided, because ${description}`];
+  const description = write(cause);
+  if (observerAssumptions.includes(cause.assumption)) return [`This cannot be decided, because ${description}`];
   if (verdict === 'inconclusive') return [`This may be a bug, or an effect of another fault: ${description}`];
   const assumed = new Set(causes.map((one) => statements[one.assumption]));
   return [
-    verdict === 'at-risk' ? `But ${description}` : nameCauses(causes.map((one) => one.description)),
+    verdict === 'at-risk' ? `But ${description}` : nameCauses(judgement, write),
     `The algorithm assumes that ${[...assumed].join(', and that ')}`,
   ];
 }

@@ -2,7 +2,6 @@
 
 import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import {
-  causesOf,
   clauseOf,
   describeCause,
   describeFinding,
@@ -91,7 +90,7 @@ function describeProblem(problem: ListedProblem, depth: Depth | undefined): stri
   if (when === 'undecided') return cause ? describeCause(cause) : finding;
   const isWhole = depth === 'all-causes';
   if (verdict !== 'expected-violation' || cause === undefined) return isWhole ? describeVerdict(problem) : finding;
-  const causes = nameCauses(causesOf(problem).map(describeCause), { namesOthers: isWhole });
+  const causes = nameCauses(problem, describeCause, { namesOthers: isWhole });
   return depth === 'no-finding' ? `${causes}.` : `${finding}. ${causes}.`;
 }
 

@@ -28,6 +28,7 @@ import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxElectionsPerMinute } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
+import { findLostMajority } from './lost-majority.ts';
 
 const minute = seconds(60);
 /** A reading without jitter, which could only shorten a backoff. */
@@ -35,7 +36,7 @@ const readingAt = (mono: number): Reading => ({ mono, random: 0 }) as Reading;
 
 /** `settle` returns the settling time. `startedAt` is when the cluster began to run this algorithm. */
 export function agreement(
-  { algorithm, mode, begins, coordinatorWithin }: ElectionConfig,
+  { algorithm, mode, begins, coordinatorWithin, detector }: ElectionConfig,
   observer: Observer,
   settle: () => Duration,
   startedAt: TrueTime,
@@ -63,6 +64,9 @@ export function agreement(
 
   /** The last time at which all running nodes agreed. After the first time, it is tracked only for a user's program. */
   let lastAgreedAt: TrueTime | undefined;
+
+  /** The last start or stop of a member that found all running nodes agreeing, and trusting each other. */
+  let recoveredAt = -forever;
 
   const leaderOf = (id: NodeId | undefined): NodeId | undefined =>
     id === undefined ? undefined : cluster.follows.get(id)?.leader;
@@ -92,6 +96,36 @@ export function agreement(
     changedAt = trueUs;
     const isTracked = algorithm === 'program' || lastAgreedAt === undefined;
     if (isTracked && cluster.leaders.length > 0 && findDissent().dissenting.length === 0) lastAgreedAt = trueUs;
+  }
+
+  function handleMembershipChange(event: EventOf<'node.started' | 'node.stopped'>): void {
+    recordAgreement(event);
+    firstAttemptAt = undefined;
+    const isAgreed = cluster.leaders.length > 0 && findDissent().dissenting.length === 0;
+    if (isAgreed && cluster.members.has(event.node) && cluster.allTrusted) recoveredAt = event.trueUs;
+  }
+
+  /** In safe mode, the highest node must not lead if a fault keeps it from a majority. */
+  function describeDissent(at: TrueTime): Pick<Violation, 'description' | 'unsure'> {
+    const { leader, isMinority, dissenting } = findDissent();
+    const listFollowed = (ids: readonly NodeId[]): Text =>
+      joinClauses(
+        ids.map((id) => clause`${name(id)} follows ${name(leaderOf(id))}`),
+        ', ',
+      );
+    if (isMinority) return { description: listFollowed(dissenting) };
+    const lost = mode === 'safe' ? findLostMajority(observer, leader, at) : undefined;
+    if (lost === undefined)
+      return { description: clause`${listFollowed(dissenting)}, but the leader should be ${name(leader)}` };
+    const { fault: unsure, withMajority } = lost;
+    const cutOff = clause`${withMajority.length === 0 ? 'no node can' : clause`${name(leader)} cannot`} reach a majority`;
+    const rightful = withMajority.length === 0 ? undefined : (Math.max(...withMajority) as NodeId);
+    const others = cluster.live.filter((id) => leaderOf(id) !== rightful);
+    if (rightful === undefined && cluster.leaders.length === 0)
+      return { unsure, description: clause`${cutOff}, so there is rightly no leader` };
+    if (rightful === undefined || others.length === 0 || others.some((id) => withMajority.includes(id)))
+      return { unsure, description: clause`${cutOff}, and ${listFollowed(others.length === 0 ? [leader] : others)}` };
+    return { unsure, description: clause`${cutOff}, so ${name(rightful)} rightly leads, but ${listFollowed(others)}` };
   }
 
   /** The longest backoff of an election that a node has wanted since `since`, after its earlier ones. */
@@ -128,11 +162,8 @@ export function agreement(
 
   /** `goesOn` is false at the end of a run. */
   function findViolations(at: TrueTime, goesOn: boolean): readonly Violation[] {
-    const { leader, isMinority, dissenting } = findDissent();
+    const { leader, dissenting } = findDissent();
     if (dissenting.length === 0) return [];
-    const following = dissenting.map((id) => clause`${name(id)} follows ${name(leaderOf(id))}`);
-    const followed = joinClauses(following, ', ');
-    const says = isMinority ? followed : clause`${followed}, but the leader should be ${name(leader)}`;
     const { aftermath } = observer.limits;
     // The observer adds its aftermath, which is that of the configured algorithm, to every period that it examines.
     const settlingSince = at - Math.max(0, settle() - aftermath - 1) - maxBackoff(at - settle() - maxElectionBackoff);
@@ -154,22 +185,24 @@ export function agreement(
       since - maxElectionBackoff,
       algorithm === 'program' ? (lastAgreedAt ?? 0) : since,
     ) as TrueTime;
-    const disturbed = { at, since: disturbedSince, about: cluster.ids, assumptions: disturbances };
+    // If that start or stop can explain the disagreement, the faults that were over by then do not. A fault is over
+    // once a heartbeat has been sent, and its effects have arrived.
+    const overBy =
+      recoveredAt + aftermath < since
+        ? undefined
+        : ((recoveredAt - detector.every - 2 * observer.faults.maxDelay) as TrueTime);
+    const disturbed = { at, since: disturbedSince, overBy, about: cluster.ids, assumptions: disturbances };
     const suspicion = [Math.max(...dissenting) as NodeId, leader] as const;
-    return [{ kind: 'late', at, since, calm, or: disturbed, suspicion, description: says, proof: [] }];
+    return [{ kind: 'late', at, since, overBy, calm, or: disturbed, suspicion, ...describeDissent(at), proof: [] }];
   }
 
   return {
     on: {
       'election.elected': recordAgreement,
       'election.stepped-down': recordAgreement,
-      'node.started': (event) => {
-        recordAgreement(event);
-        firstAttemptAt = undefined;
-      },
+      'node.started': handleMembershipChange,
       'node.stopped': (event) => {
-        recordAgreement(event);
-        firstAttemptAt = undefined;
+        handleMembershipChange(event);
         election = { ...election, began: Math.min(election.began, event.trueUs - 1) as TrueTime };
       },
       'election.started': (event) => {

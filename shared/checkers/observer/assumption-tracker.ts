@@ -113,7 +113,10 @@ export class AssumptionTracker {
     of: readonly NodeId[],
     description: Text,
     span: Partial<
-      Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart' | 'fault' | 'size' | 'reason' | 'describeAt'>
+      Pick<
+        BrokenAssumption,
+        'from' | 'until' | 'isClusterStart' | 'fault' | 'size' | 'reason' | 'describeAt' | 'dependsOn'
+      >
     > = {},
   ): void {
     const { trueUs: at } = event;

@@ -51,12 +51,16 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     const { node, peer } = event;
     const cause = faults.findSuspicionCause(event);
     if (cause === undefined && faults.isComplete) return;
-    const description = clause`${name(node)} suspected ${name(peer)}, which was running`;
-    tracker.recordBroken(event, 'accurate-detector', [node, peer], description, {
+    const describe = (verb: string): Text => clause`${name(node)} ${verb} ${name(peer)}, which was running`;
+    tracker.recordBroken(event, 'accurate-detector', [node, peer], describe('suspected'), {
       reason: cause,
       until: forever,
-      // A short pause can begin a suspicion that only a partition keeps up.
-      describeAt: (at) => withReason(description, faults.findSuspicionCause(event, at) ?? cause),
+      // A short pause can begin a suspicion that only a later partition keeps up.
+      describeAt(at) {
+        const reason = faults.findSuspicionCause(event, at) ?? cause;
+        const isLater = reason !== undefined && reason.from > event.trueUs;
+        return withReason(describe(isLater ? 'still suspected' : 'suspected'), reason);
+      },
     });
   }
 

@@ -9,7 +9,7 @@ import { compareTerms, type NodeId } from '../../core/protocol.ts';
 import { amount, clause } from '../../core/text/clause.ts';
 import { later, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { type Described, forever } from '../broken-assumptions.ts';
+import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxShareOfLease } from '../limits.ts';
@@ -55,14 +55,16 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
     holder: NodeId,
     coordinators: readonly NodeId[],
     period: Period,
-  ): Pick<Described, 'reason'> | undefined {
+  ): Pick<BrokenAssumption, 'reason' | 'dependsOn'> | undefined {
     const nodes = [holder, ...coordinators];
-    // A lease cannot be renewed without a leader, or in a later term.
-    const fault =
-      faults.findCut(period, [holder], coordinators) ??
-      findDelayingFault(period, nodes) ??
-      brokenAssumptions.findExplanation(['accurate-detector', 'stable-leader'], { ...period, about: nodes });
-    if (fault !== undefined) return { reason: fault };
+    const fault = faults.findCut(period, [holder], coordinators) ?? findDelayingFault(period, nodes);
+    if (fault !== undefined) return { reason: fault, dependsOn: nodes };
+    // A lease cannot be renewed without a leader, or in a later term. A fault of any member can lead to that.
+    const change = brokenAssumptions.findExplanation(['accurate-detector', 'stable-leader'], {
+      ...period,
+      about: nodes,
+    });
+    if (change !== undefined) return { reason: change };
     if (calm.conflictsAt('quiet').length > 0) return {};
     const { slowest = 0, sentAt = period.at } = transits.get(holder) ?? {};
     const delay = Math.max(slowest, period.at - sentAt);
@@ -105,6 +107,20 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
       for (const peer of cluster.members) brokenAssumptions.end('all-permissions', [node, peer], at);
   }
 
+  function handleSkipped(event: EventOf<'mutex.skipped'>): void {
+    const { node, past: skipped, trueUs: at } = event;
+    const pair = [node, skipped];
+    if (!cluster.up.has(skipped)) return;
+    const suspicion = brokenAssumptions.findExplanation(['accurate-detector'], { at, since: at, of: pair }, pair);
+    if (suspicion === undefined) return;
+    hasSkipped.add(node);
+    const silence = { since: (suspicion.from - faults.detectionTime) as TrueTime, at };
+    const reason = faults.findSilenceCause(silence, skipped, node);
+    const isPaused = reason?.assumption === 'no-long-pause' && reason.of.includes(skipped);
+    const description = clause`${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which ${isPaused ? 'was up' : 'was running'}, so mutual exclusion depends on the failure detector`;
+    tracker.recordBroken(event, 'all-permissions', pair, description, { until: forever, reason });
+  }
+
   /** A write without a fencing token is accepted however late it arrives (Kleppmann 2016). */
   function handleAccepted(event: EventOf<'ledger.accepted'>): void {
     const { node, from, start, request, part, token } = event;
@@ -143,15 +159,7 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
       if (term !== undefined && compareTerms(term, event.term) !== 0) handleTermEnd(event, node, at);
     },
     'mutex.regenerated': (_event, _node, at) => calm.noteChange(at),
-    'mutex.skipped': (event) => {
-      const { node, past: skipped } = event;
-      const description = clause`${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which was running, so mutual exclusion depends on the failure detector`;
-      const suspicion = { at: event.trueUs, since: event.trueUs, of: [node, skipped] };
-      if (!cluster.up.has(skipped) || !brokenAssumptions.findExplanation(['accurate-detector'], suspicion)) return;
-      hasSkipped.add(node);
-      const reason = tracker.findRecentCut(event.trueUs, [skipped], [node]);
-      tracker.recordBroken(event, 'all-permissions', [node, skipped], description, { until: forever, reason });
-    },
+    'mutex.skipped': handleSkipped,
     'ledger.accepted': handleAccepted,
     'ledger.recovered': (event) => {
       const { node, stored } = event;

@@ -2,6 +2,12 @@
  * Checks that each statement in the cause of a verdict has happened. It reads the sentence as a user does, and uses no
  * code of the checkers. A history does not record a pause before its end, or the link faults of a node that is down,
  * so those are looked up in the scenario.
+ *
+ * `checkCause` checks one sentence. `checkCauses` checks all verdicts of a run, also against the rules at the end of this
+ * file, and returns one sentence for each mistake:
+ *
+ *     const run = runScenario(scenario);
+ *     expect(checkCauses(run, verdictsOf(run))).toEqual([]);
  */
 
 const linkVerbs = {
@@ -141,7 +147,7 @@ function listStatements(scenario, history, atUs) {
     ],
     [
       'suspicion',
-      /(\S+) suspected (\S+), which (was running)?/,
+      /(\S+) (?:still )?suspected (\S+), which (was running)?/,
       (name, peer, wasUp) =>
         eventsOf(name, 'heartbeat.suspected').some((e) => e.peer === idOf(peer) && (!wasUp || isUpAt(peer, e.trueUs))),
     ],
@@ -160,3 +166,69 @@ export const checkCause = (scenario, history, description, atUs) =>
     const [text, ...groups] = pattern.exec(description) ?? [];
     return text === undefined ? [] : { kind, text, hasHappened: test(...groups) };
   });
+
+const leaderlessLocks = ['lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'];
+
+/** The reason for a suspicion began before it, unless the sentence says that it only kept the suspicion up. */
+function checkOrder({ scenario, history }, { cause, atUs }) {
+  const [, name, peer, reason] =
+    /(\S+)(?<!still) suspected (\S+), which was running: (.*)/.exec(cause.description) ?? [];
+  if (reason === undefined) return [];
+  const idOf = (wanted) => scenario.nodes.find((node) => node.name === wanted).id;
+  const suspicion = history.findLast(
+    (e) => e.kind === 'heartbeat.suspected' && e.node === idOf(name) && e.peer === idOf(peer) && e.trueUs <= atUs,
+  );
+  return checkCause(scenario, history, reason, suspicion?.trueUs ?? atUs)
+    .filter(({ hasHappened }) => !hasHappened)
+    .map(({ text }) => `"${text}" began after the suspicion`);
+}
+
+/** The faults in the reason for a suspicion or a skipped permission are those of its two nodes. */
+function checkNodes(_, { cause }) {
+  const pattern = /(\S+) (?:(?:still )?suspected|entered without the permission of) (\S+), which [^:]*: ([^;]*)/;
+  const [, name, peer, reason = ''] = pattern.exec(cause.description) ?? [];
+  const [, ...named] = /^the link from (\S+) to (\S+)|^(\S+) (?:was|crashed|restarted)/.exec(reason) ?? [];
+  return named.filter((one) => ![undefined, name, peer].includes(one)).map((one) => `${one} is a bystander`);
+}
+
+/** A cause that gives a fault as its reason does not call another fault probable. */
+function checkProbable(_, { cause, possibleCauses = [] }) {
+  const probable = possibleCauses.find(({ isProbable }) => isProbable);
+  const named = possibleCauses.find(({ description }) => cause.description.endsWith(`: ${description}`));
+  return named && named !== probable ? [`the probable fault is not "${named.description}"`] : [];
+}
+
+function checkLeaderless({ scenario }, { rule, cause }) {
+  const isLeaderless =
+    leaderlessLocks.includes(scenario.mutex?.algorithm) && !scenario.timeline.some(({ verb }) => verb === 'switch');
+  const blamesLeader = ['one-coordinator', 'stable-leader'].includes(cause.assumption);
+  return isLeaderless && blamesLeader && rule.startsWith('mutex.') ? ['this lock uses no leader'] : [];
+}
+
+/** A node that is paused when its permission is skipped was not running. */
+function checkSkipped({ scenario }, { cause, atUs }) {
+  const [, name] = /without the permission of (\S+), which was running[^:]*$/.exec(cause.description) ?? [];
+  const isPause = ({ verb, node, at }) => verb === 'pause' && node === name && at <= atUs;
+  return scenario.timeline.some(isPause) ? [`the pause of ${name} is not named`] : [];
+}
+
+function checkStatements({ scenario, history }, { cause, possibleCauses = [], atUs }) {
+  return [cause, ...possibleCauses]
+    .flatMap(({ description }) => checkCause(scenario, history, description, atUs))
+    .filter(({ hasHappened }) => !hasHappened)
+    .map(({ text }) => `"${text}" had not happened`);
+}
+
+const rules = [checkStatements, checkOrder, checkNodes, checkProbable, checkLeaderless, checkSkipped];
+
+export function checkCauses(run, verdicts) {
+  const mistakes = verdicts
+    .flatMap((one) => [one, { ...one.ongoing, rule: one.rule }])
+    .filter(({ verdict }) => verdict === 'expected-violation')
+    .flatMap((found) =>
+      rules
+        .flatMap((rule) => rule(run, found))
+        .map((mistake) => `${found.rule}: ${found.cause.description}: ${mistake}`),
+    );
+  return [...new Set(mistakes)];
+}

@@ -46,6 +46,16 @@ it.each([
   expect(namesOf(listPossibleCauses(cause, others, 9e6, recordsOf([])))).toBe(names),
 );
 
+it.each([
+  ['a fault', b, 'b'],
+  ['an effect of one fault', { ...effect, behind: [b] }, 'b'],
+  ['an effect that names one of two faults', { ...effect, ...withReason('effect', a), behind: [b, a] }, 'a'],
+  ['an effect of two faults', { ...effect, behind: [b, a] }, ''],
+])('calls a fault probable only if it is singled out: %s', (_, cause, name) => {
+  const causes = listPossibleCauses(cause, [a, b], 9e6, recordsOf([]));
+  expect([namesOf(causes), namesOf(causes.filter(({ isProbable }) => isProbable))]).toEqual(['a,b', name]);
+});
+
 it('does not write the descriptions of every pair, if many effects have the same faults', () => {
   const toText = vi.fn(() => 'c');
   const others = [a, broken('c', 5, { description: { toString: toText } })].flatMap((one) => Array(100).fill(one));
@@ -85,6 +95,12 @@ it.each([
   findings.record(one);
   for (const { possibleCauses, evidence = [] } of [during, findings.verdict(60e6, '')])
     expect([namesOf(possibleCauses), evidence.length]).toEqual([names, Number(names.includes('crash'))]);
+});
+
+it('names the possible causes alike if none is probable', () => {
+  const findings = findingsOf(recordsOf([{ ...effect, behind: [a, b] }]));
+  findings.record(violation);
+  expect(findings.verdict(60e6, '').detail).toContain('it went wrong. Possible causes: b; a.');
 });
 
 it('adds a fault that is reported late, after the setting that made the violation likely', () => {

@@ -100,11 +100,7 @@ export function Cause({ isPast, ...judgement }: Judgement & { readonly isPast?: 
   if (cause === undefined)
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
   if (verdict !== 'inconclusive' && verdict !== 'at-risk')
-    return (
-      <span class="soft">
-        {nameCauses(causesOf(judgement).map(rewordFinding), { when: isPast ? ' at that time' : '' })}.
-      </span>
-    );
+    return <span class="soft">{nameCauses(judgement, rewordFinding, { when: isPast ? ' at that time' : '' })}.</span>;
   const label = verdict === 'inconclusive' ? 'It is not known whether there is a bug, because' : 'But';
   return (
     <span class="soft">
