@@ -97,7 +97,7 @@ const describeRing = (ring: Processes): string =>
   `${ring.ids.length} processes: ${shorten([...ring.ids, ...ring.ids.slice(0, 1)].map(processNamer(ring))).join(' → ')}`;
 
 export function restateElection(question: ElectionQuestion): Readings {
-  const { algorithm, ids, down, crashing, initiators, recovering } = question;
+  const { algorithm, down, crashing, initiators, recovering } = question;
   const nameOf = processNamer(question);
   const say = (some: readonly number[], singular: string, plural: string): string =>
     `${formatAll(shorten(some.map(nameOf))) || 'no process'} ${some.length > 1 ? plural : singular}`;
