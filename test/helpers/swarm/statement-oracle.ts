@@ -1,6 +1,6 @@
 /**
- * Runs a scenario, and checks what Lockstep says about it: the summary, the waits, and the end that it promises for a
- * wait. The truth comes from the history, from the simulator's processes, and from the state of each node's lock.
+ * Runs a scenario, and checks what Lockstep says about it: the summary, the waits, the deadlocks, and the end that it
+ * promises for a wait. The truth comes from the history, the simulator's processes and the state of each node's lock.
  */
 import { expect } from 'vitest';
 import { AppliedFaults } from '../../../services/lab/runner/applied-faults.ts';
@@ -9,9 +9,10 @@ import { simulatedContextOf } from '../../../services/lab/runner/simulated.ts';
 import { Story } from '../../../services/lab/runner/story.ts';
 import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
 import { awaitedBy } from '../../../shared/runtime/view.ts';
-import { configOf, withExpiries } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, verdictsOf, withExpiries } from '../../../shared/simulation/scenario/scenario.ts';
 import { createScenarioSimulator, executeScenarioEntry } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { readScenarioText } from './chapter-scenario.ts';
+import { checkDeadlocks } from './deadlock-oracle.ts';
 import { checkSummary } from './summary-oracle.ts';
 
 const sampleUs = 250_000;
@@ -180,6 +181,7 @@ export function checkStatements(text) {
     said = end;
     const lines = story.lines(scenario.span, 200, 200);
     for (const some of [lines, story.lines(scenario.span, 12, 200)]) checkSummary(some, run, cluster.pauses);
+    expect(checkDeadlocks(run, verdictsOf(run))).toEqual([]);
     const hasAbsent = cluster.members.some(({ name }) => cluster.stateOf(name) !== 'running');
     if (hasAbsent && cluster.listWaiting().length > 0) expect(end).toMatch(/wait/);
     return { run, lines: lines.map((line) => line.trim()), end, promise: checkPromise(cluster, end, waits) };
