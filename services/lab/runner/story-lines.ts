@@ -33,8 +33,8 @@ interface Joined extends Required<Group> {
   readonly lastUs: number;
 }
 
-/** The time as a line shows it. */
-const toMs = (us: number): number => Math.round(us / 1_000);
+/** The time as a line shows it. `Math.round` would round some halves the other way. */
+const toMs = (us: number): number => Math.round(1_000 * Number((us / 1e6).toFixed(3)));
 const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 const overlaps = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.some((id) => b.includes(id));
@@ -54,7 +54,7 @@ export function joinSteps(steps: readonly Step[], maxSpreadMs: number): readonly
     ({ first, lastUs, subjects, objects }) => {
       const spreadMs = toMs(lastUs) - toMs(first.atUs);
       const spread = spreadMs === 0 ? '' : ` (within ${describeDuration(spreadMs * 1_000)})`;
-      return { atUs: toMs(first.atUs) * 1_000, text: `${first.say({ subjects, objects })}${spread}` };
+      return { atUs: first.atUs, text: `${first.say({ subjects, objects })}${spread}` };
     },
   );
 }
