@@ -11,7 +11,6 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { deadlockedNodes } from './wait-for-graph.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
 export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>
@@ -55,16 +54,10 @@ const longWaitUs = 10_000_000;
 /** Returns the time at which a node began to wait for the lock, if it waits. */
 export type WaitingSince = (id: number) => number | undefined;
 
-export function findDeadlock(
-  { nodes, faults, mutex }: StateView,
-  sinceUs: WaitingSince,
-  atUs: number,
-): string | undefined {
-  // Across a faulty link, nodes wait for each other only because their messages are lost.
-  // The two ends of a link point at each other while a token crosses it.
-  const awaitsToken = mutex?.waits?.some(({ purpose }) => purpose === 'token');
-  const names = faults.length > 0 || awaitsToken ? [] : [...deadlockedNodes(nodes, sinceUs, atUs)];
-  return names.length === 0 ? undefined : `${formatAll(names)} wait for each other, which is a deadlock`;
+/** The checkers decide. Nodes that lack each other's message are not deadlocked if that message is only slow. */
+export function findDeadlock({ verdicts }: StateView): string | undefined {
+  const names = verdicts.find(({ ongoing }) => ongoing?.kind === 'deadlock')?.ongoing?.nodes;
+  return names && `${formatAll(names)} wait for each other, which is a deadlock`;
 }
 
 export function findLongWait({ nodes }: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {

@@ -86,6 +86,6 @@ function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number
   const fault = faults.findLast(({ verb }) => verb !== 'kill' && verb !== 'pause');
   if (fault !== undefined)
     return `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`;
-  const wait = findDeadlock(state, sinceUs, atUs) ?? findLongWait(state, sinceUs, atUs);
+  const wait = findDeadlock(state) ?? findLongWait(state, sinceUs, atUs);
   return wait && `${wait}.`;
 }

@@ -65,7 +65,7 @@ export function lockProblemOf(
     return describeObstacle(obstacle, waits);
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
-    const deadlock = findDeadlock(state, sinceUs, nowUs);
+    const deadlock = findDeadlock(state);
     if (deadlock !== undefined) return deadlock;
     const lastUs = Math.max(
       waiting[0]?.requestUs ?? 0,

@@ -20,6 +20,8 @@ const cut: StateView['faults'][number] = {
   undo: { verb: 'heal', args: [] },
 };
 const cycle = [nodeView('kmc', {}, wants('mit')), nodeView('mit', {}, wants('kmc'))];
+const ongoing = { verdict: 'expected-violation', kind: 'deadlock', finding: 'deadlock', nodes: ['kmc', 'mit'] };
+const deadlocked = { nodes: cycle, verdicts: [{ rule: 'mutex.votes', verdict: ongoing.verdict, detail: '', ongoing }] };
 
 it('reports a healthy cluster', () => {
   expect(statusLineOf(stateView(), () => undefined, 60_000_000)).toMatchObject({
@@ -33,9 +35,9 @@ it('does not say that clocks agree if they are tens of milliseconds apart', () =
   expect(textOf({ nodes, spreadUs: 40_000 })).toMatch(/^mit\b.* leader\b.* 40.*ms apart/);
 });
 
-it('reports a deadlock once it has lasted a while', () => {
-  expect(textOf({ nodes: cycle }, 500_000)).toMatch(/^All is well/);
-  expect(textOf({ nodes: cycle }, 2_000_000)).toMatch(/^kmc and mit .* deadlock/);
+it('reports a deadlock that the checkers have found, but not replies that are slow', () => {
+  expect(textOf({ nodes: cycle }, 2_000_000)).toMatch(/^All is well/);
+  expect(textOf(deadlocked, 2_000_000)).toMatch(/^kmc and mit .* deadlock/);
 });
 
 it('reports a long wait that is not a deadlock', () => {
@@ -47,8 +49,8 @@ it('reports a long wait that is not a deadlock', () => {
 
 it('reports the most severe of several problems', () => {
   const topicsOf = (state) => textOf(state, 2_000_000).match(/deadlock|cut off|no leader/gi);
-  expect(topicsOf({ nodes: cycle, faults: [cut] })).toEqual(['cut off']);
-  expect(topicsOf({ nodes: cycle, faults: [cut], leader: null })).toEqual(['no leader']);
+  expect(topicsOf({ ...deadlocked, faults: [cut] })).toEqual(['cut off']);
+  expect(topicsOf({ ...deadlocked, faults: [cut], leader: null })).toEqual(['no leader']);
 });
 
 it('distinguishes paused nodes from crashed ones', () => {
