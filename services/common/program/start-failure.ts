@@ -9,6 +9,7 @@ import { resolve } from 'node:path';
 import type { WrongCommand } from '../../../shared/runtime/program/process.ts';
 import { isCommandError, withForwardSlashes } from '../platform.ts';
 import { findMissingSource, type ProgramCommand, type SpawnPlan } from './command.ts';
+import { splitWords } from './words.ts';
 
 export const formatStartFailure = (cause: string): string => `the program cannot be started: ${cause}`;
 
@@ -72,10 +73,7 @@ export const isSourceName = (name: string): boolean =>
 
 /** Splits a line for the shell roughly, which is enough to find the names of files. */
 export function listWords(command: ProgramCommand): readonly string[] {
-  if (typeof command === 'string')
-    return (command.match(/'[^']*'|"[^"]*"|[^\s'";&|<>()]+/g) ?? []).map((word) =>
-      word.replace(/^(['"])(.*)\1$/s, '$2'),
-    );
+  if (typeof command === 'string') return splitWords(command, /[^\s'";&|<>()]+/);
   return command.flatMap((word, index) => (command[index - 1] === '-c' ? listWords(word) : [word]));
 }
 

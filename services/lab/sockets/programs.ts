@@ -9,6 +9,7 @@ import { isFolder } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { planSpawn } from '../../common/program/command.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
+import { splitWords } from '../../common/program/words.ts';
 import { usageFailure } from '../failure.ts';
 
 export interface Program {
@@ -29,11 +30,9 @@ export interface Python {
 const defaultOffset = (index: number): Duration => seconds(1 + 1.5 * index * (index + 1));
 
 function splitProgram(text: string): readonly [file: string, args: readonly string[]] {
-  const words = (part: string): string[] =>
-    (part.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/s, '$2'));
   // The name of the file may have spaces.
   const [, path = '', rest = ''] = /^(.*?\.py)(\s.*)?$/is.exec(text) ?? [];
-  const [file = '', ...args] = existsSync(path) ? [path, ...words(rest)] : words(text);
+  const [file = '', ...args] = existsSync(path) ? [path, ...splitWords(rest)] : splitWords(text);
   const shown = printable(text);
   if (/^(?:python[\d.]*|py)$/i.test(file))
     throw usageFailure(
