@@ -6,21 +6,31 @@ const offsets = [1e6, 4e6, 10e6];
 const moment = { atUs: Date.parse('2027-03-01T10:00:00Z') * 1e3, zoneUs: 5.5 * 3_600e6 };
 
 it.each([
-  ['2027-03-01 15:29:55.250000', {}],
-  ['2027-03-01T15:29:55.25', {}],
+  ['2027-03-01 15:29:55.250000', { precisionUs: 1 }],
+  ['2027-03-01T15:29:55.25', { precisionUs: 10_000 }],
   ['2027-03-01 15:29:55,250', {}],
   ['15:29:55.250', {}],
+  ['15:29:55:250000', { precisionUs: 1 }],
   ['03:29:55.250 PM', {}],
+  ['3:29:55.250 pm', {}],
+  ['03:29:55.250', {}],
+  ['2027-03-01 03:29:55.250', {}],
   ['2027-03-01T09:59:55.250Z', {}],
-  ['2027-03-01 04:59:55.250000-05:00', {}],
-  ['2027-03-01 09:59:55.250000', { isReadAsUtc: true }],
-  ['1803895195.25', {}],
-  ['1803895195250', {}],
-  ['15:29:55', { isWholeSeconds: true, aheadOfFirstUs: -6e6, aheadOfMeanUs: -10e6 }],
+  ['2027-03-01 04:59:55.250000-05:00', { precisionUs: 1 }],
+  ['2027-03-01 09:59:55.250000', { isReadAsUtc: true, precisionUs: 1 }],
+  ['datetime.datetime(2027, 3, 1, 15, 29, 55, 250000)', { precisionUs: 1 }],
+  ['datetime.time(15, 29, 55, 250)', { precisionUs: 1, aheadOfFirstUs: -5_999_750, aheadOfMeanUs: -9_999_750 }],
+  ['1803895195.25', { precisionUs: 10_000, mayBeRounded: true }],
+  ['1803895195250', { mayBeRounded: true }],
+  ['1803895195250000000', { precisionUs: 1, mayBeRounded: true }],
+  ['15:29:55', { isWholeSeconds: true, precisionUs: 1e6, aheadOfFirstUs: -6e6, aheadOfMeanUs: -10e6 }],
+  ['15:30:5', { isWholeSeconds: true, precisionUs: 1e6, aheadOfFirstUs: 4e6, aheadOfMeanUs: 0 }],
 ])('reads %s', (text, differences) => {
   const usual = { text, aheadOfFirstUs: -5.75e6, aheadOfMeanUs: -9.75e6, isReadAsUtc: false, isWholeSeconds: false };
-  for (const line of [text, `new time: ${text}.`, `time:${text}, ok`, `[${text}]`])
-    expect(findPrintedTimes(line, moment, offsets), line).toEqual([{ ...usual, ...differences }]);
+  for (const line of [text, `new time: ${text}.`, `time:${text}, ok`, `[${text}]`, `P1:${text}`])
+    expect(findPrintedTimes(line, moment, offsets), line).toEqual([
+      { ...usual, precisionUs: 1_000, mayBeRounded: false, ...differences },
+    ]);
 });
 
 it.each([
@@ -28,6 +38,8 @@ it.each([
   '-1 day, 15:29:55.250000',
   '00:00:05',
   '15:29',
+  '15:2:7',
+  '03:10:12',
   '15:29:55:01',
   '10:15:29:55',
   '0.1803895195',
