@@ -158,6 +158,23 @@ it('gives each socket program its own clock, and stops it', async () => {
   expect(await listRunning(out.match(/(?<=pid )\d+/g).map(Number))).toEqual([]);
 });
 
+it('kills and restarts a socket program, and interrupts it at the end', async () => {
+  const program = [
+    'import os, subprocess, sys, time',
+    'child = subprocess.Popen([sys.executable, "-I", "-c", "import time; time.sleep(600)"])',
+    'try:',
+    '    print("pid", os.getpid(), "pid", child.pid)',
+    '    time.sleep(600)',
+    'except KeyboardInterrupt:',
+    '    print("cleaned up")',
+  ];
+  write('node.py', program.join('\n'));
+  const { code, out } = await lockstep('sockets node.py --faults "3s kill 1, 4s restart 1" --for 15s');
+  expect([code, out]).toEqual([0, expect.stringMatching(/pid.*killed it.*started it again.*pid.*cleaned up/s)]);
+  expect(out.match(/cleaned up/g)).toHaveLength(1);
+  expect(await listRunning(out.match(/(?<=pid )\d+/g).map(Number))).toEqual([]);
+});
+
 it('grades a class', async () => {
   for (const name of ['bully.py', 'lockstep.py']) write(`my class/amal/${name}`, read(`my python/${name}`));
   write('my class/bea/bully.py', 'syntax error');

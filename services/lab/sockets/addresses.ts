@@ -80,6 +80,15 @@ export class AddressBook {
     return [...this.#endpoints.values()].filter(({ isOpen }) => isOpen);
   }
 
+  update(protocol: Protocol, real: number, change: Partial<Pick<Endpoint, 'backlog' | 'server' | 'isOpen'>>): void {
+    const endpoint = this.find(protocol, real);
+    if (endpoint !== undefined) Object.assign(endpoint, change);
+  }
+
+  closeAll(process: number): void {
+    for (const endpoint of this.#endpoints.values()) if (endpoint.process === process) endpoint.isOpen = false;
+  }
+
   /** Returns `false` if the address is in use. Port 0 means the real port. */
   bind({ process, protocol, host: named, port, real }: Omit<Endpoint, 'isOpen'>): boolean {
     const host = isGroup(named) ? anyHost : named;

@@ -34,7 +34,12 @@ const texts = {
   'sets-clock': (way) =>
     `Lockstep has refused what could set this computer's clock: ${way}. Keep the correction in a variable, and print the corrected time.`,
   'short-timeout': (timeout, { delayUs }) =>
-    `Opening a connection takes ${describeDuration(2 * delayUs)}, but the timeout is ${timeout} s. Raise the timeout, or lower --delay.`,
+    `A round trip takes ${describeDuration(2 * delayUs)}, but the timeout is ${timeout} s. Raise the timeout, or lower --delay.`,
+  'no-receiver': (port) =>
+    `Nothing listened on UDP port ${port} when it sent there, and it has received nothing. Name the server first, and use the same port in both.`,
+  killed: (when) => `Lockstep has killed it ${when}.`,
+  restarted: (when) => `Lockstep has started it again ${when}, with the same clock.`,
+  interrupted: () => 'The run is over, and Lockstep has interrupted it, as Ctrl-C does.',
   'one-process': () => `This is the only process, so all its nodes share one clock. ${oneForEach}`,
   'shared-clock': (connections) => `It had ${connections}. If these are nodes, they shared one clock. ${oneForEach}`,
   'much-output': () => `It has printed ${maxLines} lines, and the rest is not shown. Print less, or sleep in the loop.`,

@@ -6,7 +6,7 @@ import { z } from 'zod';
 
 const socket = { protocol: z.enum(['tcp', 'udp']), real: z.int() };
 const request = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('start') }),
+  z.object({ kind: z.literal(['start', 'await-end']) }),
   z.object({ kind: z.literal('look-up'), host: z.string() }),
   z.object({ kind: z.literal(['bind', 'route']), ...socket, host: z.string(), port: z.int() }),
   z.object({ kind: z.literal('listen'), ...socket, backlog: z.int() }),
@@ -38,12 +38,24 @@ export function parseLine<T>(schema: z.ZodType<T>, line: string): T | undefined 
   }
 }
 
+export interface RequestServer {
+  readonly port: number;
+  /** Answers `await-end` of the process and its children, and resolves when they are ready. See python/lockstep_stop.py. */
+  announceEnd(process: number, end: 'kill' | 'interrupt'): Promise<unknown>;
+  /** The process and its children then end themselves. */
+  disconnect(process: number): void;
+  close(): void;
+}
+
 /** Each process has a secret in `keys`, so that no other user of the computer can join the run. */
 export async function serveRequests(
   keys: readonly string[],
   answer: (process: number, request: Request) => unknown,
-): Promise<{ readonly port: number; close(): void }> {
+): Promise<RequestServer> {
   const connections = new Set<Socket>();
+  const awaitingEnd = new WeakMap<Socket, number>();
+  const listAwaiting = (process: number): readonly Socket[] =>
+    [...connections].filter((connection) => awaitingEnd.get(connection) === process);
   const server = createServer({ noDelay: true }, (connection) => {
     connections.add(connection.once('close', () => connections.delete(connection)));
     createInterface(connection)
@@ -51,6 +63,7 @@ export async function serveRequests(
       .on('line', (line) => {
         const parsed = parseLine(signedRequest, line);
         if (parsed === undefined || !keys.includes(parsed.key)) connection.destroy();
+        else if (parsed.kind === 'await-end') awaitingEnd.set(connection, keys.indexOf(parsed.key));
         else connection.write(`${JSON.stringify(answer(keys.indexOf(parsed.key), parsed) ?? null)}\n`);
       });
     connection.on('error', () => undefined);
@@ -58,6 +71,14 @@ export async function serveRequests(
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {
     port: (server.address() as AddressInfo).port,
+    announceEnd(process, end) {
+      const announce = (connection: Socket): Promise<unknown> =>
+        new Promise((resolve) => connection.once('data', resolve).once('close', resolve).write(`"${end}"\n`));
+      return Promise.all(listAwaiting(process).map(announce));
+    },
+    disconnect(process) {
+      for (const connection of listAwaiting(process)) connection.destroy();
+    },
     close() {
       server.close();
       for (const connection of connections) connection.destroy();

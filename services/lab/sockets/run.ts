@@ -4,24 +4,30 @@
  */
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
+import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { wallNow } from '../../common/clock.ts';
 import { startGuard } from '../../common/program/process-group.ts';
 import { AddressBook, lookUp } from './addresses.ts';
-import { Keyboard } from './keyboard.ts';
+import type { Fault } from './faults.ts';
+import { type Input, LineInput } from './input.ts';
 import { type Cause, describeCause } from './notes.ts';
 import { ProcessOutput } from './output.ts';
 import { findPrintedTimes, type Moment, type PrintedTime } from './printed-times.ts';
 import { presentMoment, RunningProgram } from './process.ts';
 import type { Program, Python } from './programs.ts';
-import { type Request, serveRequests } from './requests.ts';
+import { findTerminal, Prompt } from './prompt.ts';
+import { type Request, type RequestServer, serveRequests } from './requests.ts';
 
 export interface Setup {
   readonly programs: readonly Program[];
   readonly python: Python;
   readonly delayUs: Duration;
   readonly forMs: number;
+  /** If the user has not chosen the time limit, the first key removes it. */
+  readonly isLimitDefault: boolean;
+  readonly faults: readonly Fault[];
 }
 
 export interface Line {
@@ -39,8 +45,12 @@ export interface Outcome {
   readonly endedBy: 'programs' | 'time' | 'interrupt';
   /** For each process that was started: its exit code or signal, or `null` if Lockstep has stopped it. */
   readonly exits: readonly (number | string | null)[];
+  /** The names of the processes that were still running at the end. */
+  readonly interrupted: readonly string[];
   readonly hasCrash: boolean;
-  readonly hasPrintedTime: boolean;
+  readonly hasKill: boolean;
+  /** For each process, the last time that it has printed. */
+  readonly lastTimes: readonly (PrintedTime | undefined)[];
   readonly usesTcp: boolean;
   /** The most by which a message has exceeded its delay. */
   readonly lateUs: number;
@@ -52,79 +62,179 @@ export class SocketRun {
   readonly #setup: Setup;
   readonly #onLine: (line: Line) => void;
   readonly #addresses: AddressBook;
+  readonly #keys: readonly string[];
+  readonly #input: Input;
+  /** The latest start of each process. */
   readonly #running: RunningProgram[] = [];
   readonly #notes = new Map<string, Set<string>>();
   readonly #crashed = new Set<number>();
-  readonly #keyboard = new Keyboard();
+  readonly #lastTimes: (PrintedTime | undefined)[];
+  /** For each process that no datagram was sent to: the ports at which its own have found nobody. */
+  readonly #missedPorts: Map<number, Set<number>>;
+  /** The processes that are running, or that will or may be restarted. The run ends when there is none. */
+  readonly #awaited = new Set<RunningProgram | Fault | number>();
+  readonly #end = Promise.withResolvers<Outcome['endedBy']>();
   readonly #guard = startGuard();
   readonly #startUs = wallNow();
-  #hasPrintedTime = false;
+  #server!: RequestServer;
+  /** When the last process had started. `--for` and `--faults` count from here. */
+  #readyUs: number | undefined;
+  #hasTyped = false;
+  #hasKill = false;
   #usesTcp = false;
   #lateUs = 0;
   #isStopping = false;
 
   constructor(setup: Setup, onLine: (line: Line) => void) {
+    const { programs } = setup;
     this.#setup = setup;
     this.#onLine = onLine;
-    this.#addresses = new AddressBook(setup.programs.length);
+    this.#addresses = new AddressBook(programs.length);
+    this.#keys = programs.map(() => randomUUID());
+    this.#lastTimes = programs.map(() => undefined);
+    this.#missedPorts = new Map(programs.map((_, process) => [process, new Set()]));
+    this.#input = this.#openInput();
   }
 
   async run(interrupt: AbortSignal): Promise<Outcome> {
-    const { programs, delayUs, forMs } = this.#setup;
-    const keys = programs.map(() => randomUUID());
-    const server = await serveRequests(keys, (process, request) => this.#answer(process, request));
-    const end = Promise.withResolvers<Outcome['endedBy']>();
+    const { programs, forMs, isLimitDefault, faults } = this.#setup;
+    const end = this.#end;
+    this.#server = await serveRequests(this.#keys, (process, request) => this.#answer(process, request));
     interrupt.addEventListener('abort', () => end.resolve('interrupt'));
     if (interrupt.aborted) end.resolve('interrupt');
     if (programs.length === 1) this.#note(0, 'one-process', '');
-    const exits: Promise<number | string | null>[] = [];
-    for (const [index, program] of programs.entries()) {
-      if (interrupt.aborted) break;
-      const settings = { port: server.port, key: keys[index], delayUs, offsetUs: program.clockErrorUs };
-      const running = this.#start(index, program, JSON.stringify(settings));
-      exits.push(running.ended.then((exit) => this.#handleExit(index, exit)));
-      await Promise.race([running.ready.promise, end.promise]);
-    }
-    const timer = setTimeout(() => end.resolve('time'), forMs);
-    void Promise.all(exits).then(() => end.resolve('programs'));
+    for (const fault of faults) if (fault.verb === 'restart') this.#awaited.add(fault);
+    for (const index of programs.keys())
+      if (!interrupt.aborted) await Promise.race([this.#start(index).ready.promise, end.promise]);
+    this.#readyUs = wallNow();
+    this.#endIfIdle();
+    const timers = faults.map((fault) => setTimeout(() => this.#inject(fault), fault.atUs / 1_000));
+    timers.push(setTimeout(() => (isLimitDefault && this.#hasTyped) || end.resolve('time'), forMs));
     const endedBy = await end.promise;
 
-    clearTimeout(timer);
-    this.#isStopping = true;
-    this.#keyboard.close();
-    const stoppedAtUs = wallNow();
-    for (const running of this.#running) running.stop(stoppedAtUs);
-    server.close();
-    await this.#guard.close();
-    const facts = { hasCrash: this.#crashed.size > 0, usesTcp: this.#usesTcp, lateUs: this.#lateUs };
-    return { endedBy, exits: await Promise.all(exits), hasPrintedTime: this.#hasPrintedTime, ...facts };
+    for (const timer of timers) clearTimeout(timer);
+    const interrupted = programs.filter((_, i) => this.#running[i]?.isRunning).map(({ name }) => name);
+    await this.#stopAll();
+    const exits = await Promise.all(this.#running.map(({ ended }) => ended));
+    const facts = { hasCrash: this.#crashed.size > 0, hasKill: this.#hasKill, usesTcp: this.#usesTcp };
+    return { endedBy, exits, interrupted, ...facts, lastTimes: this.#lastTimes, lateUs: this.#lateUs };
   }
 
-  #start(index: number, program: Program, settings: string): RunningProgram {
-    const { python } = this.#setup;
-    const env = { ...python.env, ...this.#guard.variables, LOCKSTEP_SOCKETS: settings, LOCKSTEP_SOCKETS_PIPES: '1' };
-    const output = new ProcessOutput(
-      (text, moment) => this.#show(index, 'output', text, moment),
-      () => this.#note(index, 'much-output', ''),
-    );
-    const onTyped = (typed: string): void => this.#show(index, 'input', printable(typed), presentMoment());
-    const running = new RunningProgram(program, { ...python, env }, { output, keyboard: this.#keyboard, onTyped });
+  #openInput(): Input {
+    const send = (process: number, line: string | undefined): void => {
+      if (line !== undefined) this.#show(process, 'input', printable(line), presentMoment());
+      this.#running[process]?.send(line);
+    };
+    const terminal = findTerminal();
+    if (terminal === undefined) return new LineInput(send);
+    return new Prompt(terminal, {
+      names: this.#setup.programs.map(({ name }) => name),
+      isRunning: (process) => this.#running[process]?.isRunning === true,
+      send,
+      kill: (process) => {
+        if (this.#running[process]?.isRunning) this.#awaited.add(process);
+        this.#kill(process);
+      },
+      restart: (process) => void this.#restart(process),
+      onKey: () => {
+        this.#hasTyped = true;
+      },
+    });
+  }
+
+  #start(index: number): RunningProgram {
+    const { python, delayUs, programs } = this.#setup;
+    const program = programs[index] as Program;
+    const settings = { port: this.#server.port, key: this.#keys[index], delayUs, offsetUs: program.clockErrorUs };
+    const variables = { LOCKSTEP_SOCKETS: JSON.stringify(settings), LOCKSTEP_SOCKETS_PIPES: '1' };
+    const env = { ...python.env, ...this.#guard.variables, ...variables };
+    const showOutput = (text: string, moment: Moment): void => {
+      if (running.stop?.by === 'interrupt' && moment.atUs > running.stop.atUs) this.#note(index, 'interrupted', '');
+      this.#show(index, 'output', text, moment);
+    };
+    const output = new ProcessOutput(showOutput, () => this.#note(index, 'much-output', ''));
+    const onRead = (question: string): void => this.#input.request(index, question);
+    const running = new RunningProgram(program, { ...python, env }, { output, onRead });
     if (running.child.pid !== undefined) this.#guard.add(running.child.pid);
-    this.#running.push(running);
+    this.#running[index] = running;
+    this.#input.reset(index);
+    this.#awaited.add(running).delete(index);
+    void running.ended.then((exit) => {
+      this.#handleExit(index, exit);
+      this.#awaited.delete(running);
+      this.#endIfIdle();
+    });
     return running;
   }
 
-  #handleExit(process: number, exit: number | string | null): number | string | null {
+  #endIfIdle(): void {
+    if (this.#readyUs !== undefined && this.#awaited.size === 0) this.#end.resolve('programs');
+  }
+
+  #inject(fault: Fault): void {
+    if (fault.verb === 'kill') this.#kill(fault.process);
+    else void this.#restart(fault.process);
+    this.#awaited.delete(fault);
+  }
+
+  #kill(process: number): void {
+    const running = this.#running[process];
+    if (!running?.isRunning) return;
+    this.#hasKill = true;
+    this.#missedPorts.clear();
+    const delivered = this.#server.announceEnd(process, 'kill');
+    void running.kill(delivered, this.#setup.delayUs).then(() => this.#server.disconnect(process));
+    this.#addresses.closeAll(process);
+    this.#input.reset(process);
+    this.#markFault(process, 'killed');
+  }
+
+  async #restart(process: number): Promise<void> {
+    const old = this.#running[process];
+    if (old === undefined) return;
+    this.#awaited.add(process);
+    this.#kill(process);
+    await old.ended;
+    if (this.#isStopping || this.#running[process] !== old) return;
+    this.#start(process);
+    this.#markFault(process, 'restarted');
+  }
+
+  #markFault(process: number, cause: 'killed' | 'restarted'): void {
+    const when =
+      this.#readyUs === undefined ? 'during the start' : `at ${describeDuration(wallNow() - this.#readyUs, 100_000)}`;
+    this.#show(process, 'note', describeCause(cause, when, this.#setup), presentMoment(), cause);
+  }
+
+  async #stopAll(): Promise<void> {
+    this.#isStopping = true;
+    this.#input.close();
+    for (const process of this.#running.keys()) this.#noteConnections(process);
+    await Promise.all(
+      this.#running.map((running, process) =>
+        running.isRunning ? running.interrupt(this.#server.announceEnd(process, 'interrupt')) : running.killAtOnce(),
+      ),
+    );
+    this.#server.close();
+    await this.#guard.close();
+  }
+
+  #handleExit(process: number, exit: number | string | null): void {
+    this.#noteConnections(process);
+    this.#addresses.closeAll(process);
+    this.#input.reset(process);
+    if (exit === 0 || exit === null || this.#crashed.has(process)) return;
+    this.#crashed.add(process);
+    this.#note(process, 'failed', typeof exit === 'number' ? `exit code ${exit}` : exit);
+  }
+
+  /** These notes wait for the end of a process, because a node may well send to peers that have not started. */
+  #noteConnections(process: number): void {
     const own = this.#addresses.listOpen().filter((each) => each.process === process);
     for (const [server, connections] of Map.groupBy(own, (each) => each.server))
       if (server !== undefined && connections.length > 1 && this.#setup.programs.length > 1)
         this.#note(process, 'shared-clock', `${connections.length} connections to port ${server.port}`);
-    for (const endpoint of own) endpoint.isOpen = false;
-    if (exit !== 0 && exit !== null && !this.#crashed.has(process)) {
-      this.#crashed.add(process);
-      this.#note(process, 'failed', typeof exit === 'number' ? `exit code ${exit}` : exit);
-    }
-    return exit;
+    for (const port of this.#missedPorts.get(process) ?? []) this.#note(process, 'no-receiver', `${port}`);
   }
 
   #answer(process: number, request: Request): unknown {
@@ -139,9 +249,9 @@ export class SocketRun {
         return this.#addresses.bind({ ...request, process });
       case 'listen':
         running?.ready.resolve();
-        return void Object.assign(this.#addresses.find('tcp', request.real) ?? {}, { backlog: request.backlog });
+        return this.#addresses.update('tcp', request.real, { backlog: request.backlog });
       case 'close':
-        return void Object.assign(this.#addresses.find(request.protocol, request.real) ?? {}, { isOpen: false });
+        return this.#addresses.update(request.protocol, request.real, { isOpen: false });
       case 'name':
         return this.#addresses.nameSender(request.protocol, request.real);
       case 'route': {
@@ -151,7 +261,10 @@ export class SocketRun {
         if (route.kind !== 'found') return this.#note(process, route.kind, `${host}:${port}`);
         if (protocol === 'tcp') {
           this.#usesTcp = true;
-          Object.assign(this.#addresses.find(protocol, real) ?? {}, { server: route.targets[0] });
+          this.#addresses.update(protocol, real, { server: route.targets[0] });
+        } else {
+          this.#missedPorts.get(process)?.[route.targets.length === 0 ? 'add' : 'delete'](port);
+          for (const target of route.targets) this.#missedPorts.delete(target.process);
         }
         return route.targets.map((target) => ({ real: target.real, backlog: target.backlog }));
       }
@@ -159,11 +272,14 @@ export class SocketRun {
         this.#lateUs = Math.max(this.#lateUs, request.lateUs);
         return undefined;
       case 'crash':
-      case 'note':
-        if (this.#isStopping) return undefined;
+      case 'note': {
+        if (this.#isStopping || running?.stop !== undefined) return undefined;
         if (request.kind === 'crash') this.#crashed.add(process);
+        // After a kill, the advice on the order and the ports would mislead.
+        const cause = request.cause === 'refused' && this.#hasKill ? 'crash' : request.cause;
         // The traceback was written before this request, but its pipe may be read after it.
-        return void setImmediate(() => this.#note(process, request.cause, request.subject));
+        return void setImmediate(() => this.#note(process, cause, request.subject));
+      }
     }
   }
 
@@ -180,7 +296,8 @@ export class SocketRun {
     const { programs } = this.#setup;
     const offsets = programs.map(({ clockErrorUs }) => clockErrorUs);
     const times = kind === 'output' ? findPrintedTimes(text, moment, offsets) : [];
-    this.#hasPrintedTime ||= times.length > 0;
-    this.#onLine({ kind, process: programs[index]?.name ?? '', atUs: moment.atUs - this.#startUs, text, times, cause });
+    this.#lastTimes[index] = times.at(-1) ?? this.#lastTimes[index];
+    const line = { kind, process: programs[index]?.name ?? '', atUs: moment.atUs - this.#startUs, text, times, cause };
+    this.#input.printAbove(() => this.#onLine(line));
   }
 }

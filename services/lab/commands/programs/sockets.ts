@@ -4,6 +4,7 @@ import { type Duration, explainDuration, milliseconds, parseDuration, seconds } 
 import { exitCodes } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseDurationOption, parseTimeoutOption } from '../../options.ts';
+import { readFaults } from '../../sockets/faults.ts';
 import { findPython, readPrograms } from '../../sockets/programs.ts';
 import { formatEnd, formatLine, formatStart, toJson } from '../../sockets/report.ts';
 import { type Line, SocketRun } from '../../sockets/run.ts';
@@ -13,6 +14,7 @@ Examples:
   npx lockstep sockets server.py "client.py KMC" "client.py MIT"
   npx lockstep sockets server.py client.py --offsets "0s,-4s" --delay 250ms
   npx lockstep sockets server.py client.py --for 30s > output.txt
+  npx lockstep sockets "node.py 1" "node.py 2" "node.py 3" --faults "5s kill 3, 9s restart 3"
 
 This is no sandbox: run only programs that you trust.
 `;
@@ -21,6 +23,7 @@ interface Options {
   readonly offsets?: readonly Duration[];
   readonly delay: Duration;
   readonly for: number;
+  readonly faults?: readonly string[];
   readonly python: string;
   readonly json?: boolean;
 }
@@ -52,14 +55,26 @@ export function registerSockets(program: Command): void {
         .argParser(parseTimeoutOption)
         .default(12_000, '12s'),
     )
+    .option(
+      '--faults <timeline>',
+      'kill and restart processes, which are numbered from 1: "5s kill 3, 9s restart 3"',
+      (text: string, earlier: readonly string[] = []) => [...earlier, ...text.split(',')],
+    )
     .option('--python <command>', 'the Python that runs the programs', 'python3')
     .option('--json', 'print one JSON object')
     .action(runSockets);
 }
 
-async function runSockets(files: readonly string[], options: Options): Promise<void> {
+async function runSockets(files: readonly string[], options: Options, command: Command): Promise<void> {
   const programs = readPrograms(files, options.offsets);
-  const setup = { programs, python: findPython(options.python), delayUs: options.delay, forMs: options.for };
+  const setup = {
+    programs,
+    faults: readFaults(options.faults ?? [], programs, options.for),
+    python: findPython(options.python),
+    delayUs: options.delay,
+    forMs: options.for,
+    isLimitDefault: command.getOptionValueSource('for') === 'default',
+  };
   const lines: Line[] = [];
   if (!options.json) console.log(formatStart(setup).join('\n'));
   const run = new SocketRun(setup, (line) => (options.json ? lines.push(line) : console.log(formatLine(line, setup))));

@@ -22,6 +22,14 @@ Delivery = Callable[[], object]
 queues: dict[object, deque[tuple[float, Delivery]]] = {}
 changed = threading.Condition()
 worst_lateness = 0.0
+is_killed = False
+is_interrupted = False
+
+
+def halt_if_killed() -> None:
+    """A killed process lives until its earlier messages have arrived, but it must send nothing more."""
+    while is_killed:
+        sleep(1)
 
 
 def post(sender: object, sent_at: float, delivery: Delivery) -> None:
@@ -64,7 +72,7 @@ def deliver_forever() -> None:
 def finish() -> None:
     """Messages that are on their way still arrive after their sender has ended."""
     deadline = monotonic() + DELAY + 2
-    while queues and monotonic() < deadline:
+    while queues and not is_interrupted and monotonic() < deadline:
         sleep(RETRY_AFTER)
 
 

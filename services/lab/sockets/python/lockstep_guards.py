@@ -62,6 +62,9 @@ def hide_own_frames(error: BaseException) -> None:
 
 
 def report_crash(show: Any, error: BaseException, *arguments: Any) -> None:
+    # Lockstep ends a run with this exception.
+    if isinstance(error, KeyboardInterrupt):
+        return
     hide_own_frames(error)
     show(*arguments)
     if isinstance(error, ModuleNotFoundError):
@@ -78,6 +81,7 @@ def install() -> None:
     run_in_shell = os.system
     show_error = sys.excepthook
     show_thread_error = threading.excepthook
+    show_ignored_error = sys.unraisablehook
 
     def system(command: str) -> int:
         """A refused command fails as it does for a user without the right to set the clock."""
@@ -91,4 +95,5 @@ def install() -> None:
         time.clock_settime = time.clock_settime_ns = lambda *_: refuse("sets-clock", "time.clock_settime")
     sys.excepthook = lambda *failure: report_crash(show_error, failure[1], *failure)
     threading.excepthook = lambda failure: report_crash(show_thread_error, failure.exc_value, failure)
+    sys.unraisablehook = lambda failure: failure.exc_type is KeyboardInterrupt or show_ignored_error(failure)
     sys.addaudithook(audit)

@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 import _thread
+import builtins
 import io
 import json
 import os
 import sys
-import threading
-from contextlib import suppress
-from os import _exit
 from socket import socket as PlainSocket
 from time import localtime, time
 from typing import Any, BinaryIO
 
 settings = json.loads(os.environ["LOCKSTEP_SOCKETS"])
 idle_connections: list[BinaryIO] = []
+MAIN_THREAD = f"{os.getpid()}/{_thread.get_ident()}"
 
 
 def connect() -> Any:
@@ -25,30 +24,28 @@ def connect() -> Any:
         return connection.makefile("rwb")
 
 
+def exchange(connection: BinaryIO, kind: str, **fields: object) -> Any:
+    connection.write(json.dumps({"kind": kind, "key": settings["key"], **fields}).encode() + b"\n")
+    connection.flush()
+    return json.loads(connection.readline())
+
+
 def ask(kind: str, **fields: object) -> Any:
     """Returns Lockstep's answer. No two threads use a connection at once, so that none waits for another."""
     try:
         connection = idle_connections.pop()
     except IndexError:
         connection = connect()
-    connection.write(json.dumps({"kind": kind, "key": settings["key"], **fields}).encode() + b"\n")
-    connection.flush()
-    answer = json.loads(connection.readline())
+    answer = exchange(connection, kind, **fields)
     idle_connections.append(connection)
     return answer
-
-
-def end_with_lockstep() -> None:
-    """Windows cannot find a process whose parent has ended, so each process ends itself."""
-    with suppress(OSError):
-        connect().read()
-    _exit(1)
 
 
 def send_event(pipe: int, kind: str, text: str = "") -> None:
     """The thread keeps the lines of two threads apart. The time is this computer's, without the offset."""
     thread = f"{os.getpid()}/{_thread.get_ident()}"
     event = {"kind": kind, "thread": thread, "atUs": round(time() * 1e6), "zoneUs": localtime().tm_gmtoff * 10**6}
+    event["isMainThread"] = thread == MAIN_THREAD
     # A pipe keeps a short write whole, even if other threads or processes write to it.
     for start in range(0, len(text) or 1, 300):
         os.write(pipe, json.dumps({**event, "text": text[start : start + 300]}).encode() + b"\n")
@@ -73,32 +70,46 @@ class Input(io.RawIOBase):
     def __init__(self, events: int) -> None:
         self.events = events
         self.typed = os.dup(0)
+        self.has_asked = False
 
     def readable(self) -> bool:
         return True
 
+    def fileno(self) -> int:
+        """A program that uses `select` reads only when its line has come, so it must ask for the line now."""
+        if not self.has_asked:
+            self.has_asked = True
+            send_event(self.events, "select")
+        return self.typed
+
     def readinto(self, buffer: Any) -> int:
-        send_event(self.events, "read" if threading.current_thread() is threading.main_thread() else "thread-read")
+        if not self.has_asked:
+            send_event(self.events, "read")
+        self.has_asked = False
         data = os.read(self.typed, len(buffer))
         buffer[: len(data)] = data
         return len(data)
 
 
-def start_process() -> None:
-    idle_connections.clear()
-    _thread.start_new_thread(end_with_lockstep, ())
+def read_line(prompt: object = "") -> str:
+    """Stands in for `input`, which would call `fileno` before it shows the prompt."""
+    print(prompt, end="", flush=True)
+    line = sys.stdin.readline()
+    if not line:
+        raise EOFError("EOF when reading a line")
+    return line.removesuffix("\n")
 
 
 def install() -> None:
-    start_process()
     if hasattr(os, "register_at_fork"):
-        os.register_at_fork(after_in_child=start_process)
+        os.register_at_fork(after_in_child=idle_connections.clear)
     # The output of the program's own child process stays plain, because the program may read it.
     if os.environ.pop("LOCKSTEP_SOCKETS_PIPES", None):
         events = os.dup(1)
         sys.stdin = io.TextIOWrapper(Input(events), "utf-8")
         sys.stdout = io.TextIOWrapper(Output(events), "utf-8", "backslashreplace", write_through=True)
         sys.stderr = io.TextIOWrapper(Output(events), "utf-8", "backslashreplace", write_through=True)
+        builtins.input = read_line
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
         ask("start")

@@ -16,11 +16,12 @@ import types
 import weakref
 from contextlib import closing, suppress
 from functools import partial
+from multiprocessing import reduction
 from socket import AF_INET, AF_INET6, SOCK_DGRAM, SOCK_STREAM
 from time import monotonic, sleep
-from typing import Any, Iterator
+from typing import Any, Callable, Iterator
 
-from lockstep_delay import DELAY, RETRY_AFTER, post, queues, report_lateness
+from lockstep_delay import DELAY, RETRY_AFTER, halt_if_killed, post, queues, report_lateness
 from lockstep_link import PlainSocket, ask
 
 LOOPBACK = "127.0.0.1"
@@ -58,9 +59,12 @@ class Wire(_socket.socket):
 
     name: tuple[str, int] | None = None
     peer: tuple[str, int] | None = None
-    backlog: _socket.socket | None = None
+    backlog: PlainSocket | None = None
     failure: OSError | None = None
     owner: int | None = None
+    last_step: str | None = None
+    # The program has received again after a timeout, so it does not take a timeout for a failure.
+    is_polled = False
 
     def __del__(self) -> None:
         self.detach()
@@ -97,6 +101,7 @@ class Wire(_socket.socket):
             yield max(0, began + 2 * DELAY - monotonic())
             if not targets:
                 raise system_error(errno.ECONNREFUSED)
+            halt_if_killed()
             with suppress(BlockingIOError):
                 self.connect((LOOPBACK, targets[0]["backlog"]))
             select.select([], [self], [self])
@@ -120,11 +125,16 @@ class Wire(_socket.socket):
             return False
         return len(data) > 0
 
+    def report_timeout(self, timeout: float) -> None:
+        if not self.is_polled:
+            ask("note", cause="short-timeout", subject=f"{timeout:g}")
+
     def post_call(self, sent_at: float, method: Any, *arguments: object) -> None:
         def call() -> None:
             with suppress(OSError):
                 method(*arguments)
 
+        halt_if_killed()
         post(self, sent_at, call)
 
 
@@ -178,7 +188,7 @@ class Socket(PlainSocket):
             wire.ensure_name()
         super().listen(socket.SOMAXCONN)
         if self._is_mapped() and wire.backlog is None:
-            wire.backlog = _socket.socket()
+            wire.backlog = PlainSocket()
             wire.backlog.bind((LOOPBACK, 0))
             wire.backlog.listen(socket.SOMAXCONN)
             wire.ask("listen", backlog=wire.backlog.getsockname()[1])
@@ -229,6 +239,8 @@ class Socket(PlainSocket):
             sleep(RETRY_AFTER)
         if wire.failure:
             raise OSError(*wire.failure.args)
+        halt_if_killed()
+        wire.last_step = "send"
         for start in range(0, len(whole), PIECE):
             post(wire, monotonic(), partial(wire.deliver, bytearray(whole[start : start + PIECE])))
         return len(whole)
@@ -249,6 +261,7 @@ class Socket(PlainSocket):
         if len(datagram) > 65_507:
             raise system_error(errno.EMSGSIZE)
         wire.ensure_name()
+        wire.last_step = "send"
         for target in wire.route(*read_address(arguments[-1])):
             wire.post_call(sent_at, wire.sendto, datagram, (LOOPBACK, target["real"]))
         return len(datagram)
@@ -262,16 +275,37 @@ class Socket(PlainSocket):
 
     sendfile = PlainSocket._sendfile_use_send
 
+    def _receive(self, receive: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
+        """Reports a program that sends, and gives up before a reply can arrive."""
+        wire = self._wire
+        step_before = wire.last_step
+        wire.last_step = "receive"
+        wire.is_polled |= step_before == "timeout"
+        timeout = self.gettimeout()
+        try:
+            return receive(*arguments, **options)
+        except socket.timeout:
+            wire.last_step = "timeout"
+            if step_before == "send" and timeout and timeout < 2 * DELAY:
+                wire.post_call(monotonic(), wire.report_timeout, timeout)
+            raise
+
+    def recv(self, *arguments: Any) -> bytes:
+        return self._receive(super().recv, *arguments)
+
+    def recv_into(self, *arguments: Any, **options: Any) -> int:
+        return self._receive(super().recv_into, *arguments, **options)
+
     def _name_sender(self, received: tuple[Any, Any]) -> tuple[Any, Any]:
         if not self._is_mapped() or self.type != SOCK_DGRAM:
             return received
         return received[0], tuple(ask("name", protocol="udp", real=received[1][1]))
 
     def recvfrom(self, *arguments: Any) -> tuple[bytes, Any]:
-        return self._name_sender(super().recvfrom(*arguments))
+        return self._name_sender(self._receive(super().recvfrom, *arguments))
 
     def recvfrom_into(self, *arguments: Any) -> tuple[int, Any]:
-        return self._name_sender(super().recvfrom_into(*arguments))
+        return self._name_sender(self._receive(super().recvfrom_into, *arguments))
 
     def shutdown(self, how: int) -> None:
         wire = self._open_wire()
@@ -297,6 +331,20 @@ class Socket(PlainSocket):
         # While Python exits, the connection to Lockstep may be gone.
         with suppress(Exception):
             self._real_close()
+
+
+def pack_socket(sent: Socket) -> tuple[Any, ...]:
+    """`multiprocessing` would give a spawned process only the system's socket, which has no delay."""
+    wire = sent._wire
+    return unpack_socket, (*reduction._reduce_socket(sent), wire.name, wire.peer, wire.backlog)
+
+
+def unpack_socket(rebuild: Callable[..., Socket], arguments: Any, name: Any, peer: Any, backlog: Any) -> Socket:
+    received = rebuild(*arguments)
+    received._wire.name = name
+    received._wire.peer = peer
+    received._wire.backlog = backlog
+    return received
 
 
 def getaddrinfo(host: Any, port: Any, family: int = 0, type: int = 0, proto: int = 0, flags: int = 0) -> list[Any]:
@@ -336,4 +384,5 @@ def install() -> None:
     socket.gethostbyname = look_up
     socket.gethostbyname_ex = socket.gethostbyaddr = lambda host: (host, [], [look_up(host)])
     socket.getnameinfo = lambda address, flags: (address[0], str(address[1]))
+    reduction.register(Socket, pack_socket)
     adapt_asyncio()

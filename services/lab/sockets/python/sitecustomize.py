@@ -23,8 +23,9 @@ if "LOCKSTEP_SOCKETS" in os.environ:
         import lockstep_guards
         import lockstep_link
         import lockstep_network
+        import lockstep_stop
 
-        for part in (lockstep_clock, lockstep_delay, lockstep_network, lockstep_guards, lockstep_link):
+        for part in (lockstep_clock, lockstep_delay, lockstep_network, lockstep_guards, lockstep_stop, lockstep_link):
             part.install()
     except Exception as error:
         # Python would only warn, and run the program with the real network.

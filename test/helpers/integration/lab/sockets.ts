@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../run-command.ts';
+import { openTerminal } from './terminal.ts';
 
 /** The words before a command. In its user namespace, even root cannot set the clock. */
 export const isolated = ['unshare', '-rn', 'sh', '-c', 'PATH=$PATH:/usr/sbin ip link set lo up && exec "$@"', 'sh'];
@@ -33,6 +34,15 @@ export function startSockets(folder: string, args: readonly string[], env = {}) 
   const ended = once(child, 'close').then(([code]) => ({ code, out }));
   onTestFinished(async () => void (child.kill() && (await ended)));
   return { child, ended, out: () => out };
+}
+
+export function openSocketsTerminal(folder: string, args: readonly string[]) {
+  const [file, ...words] = [...isolated, process.execPath, ...socketsCommand, '--python', python, ...args];
+  const script = `
+    const child = child_process.spawn(...${JSON.stringify([file, words, { cwd: folder, stdio: 'inherit' }])});
+    child.on('exit', (code) => process.exit(code));
+    process.on('SIGTERM', () => child.kill());`;
+  return openTerminal(['-e', script]);
 }
 
 /** Runs programs that end by themselves. `said` has the text of each line that a process has printed. */

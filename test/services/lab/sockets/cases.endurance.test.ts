@@ -5,15 +5,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isRunning } from '../../../helpers/integration/is-running.ts';
-import {
-  canIsolate,
-  isolated,
-  runSockets,
-  socketsCommand,
-  startSockets,
-  writePrograms,
-} from '../../../helpers/integration/lab/sockets.ts';
-import { hasTerminals, openTerminal } from '../../../helpers/integration/lab/terminal.ts';
+import { canIsolate, runSockets, startSockets, writePrograms } from '../../../helpers/integration/lab/sockets.ts';
 
 /** Stops the run when each of `last` has appeared. */
 async function play(name, args, ...last) {
@@ -126,16 +118,59 @@ describe.runIf(canIsolate)('a run', () => {
     expect(await ended).toEqual({ code: 2, out: expect.stringMatching(/^\S+ ignores PYTHONPATH.*\n$/) });
   });
 
-  it.runIf(hasTerminals)('gives a typed line to the process that asks', async () => {
-    const folder = writePrograms({ 'ask.py': 'import sys\nprint("got", input(sys.argv[1] + "? "))' });
-    const words = [...isolated, process.execPath, ...socketsCommand, `${folder}/ask.py a`, `${folder}/ask.py b`];
-    const script = `process.exit(child_process.spawnSync('unshare', ${JSON.stringify(words.slice(1))}, { stdio: 'inherit' }).status)`;
-    const terminal = await openTerminal(['-e', script]);
-    for (const name of ['a', 'b']) {
-      await expect.poll(terminal.output).toContain(`line for ask ${name}`);
-      await terminal.act('type', `${name}é\n`);
-      await expect.poll(terminal.output).toContain(`ask ${name} | got ${name}é`);
-    }
-    expect(await terminal.ended()).toMatchObject({ code: 0 });
+  it.each(['spawn', 'forkserver'])('keeps the delay of a socket that is passed to a process (%s)', async (method) => {
+    const program = `
+      import multiprocessing, socket, time
+      def serve(listener, line):
+          line.send(b"%f" % time.time())
+          listener.accept()[0].send(b"%f" % time.time())
+      if __name__ == "__main__":
+          listener = socket.create_server(("localhost", 7))
+          first = socket.create_connection(("localhost", 7))
+          arguments = (listener, listener.accept()[0])
+          multiprocessing.get_context("${method}").Process(target=serve, args=arguments).start()
+          print(-float(first.recv(99)) + time.time() >= 0.099)
+          print(-float(socket.create_connection(("localhost", 7)).recv(99)) + time.time() >= 0.099)`;
+    expect((await runSockets({ 'one.py': program }, ['one.py'])).said('one')).toEqual(['True', 'True']);
+  });
+
+  it.each([
+    [1, ['short-timeout']],
+    [3, []],
+  ])('with %i receives that time out before a round trip has the notes %j', async (count, notes) => {
+    const program = `
+      import contextlib, socket
+      box = socket.socket(type=socket.SOCK_DGRAM)
+      box.bind(("", 7))
+      box.settimeout(0.001)
+      box.sendto(b"?", ("localhost", 7))
+      for _ in range(${count}):
+          with contextlib.suppress(socket.timeout):
+              box.recv(9)`;
+    const { causes } = await runSockets({ 'one.py': program }, ['one.py', '--delay', '2s']);
+    expect(causes).toEqual(['one-process', ...notes]);
+  });
+
+  it.each([
+    [[8], ['no-receiver']],
+    [[8, 7], []],
+  ])('in which a process on port 7 sends to %j has the notes %j', async (ports, notes) => {
+    const program = `
+      import socket
+      box = socket.socket(type=socket.SOCK_DGRAM)
+      box.bind(("", 7))
+      for port in ${JSON.stringify(ports)}:
+          box.sendto(b"?", ("localhost", port))`;
+    expect((await runSockets({ 'one.py': program }, ['one.py'])).causes).toEqual(['one-process', ...notes]);
+  });
+
+  it('gives piped lines to a program that waits for them with select', async () => {
+    const program = `
+      import select, sys
+      for _ in range(2):
+          print(select.select([sys.stdin], [], [])[0][0].readline())
+      print(input())`;
+    const { said } = await runSockets({ 'one.py': program }, ['one.py'], { input: 'a\nb\nc\n' });
+    expect(said('one')).toEqual(['a', 'b', 'c']);
   });
 });

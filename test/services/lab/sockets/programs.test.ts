@@ -32,6 +32,12 @@ it.each([
   [['--offsets', '1s,-2s'], /2 values for 1 process/],
   [['--offsets', '4'], /unit is missing/],
   [['--offsets', '25h'], /up to 24h/],
+  [['--faults', '5s kill 2'], /no node 2.*numbered from 1/],
+  [['--faults', 'kill 1'], /must begin with a time/],
+  [['--faults', '5 kill 1'], /unit is missing|begin with a time/],
+  [['--faults', '5s pause 1'], /use kill or restart/],
+  [['--faults', '5s nemesis'], /use kill or restart/],
+  [['--faults', '5s kill 1 --for 7s'], /ends after 12 s.*--for/],
   [['--python', 'no-such-python'], /no-such-python does not start a Python.*--python/],
   [['--python', process.execPath], /does not start a Python/],
 ])('refuses %j', async (args, message) =>

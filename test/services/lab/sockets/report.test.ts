@@ -1,24 +1,83 @@
 import { expect, it } from 'vitest';
-import { formatEnd, formatStart, toJson } from '../../../../services/lab/sockets/report.ts';
+import { findPrintedTimes } from '../../../../services/lab/sockets/printed-times.ts';
+import { formatEnd, formatLine, formatStart, toJson } from '../../../../services/lab/sockets/report.ts';
 
 const programs = Object.entries({ master: 1e6, a: 4e6, b: 10e6 }).map(([name, clockErrorUs]) => ({
   name,
   clockErrorUs,
 }));
-const setup = { programs, python: { version: '3.9.0' }, delayUs: 100e3, forMs: 12e3 };
-const outcome = { endedBy: 'time', exits: [null, 0, null], hasCrash: false, usesTcp: false, lateUs: 2e3 };
+const setup = { programs, python: { version: '3.9.0' }, delayUs: 100e3, forMs: 12e3, faults: [] };
+const outcome = {
+  endedBy: 'time',
+  exits: [],
+  interrupted: ['master', 'b'],
+  lastTimes: [],
+  usesTcp: false,
+  lateUs: 2e3,
+};
 
-it('gives each clock, and what right programs print', () => {
-  expect(formatStart(setup).join('\n')).toMatch(/ b +\+10\.000 s +\+9\.000 s +\+5\.000 s\n/);
-  const end = formatEnd(setup, outcome).join('\n');
-  expect(end).toMatch(/Cristian.*\[0\.000 s from master, -4\.000 s from the mean]/);
-  expect(end).toMatch(/Berkeley.*\[\+4\.000 s from master, 0\.000 s from the mean]/);
-  expect(end).toContain('master and b after 12 s');
-  expect(end).not.toMatch(/TCP|busy/);
+/** It is 10:00:00.4, so the clocks read 10:00:01.4, 10:00:04.4 and 10:00:10.4. */
+const moment = { atUs: Date.parse('2027-03-01T10:00:00.4Z') * 1e3, zoneUs: 0 };
+const read = (text) => findPrintedTimes(text, moment, [1e6, 4e6, 10e6]);
+const endOf = (printed, facts = {}) =>
+  formatEnd(setup, { ...outcome, lastTimes: printed.map((text) => read(text)[0]), ...facts }).join('\n');
+const show = (text) => formatLine({ kind: 'output', process: 'a', text, times: read(text) }, setup);
+
+it('begins with each clock, and with the faults by name', () => {
+  const start = formatStart({ ...setup, faults: [{ atUs: 5e6, verb: 'kill', process: 2 }] }).join('\n');
+  expect(start).toMatch(/ b +\+10\.000 s +\+9\.000 s +\+5\.000 s\n/);
+  expect(start).toContain('kill b at 5 s');
 });
 
-it('allows for the handshake and for a busy computer', () => {
+it('ends with the last times, their spread and both aims', () => {
+  const end = endOf(['09:59:57.400', '10:00:03.400', '10:00:15.400']);
+  expect(end).toContain('master and b after 12 s');
+  expect(end).toMatch(/ b +\+5\.000 s +\+14\.000 s +\+10\.000 s +0\.001 s\n/);
+  expect(end).toMatch(/ 18\.000 s apart.* 9\.000 s apart/);
+  expect(end).toMatch(/Cristian.*from master.*\nBerkeley.*from the mean/);
+  expect(end).toMatch(/not use TCP.*docs\/2-clocks\.md#read-the-result/s);
+  expect(end).not.toContain('busy');
+});
+
+it('compares the spread only with the clocks of the processes that have printed a time', () =>
+  expect(endOf(['', '10:00:05.400', '10:00:05.410'])).toMatch(/ 0\.010 s apart.* 6\.000 s apart/));
+
+it.each([
+  ['10:00:01', '-0.4 to +0.6 s'],
+  ['10:00:01.4', '0.00 to +0.10 s'],
+  ['1803895201', '-0.9 to +0.6 s'],
+  ['10:00:01.400', '0.000 s'],
+])('shows %s as %s', (text, range) => expect(show(text)).toContain(`${text}  [${range} from master`));
+
+it('gives the spread of whole seconds as a range', () => {
+  expect(endOf(['10:00:05', '10:00:05'])).toContain(' 0.0 to 1.0 s apart');
+  expect(endOf(['10:00:05', '10:00:08.500'])).toContain(' 2.5 to 3.5 s apart');
+});
+
+it('names each time of a line that has several', () =>
+  expect(show('10:00:04 set to 10:00:01.400').split('\n').slice(1)).toEqual([
+    expect.stringContaining('[10:00:04 is +2.6 to +3.6 s from master'),
+    expect.stringContaining('[10:00:01.400 is 0.000 s from master'),
+  ]));
+
+it.each([
+  [[], /no time/],
+  [['10:00:01', '10:00:04.400'], /uncorrected clock/],
+])('names no algorithm after %j, and says nothing about clocks after a kill or a crash', (printed, fact) => {
+  expect(endOf(printed)).toMatch(fact);
+  expect(endOf(printed)).toContain('print(');
+  expect(endOf(printed)).not.toMatch(/Cristian|Berkeley/);
+  for (const facts of [{ hasKill: true }, { hasCrash: true }])
+    expect(endOf(printed, facts).trim().split('\n')).toHaveLength(1);
+});
+
+it('reports TCP and a busy computer', () => {
   const busy = { ...outcome, usesTcp: true, lateUs: 70e3 };
-  expect(toJson(setup, busy, []).expected).toMatchObject({ normalErrorUs: 100e3, handshakeErrorUs: 100e3 });
-  expect(formatEnd(setup, busy).join('\n')).toMatch(/ 0\.100 s is normal.*TCP.* 0\.100 s.*busy.* 0\.070 s/s);
+  expect(toJson(setup, busy, []).expected).toEqual({
+    cristian: { aheadOfFirstUs: 0, aheadOfMeanUs: -4e6 },
+    berkeley: { aheadOfFirstUs: 4e6, aheadOfMeanUs: 0 },
+    normalErrorUs: 100e3,
+    handshakeErrorUs: 100e3,
+  });
+  expect(endOf(['10:00:05'], { usesTcp: true, lateUs: 70e3 })).toMatch(/ 0\.100 s.* used TCP.*busy.* 0\.070 s/s);
 });

@@ -140,13 +140,22 @@ describe.runIf(canIsolate)('lockstep sockets', () => {
   it('ends with its summary on Ctrl-C, and leaves no process behind', async () => {
     const program = `
       import os, subprocess, time
-      print("pids", os.getpid(), subprocess.Popen(["sleep", "600"], start_new_session=True).pid)
-      time.sleep(600)`;
+      try:
+          print("pids", os.getpid(), subprocess.Popen(["sleep", "600"], start_new_session=True).pid)
+          time.sleep(600)
+      finally:
+          print("cleaned up")`;
     const { child, out, ended } = startSockets(writePrograms({ 'one.py': program }), ['one.py']);
     await expect.poll(out).toMatch(/pids \d+ \d+/);
     child.kill('SIGINT');
-    expect(await ended).toEqual({ code: 130, out: expect.stringContaining('Berkeley') });
+    expect(await ended).toEqual({ code: 130, out: expect.stringMatching(/cleaned up.*was interrupted.*no time/s) });
+    expect(out()).not.toContain('KeyboardInterrupt');
     await expect.poll(() => /pids (\d+) (\d+)/.exec(out()).slice(1).filter(isRunning)).toEqual([]);
+  });
+
+  it('reads piped lines, of which the last has no line end', async () => {
+    const { said } = await runSockets({ 'ask.py': 'print(input("a? "), input("b? "))' }, ['ask.py'], { input: 'x\ny' });
+    expect(said('ask')).toEqual(['a?', 'b?', 'x y']);
   });
 
   it('has a command line for the record of a release', async () =>

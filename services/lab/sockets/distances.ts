@@ -1,0 +1,39 @@
+/** The distance of a printed time from a clock. A time with few digits stands for a range. */
+import type { PrintedTime } from './printed-times.ts';
+
+export interface Range {
+  readonly lowUs: number;
+  readonly highUs: number;
+}
+
+/** Distances are shown to this precision. */
+export const finestUs = 1_000;
+
+/** `aheadUs` is the distance of the time exactly as it was printed. */
+export function measureRange({ precisionUs, mayBeRounded }: PrintedTime, aheadUs: number): Range {
+  if (precisionUs <= finestUs) return { lowUs: aheadUs, highUs: aheadUs };
+  return { lowUs: aheadUs - (mayBeRounded ? precisionUs / 2 : 0), highUs: aheadUs + precisionUs };
+}
+
+/** How far apart the earliest and the latest of two or more times can be. */
+export function measureSpread(ranges: readonly Range[]): Range {
+  const pairs = ranges.flatMap((a, i) => ranges.toSpliced(i, 1).map((b) => [a, b] as const));
+  return {
+    lowUs: Math.max(0, ...pairs.map(([a, b]) => a.lowUs - b.highUs)),
+    highUs: Math.max(...pairs.map(([a, b]) => a.highUs - b.lowUs)),
+  };
+}
+
+function formatNumber(us: number, decimals: number): string {
+  const digits = (Math.abs(us) / 1e6).toFixed(decimals);
+  return `${Number(digits) === 0 ? '' : us < 0 ? '-' : '+'}${digits}`;
+}
+
+/** One unit for all, so that the reader can compare and add them. */
+export const formatSeconds = (us: number): string => `${formatNumber(us, 3)} s`;
+
+export function formatRange({ lowUs, highUs }: Range): string {
+  if (lowUs === highUs) return formatSeconds(lowUs);
+  const decimals = highUs - lowUs < 500_000 ? 2 : 1;
+  return `${formatNumber(lowUs, decimals)} to ${formatNumber(highUs, decimals)} s`;
+}

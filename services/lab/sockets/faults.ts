@@ -1,0 +1,43 @@
+/** Reads `--faults`, whose entries are lines of a scenario's timeline. */
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { describeDuration } from '../../../shared/core/text/duration.ts';
+import { printable } from '../../../shared/core/text/printable.ts';
+import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
+import { usageFailure } from '../failure.ts';
+import type { Program } from './programs.ts';
+
+export interface Fault {
+  /** Since the last process has started. */
+  readonly atUs: number;
+  readonly verb: 'kill' | 'restart';
+  /** Its position on the command line, from 0. */
+  readonly process: number;
+}
+
+const advice = 'use kill or restart';
+const example = 'The processes are numbered from 1, as in --faults "5s kill 3, 9s restart 3".';
+
+export function readFaults(lines: readonly string[], programs: readonly Program[], forMs: number): readonly Fault[] {
+  // In a timeline, a name is one word.
+  const nodes = programs.map(({ name }, i) => ({
+    id: nodeId(i + 1),
+    name: /^[a-z][\w-]*$/i.test(name) ? name : `${i + 1}`,
+  }));
+  const faults = lines.flatMap((line): readonly Fault[] => {
+    const refuse = (cause: string, remedy = example): never => {
+      throw usageFailure(printable(`--faults "${line.trim()}": ${cause}. ${remedy}`));
+    };
+    const parsed = parseTimelineLine(line, { nodes, seed: 0, advice });
+    if (!parsed.ok) return refuse(parsed.error);
+    const [entry] = parsed.entries;
+    if (parsed.plan !== undefined || (entry?.verb !== 'kill' && entry?.verb !== 'restart'))
+      return refuse(`sockets does not have this fault: ${advice}`);
+    const lastsUs = entry.verb === 'kill' ? entry.lasts : undefined;
+    const lastUs = entry.at + (lastsUs ?? 0);
+    if (lastUs >= forMs * 1_000)
+      return refuse(`the run ends after ${describeDuration(forMs * 1_000)}`, 'Give a longer time with --for.');
+    const fault = { atUs: entry.at, verb: entry.verb, process: nodes.findIndex(({ name }) => name === entry.node) };
+    return lastsUs === undefined ? [fault] : [fault, { ...fault, atUs: lastUs, verb: 'restart' }];
+  });
+  return faults.toSorted((a, b) => a.atUs - b.atUs);
+}
