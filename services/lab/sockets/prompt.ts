@@ -5,7 +5,7 @@ import { isatty, type WriteStream } from 'node:tty';
 import { isInteractive } from '../terminal/terminal.ts';
 import type { Input, Send } from './input.ts';
 
-interface Processes {
+export interface Processes {
   readonly names: readonly string[];
   readonly send: Send;
   isRunning(process: number): boolean;
@@ -26,6 +26,8 @@ export const findTerminal = (): WriteStream | undefined =>
 export class Prompt implements Input {
   readonly #terminal: WriteStream;
   readonly #processes: Processes;
+  /** The output, and with it each question, appears in the terminal while the programs run. */
+  readonly #showsOutput: boolean;
   /** The question of each process that waits for a line. The latest is last. */
   readonly #questions = new Map<number, string>();
   #state: 'unused' | 'open' | 'closed' = 'unused';
@@ -35,11 +37,12 @@ export class Prompt implements Input {
   #typed = '';
   #lastKey: string | undefined;
 
-  constructor(terminal: WriteStream, processes: Processes) {
+  constructor(terminal: WriteStream, processes: Processes, isJson: boolean) {
     this.#terminal = terminal;
     this.#processes = processes;
-    // The program behind a pipe, such as less, may use the terminal itself.
-    if (!fstatSync(1).isFIFO()) this.#open();
+    this.#showsOutput = process.stdout.isTTY && !isJson;
+    // Otherwise it waits for a question, because a program that reads the output, such as less, may use the terminal.
+    if (!isJson && (process.stdout.isTTY || fstatSync(1).isFile())) this.#open();
   }
 
   request(reader: number, question: string): void {
@@ -72,8 +75,7 @@ export class Prompt implements Input {
     if (this.#state !== 'open') return;
     const { names, isRunning } = this.#processes;
     const name = `${names[this.#chosen]}${isRunning(this.#chosen) ? '' : ' (not running)'}`;
-    // The question is among the output, unless that goes to a file.
-    const question = process.stdout.isTTY ? undefined : this.#questions.get(this.#chosen);
+    const question = this.#showsOutput ? undefined : this.#questions.get(this.#chosen);
     const line = `${name}> ${question ? `${question} ` : ''}${this.#typed.replaceAll('\t', ' ')}`;
     const room = (this.#terminal.columns || 80) - 1;
     const shown = line.length < room ? `${help.slice(0, room - line.length - 1)} ${line}` : line.slice(-room);

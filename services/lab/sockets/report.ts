@@ -3,7 +3,7 @@ import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import { mean } from '../../../shared/core/time.ts';
-import { coloured } from '../terminal/text.ts';
+import { coloured, wrapForTerminal } from '../terminal/text.ts';
 import { formatRange, formatSeconds, measureRange } from './distances.ts';
 import { measureDistance, type PrintedTime } from './printed-times.ts';
 import { formatResults, usualErrorUs } from './results.ts';
@@ -70,11 +70,8 @@ function describeEnd({ forMs }: Setup, { endedBy, interrupted }: Outcome): strin
   return `Lockstep has stopped ${formatAll(interrupted)} after ${describeDuration(forMs * 1_000)}. --for sets this time.`;
 }
 
-export const formatEnd = (setup: Setup, outcome: Outcome): readonly string[] => [
-  '',
-  describeEnd(setup, outcome),
-  ...formatResults(setup, outcome),
-];
+export const formatEnd = (setup: Setup, outcome: Outcome): readonly string[] =>
+  wrapForTerminal(['', describeEnd(setup, outcome), ...formatResults(setup, outcome)]);
 
 export const toJson = (setup: Setup, outcome: Outcome, lines: readonly Line[]): object => ({
   ok: !outcome.hasCrash,

@@ -17,7 +17,7 @@ import { ProcessOutput } from './output.ts';
 import { findPrintedTimes, type Moment, type PrintedTime } from './printed-times.ts';
 import { presentMoment, RunningProgram } from './process.ts';
 import type { Program, Python } from './programs.ts';
-import { findTerminal, Prompt } from './prompt.ts';
+import { findTerminal, type Processes, Prompt } from './prompt.ts';
 import { type Request, type RequestServer, serveRequests } from './requests.ts';
 
 export interface Setup {
@@ -28,6 +28,7 @@ export interface Setup {
   /** If the user has not chosen the time limit, the first key removes it. */
   readonly isLimitDefault: boolean;
   readonly faults: readonly Fault[];
+  readonly isJson: boolean;
 }
 
 export interface Line {
@@ -127,7 +128,7 @@ export class SocketRun {
     };
     const terminal = findTerminal();
     if (terminal === undefined) return new LineInput(send);
-    return new Prompt(terminal, {
+    const processes: Processes = {
       names: this.#setup.programs.map(({ name }) => name),
       isRunning: (process) => this.#running[process]?.isRunning === true,
       send,
@@ -139,7 +140,8 @@ export class SocketRun {
       onKey: () => {
         this.#hasTyped = true;
       },
-    });
+    };
+    return new Prompt(terminal, processes, this.#setup.isJson);
   }
 
   #start(index: number): RunningProgram {

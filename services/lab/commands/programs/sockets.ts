@@ -74,6 +74,7 @@ async function runSockets(files: readonly string[], options: Options, command: C
     delayUs: options.delay,
     forMs: options.for,
     isLimitDefault: command.getOptionValueSource('for') === 'default',
+    isJson: options.json === true,
   };
   const lines: Line[] = [];
   if (!options.json) console.log(formatStart(setup).join('\n'));

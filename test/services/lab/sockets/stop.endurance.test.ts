@@ -85,6 +85,20 @@ describe.runIf(canIsolate && hasTerminals)('in a terminal', () => {
     expect(await ended()).toEqual({ code: 0, isRestored: true });
   });
 
+  it('--json prints no prompt unless a program asks', async () => {
+    const { output, see } = await open({ 'one.py': 'print(1)' }, ['one.py', '--json']);
+    await see(/}\s+$/);
+    expect(JSON.parse(output()).ok).toBe(true);
+  });
+
+  it('no process is left behind when the window closes', async () => {
+    const program = 'import os, signal\nsignal.signal(2, signal.SIG_IGN)\nprint("pid", os.getpid())\nsignal.pause()';
+    const { output, see, act } = await open({ 'one.py': program }, ['one.py', '--for', '1h']);
+    await see(/pid \d+\s/);
+    await act('close');
+    await expect.poll(() => isRunning(Number(/pid (\d+)/.exec(output())[1]))).toBe(false);
+  });
+
   it('keys choose, kill and restart a process, and remove the default time limit', async () => {
     const node = `
       import socket, sys, threading
