@@ -15,7 +15,7 @@ export const canIsolate = probe.status === 0;
 // In CI, nobody would notice that the tests were skipped.
 if (!canIsolate && process.env.CI)
   throw new Error(`CI must be able to run ${python} under unshare -rn: ${probe.error?.message ?? probe.stderr}`);
-export const socketsCommand = [join(import.meta.dirname, '../../../../services/lab/lockstep.cjs'), 'sockets'];
+const socketsCommand = [join(import.meta.dirname, '../../../../services/lab/lockstep.cjs'), 'sockets'];
 
 export function writePrograms(files: Record<string, string>): string {
   const folder = temporaryFolder();
