@@ -15,8 +15,11 @@ export function measureRange({ precisionUs, mayBeRounded }: PrintedTime, aheadUs
   return { lowUs: aheadUs - (mayBeRounded ? precisionUs / 2 : 0), highUs: aheadUs + precisionUs };
 }
 
-/** How far apart the earliest and the latest of two or more times can be. */
-export function measureSpread(ranges: readonly Range[]): Range {
+const roundAsShown = (us: number): number => Number((us / 1e6).toFixed(3)) * 1e6;
+
+/** How far apart the earliest and the latest of two or more times can be. A reader gets the same from the shown numbers. */
+export function measureSpread(exact: readonly Range[]): Range {
+  const ranges = exact.map(({ lowUs, highUs }) => ({ lowUs: roundAsShown(lowUs), highUs: roundAsShown(highUs) }));
   const pairs = ranges.flatMap((a, i) => ranges.toSpliced(i, 1).map((b) => [a, b] as const));
   return {
     lowUs: Math.max(0, ...pairs.map(([a, b]) => a.lowUs - b.highUs)),
