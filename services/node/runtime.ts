@@ -132,6 +132,8 @@ export class NodeRuntime implements Ports {
     const delay = elapsed(sentUs, at);
     const frame: OutgoingFrame = {
       withoutLink: withoutLinkOf(envelope),
+      // An added delay varies by much more than this could gain.
+      isTimeCritical: delay === none && needsExactDelay(envelope),
       encode() {
         if (!sender.isStillInTransit(envelope)) return undefined;
         const text = encodeWithDeparture(clock.raw(later(trueNow(), minus(none, delay))));

@@ -114,6 +114,15 @@ export class Link {
   }
 
   /**
+   * Call this before a frame is timestamped. A request leaves a process that has just woken for one that sleeps, so it
+   * takes longer than its reply, and a clock algorithm takes half the difference for an offset. An unsolicited pong
+   * (RFC 6455, section 5.5.3) goes the same way first, and needs no answer.
+   */
+  wakePeer(): void {
+    if (this.open) this.#socket.pong();
+  }
+
+  /**
    * Asks whether the peer still has its end of the connection. The link is not ready until the peer answers. The ping
    * has a number, because the pong of an earlier ping may still be unread.
    */

@@ -21,6 +21,8 @@ export type WithoutLink = 'connect' | 'keep-latest' | 'drop';
 
 export interface OutgoingFrame {
   readonly withoutLink: WithoutLink;
+  /** Whether the frame should spend as little time as possible between `encode` and its arrival. */
+  readonly isTimeCritical?: boolean;
   /** Called just before the write. If it returns `undefined`, the frame is withdrawn and has no outcome. */
   encode(): string | undefined;
   onOutcome?(isWritten: boolean): void;
@@ -30,6 +32,7 @@ export interface OutboxLink {
   readonly open: boolean;
   /** Whether the link is open, and needs no confirmation from the peer. */
   readonly isReady: boolean;
+  wakePeer(): void;
   send(text: string): boolean;
 }
 
@@ -172,6 +175,7 @@ export class Outbox {
 }
 
 function write(link: OutboxLink, frame: OutgoingFrame): void {
+  if (frame.isTimeCritical) link.wakePeer();
   const text = frame.encode();
   if (text === undefined) return;
   const isWritten = link.send(text);

@@ -181,6 +181,8 @@ describe('a message that waits for its link', () => {
     const classOf = (kind: string) => waiting?.find((frame) => frame.encode()?.includes(kind))?.withoutLink;
     await expect.poll(() => classOf('berkeley.poll')).toBe('drop');
     await expect.poll(() => classOf('heartbeat.beat')).toBe('keep-latest');
+    const critical = waiting.filter(({ isTimeCritical }) => isTimeCritical);
+    expect(new Set(critical.map((frame) => JSON.parse(frame.encode()).message.kind))).toEqual(new Set(['berkeley.poll']));
   });
 });
 

@@ -29,6 +29,14 @@ function openLink(): void {
   outbox.handleReady(link);
 }
 
+it('wakes the peer before it encodes a time-critical frame, and for no other', () => {
+  link.wakePeer = () => written.push('wake');
+  openLink();
+  send('a');
+  outbox.send({ withoutLink: 'drop', isTimeCritical: true, encode: () => `encoded after ${written.at(-1)}` });
+  expect(written).toEqual(['a', 'wake', 'encoded after wake']);
+});
+
 describe('without a link', () => {
   it('messages wait, cause one attempt, and leave once and in order', () => {
     send('a');
