@@ -1,12 +1,12 @@
-/** The screen of the running lesson: one rule, one picture that shows it acting, and buttons that never move. */
+/** The screen of the running lesson: one rule, and one picture that shows it acting. */
 
 import { useSignal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
+import type { ComponentProps } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { download } from '../../components/input/download.ts';
-import { useFocus } from '../../components/input/focus.ts';
 import { Notices } from '../../components/operate/notices.tsx';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
+import { StepScreen, Working } from '../../components/panels/step-screen.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { everyInterval } from '../../data/state/animation.ts';
 import { lessonName, store } from '../../data/state/model.ts';
@@ -16,7 +16,6 @@ import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart }
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
 import { chapterUrls } from '../../text/chapters.ts';
 import { inLockstepFolder } from '../../text/commands.ts';
-import { keyNames } from '../../text/platform.ts';
 import { liveObstacleOf, SimulationLink } from './list.tsx';
 
 /** The URL of the section that names each lesson, if one does. The build finds them. */
@@ -41,62 +40,13 @@ export function LessonScreen() {
   );
 }
 
-interface FrameProps {
-  readonly title: string;
-  readonly chapterUrl?: string;
-  readonly position?: string;
-  readonly canGoBack?: boolean;
-  readonly nextLabel: string;
-  readonly isWaiting?: boolean;
-  readonly children: ComponentChildren;
-}
+type FrameProps = Omit<ComponentProps<typeof StepScreen>, 'onBack' | 'onNext' | 'onClose'>;
 
-const Frame = ({
-  title,
-  chapterUrl,
-  position,
-  canGoBack = false,
-  nextLabel,
-  isWaiting = false,
-  children,
-}: FrameProps) => (
-  <section class="panel lesson" aria-labelledby="lesson-title" ref={useFocus(position, nextLabel)}>
-    <h2 id="lesson-title">
-      {title} <span class="soft">{position}</span>
-    </h2>
+const Frame = ({ children, ...props }: FrameProps) => (
+  <StepScreen {...props} onBack={previousStep} onNext={nextStep} onClose={endLesson}>
     {children}
     {!isSimulated && <Notices />}
-    <div class="ways">
-      <button
-        type="button"
-        onClick={previousStep}
-        disabled={!canGoBack}
-        aria-keyshortcuts="PageUp"
-        title={keyNames.pageUp}
-      >
-        Back
-      </button>
-      <button
-        type="button"
-        class="onwards"
-        onClick={nextStep}
-        aria-disabled={isWaiting}
-        aria-keyshortcuts="PageDown"
-        title={keyNames.pageDown}
-      >
-        {nextLabel}
-      </button>
-      <button type="button" class="leave" onClick={endLesson}>
-        Close
-      </button>
-      {chapterUrl !== undefined && (
-        // biome-ignore lint/security/noBlankTarget: the lesson must keep its step, and the new tab needs a copy of the token.
-        <a href={chapterUrl} target="_blank" rel="opener">
-          Chapter
-        </a>
-      )}
-    </div>
-  </section>
+  </StepScreen>
 );
 
 /** Explains why the lesson has not started. */
@@ -147,11 +97,7 @@ function Progress(progress: LessonProgress) {
       {pictured?.picture && <LessonPicture picture={pictured.picture} label={`Diagram: ${pictured.text}`} />}
       {!isEnd && (
         <div class="result" role="status">
-          <ul class="working">
-            {step?.working?.map((line) => (
-              <li key={line}>{line}</li>
-            ))}
-          </ul>
+          <Working lines={step?.working} />
           {step?.answer !== undefined && (
             <Answer
               answer={step.answer}
