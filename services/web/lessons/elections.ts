@@ -37,6 +37,7 @@ import {
   type Picture,
   withoutNames,
 } from './pictures.ts';
+import { sumMessages } from './story.ts';
 
 export const electionLesson = {
   minutes: 4,
@@ -53,12 +54,7 @@ const isWin = (event: ConsoleEvent): event is Win => event.kind === 'election.el
 export const findWin = ({ events }: Context, except?: LessonNode): Win | undefined =>
   events.filter(isWin).find((e) => e.node !== except?.id);
 
-/** `10 ELECTION + 4 OK = 14 messages` */
-export function countMessages(messages: readonly Message[]): string {
-  const names = messages.map(messageName);
-  const counts = [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} ${name}`);
-  return `${counts.length === 0 ? '' : `${counts.join(' + ')} = `}${names.length} ${names.length === 1 ? 'message' : 'messages'}`;
-}
+export const countMessages = (messages: readonly Message[]): string => sumMessages(messages.map(messageName));
 
 export const successorQuestion = ({ leader, members }: Roles, fault: string): Step => ({
   text: `Suppose that the leader, ${leader.label}, ${fault}. Which node leads next?`,

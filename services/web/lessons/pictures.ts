@@ -1,5 +1,6 @@
 /** The pictures of a lesson as data, and functions that build a step diagram from a history. */
 
+import type { Step } from '../../../shared/simulation/diagram/in-groups.ts';
 import type { Arrow, Bar, Mark, StepDiagram } from '../../../shared/simulation/diagram/types.ts';
 import type { Message } from '../data/history/messages.ts';
 import { messageNameOf } from '../text/algorithms.ts';
@@ -12,18 +13,40 @@ export interface LessonNode {
   readonly hue: number;
 }
 
-export type Picture = ({ readonly kind: 'diagram' } & StepDiagram) | RingPicture | OffsetPicture;
+export type Picture = DiagramPicture | GroupPicture | RingPicture | OffsetPicture;
+
+export interface DiagramPicture extends StepDiagram {
+  readonly kind: 'diagram';
+  /** Hides what comes later. The rest keeps its place. */
+  readonly untilUs?: number;
+}
+
+/** A diagram that is drawn one group of messages after another. */
+export interface GroupPicture {
+  readonly kind: 'groups';
+  readonly diagram: StepDiagram;
+  readonly groups: readonly Step[];
+  /** Shows only this many groups, and all but the last of them faintly. */
+  readonly count?: number;
+}
+
+/** On a narrower screen a diagram in groups scrolls. In pixels. */
+export const minGroupsWidth = 760;
 
 /** Nodes on a circle, clockwise from the top. */
 export interface RingPicture {
   readonly kind: 'ring';
   readonly nodes: readonly (LessonNode & {
     readonly state?: 'down' | 'leader' | 'token' | 'inside' | 'waits' | undefined;
+    /** The text beside the node, in place of its state. */
+    readonly caption?: string;
   })[];
   /** A narrow picture has the `shortLabel` of an arrow. */
   readonly arrows: readonly (Pick<Arrow, 'from' | 'to' | 'label' | 'outcome' | 'isFaint'> & {
     readonly shortLabel?: string;
   })[];
+  /** A text in the middle of the ring. */
+  readonly centre?: string | undefined;
 }
 
 /** Clocks on a number line, one in each row. A value is the distance from a reference clock, in microseconds. */
@@ -61,7 +84,7 @@ export interface OffsetRow {
 export type Layer = Partial<Omit<StepDiagram, 'lanes'>>;
 
 /** Draws layers on the lanes of some nodes. The last layer is the subject of the step, and the others are faint. */
-export function diagramOf(nodes: readonly LessonNode[], ...layers: readonly Layer[]): Picture {
+export function diagramOf(nodes: readonly LessonNode[], ...layers: readonly Layer[]): DiagramPicture {
   const hasLane = (node: number): boolean => nodes.some(({ id }) => id === node);
   const collect = <T>(partsOf: (layer: Layer) => readonly T[] | undefined): T[] =>
     layers.flatMap((layer, i) => (partsOf(layer) ?? []).map((part) => ({ ...part, isFaint: i < layers.length - 1 })));

@@ -19,7 +19,7 @@ const shortcuts = [
   ['1 … 9', 'select a node'],
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],
-  [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step of a lesson'],
+  [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step'],
   ['w', 'run the current algorithm’s worst case'],
   ['q', 'choose a lesson'],
   ['l', 'lecture mode (larger text)'],

@@ -2,4 +2,5 @@
 
 export { LessonDialog } from '../views/lessons/list.tsx';
 export { LessonScreen } from '../views/lessons/screen.tsx';
+export { StoryDialog } from '../views/step-through/dialog.tsx';
 export { Legend } from './legend.tsx';

@@ -18,6 +18,11 @@ export interface ElectionDescriptor extends Descriptor {
   readonly forwards?: true;
   /** Lets the checkers follow a message round a ring. `ringElection` sets this and `forwards`. */
   identify?(message: AlgorithmTypes['message']): RingIdentity;
+  /**
+   * The picture of Step through, if it is not the space-time diagram. `list-on-ring` needs a `list` of ids in every
+   * message, which begins with its initiator, and of which the highest wins.
+   */
+  readonly picture?: 'list-on-ring';
   /** The message kind that makes its receiver join the election. Absent if receivers only forward. */
   readonly joinKind?: string;
   /** Set if any elected node may stay leader. Otherwise the highest live node eventually leads. */

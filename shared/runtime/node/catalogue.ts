@@ -22,6 +22,7 @@ export interface Entry {
   readonly purposes: Lock['purposes'];
   readonly topology?: Lock['topology'];
   readonly anyLeads?: Election['anyLeads'];
+  readonly picture?: Election['picture'];
   /** Whether an election can run in safe mode, in which a leader needs the votes of a majority. */
   readonly safe?: boolean;
   /** The worst case of an election. `messages[n - 1]` is the number of messages delivered among n members. */
@@ -63,7 +64,7 @@ function countWorstCases({ worst, cost }: Election): readonly number[] {
 }
 
 function electionOf(election: Election): Entry {
-  const { title, rule, source, purposes, forwards, anyLeads, safe } = election;
+  const { title, rule, source, purposes, forwards, anyLeads, picture, safe } = election;
   let messages: readonly number[] | undefined;
   const worst = {
     ...election.worst,
@@ -74,7 +75,7 @@ function electionOf(election: Election): Entry {
     },
   };
   const entry = entryOf('election', { title, rule, source, purposes: safe?.purposes ?? purposes });
-  return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst };
+  return { ...entry, topology: forwards && 'ring', anyLeads, picture, safe: safe !== undefined, worst };
 }
 
 const isBuiltIn = ({ name }: { readonly name: string }): boolean => name !== 'program';

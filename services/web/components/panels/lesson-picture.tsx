@@ -1,18 +1,28 @@
-/** The picture of a lesson's step: a step diagram, a ring of nodes, or clocks on a number line. */
+/** The picture of a step: a step diagram, a ring of nodes, or clocks on a number line. */
 import type { OffsetPicture, Picture } from '../../lessons/pictures.ts';
 import { Ring } from '../widgets/ring.tsx';
-import { StepDiagram } from '../widgets/step-diagram.tsx';
+import { fitFontSize, GroupDiagram, largeFontSizeFor, StepDiagram } from '../widgets/step-diagram.tsx';
 import { useSize } from '../widgets/use-size.ts';
 
 export function LessonPicture({ picture, label }: { readonly picture: Picture; readonly label: string }) {
-  const [box, { width, height }] = useSize<HTMLDivElement>();
-  // The fewer lanes a diagram has, the larger its text can be.
-  const fontSize = (lanes: number): number =>
-    Math.round(Math.max(12, Math.min(22, width / 48, height / (5 * lanes) + 6)));
+  const [box, size] = useSize<HTMLDivElement>();
+  const { width } = size;
   return (
     <div class="lesson-picture" ref={box}>
       {picture.kind === 'diagram' && (
-        <StepDiagram diagram={picture} label={label} fontSize={fontSize(picture.lanes.length)} />
+        <StepDiagram
+          diagram={picture}
+          untilUs={picture.untilUs}
+          label={label}
+          fontSize={largeFontSizeFor(size, picture.lanes.length)}
+        />
+      )}
+      {picture.kind === 'groups' && (
+        <GroupDiagram
+          picture={picture}
+          label={label}
+          fontSize={fitFontSize(picture, width, 12, largeFontSizeFor(size, picture.diagram.lanes.length))}
+        />
       )}
       {picture.kind === 'ring' && <Ring {...picture} label={label} shape={width < 500 ? 'tall' : 'wide'} />}
       {picture.kind === 'offsets' && <Offsets {...picture} />}

@@ -7,7 +7,7 @@ import './ring.css';
  * labels.
  */
 const shapes = {
-  wide: { viewBox: '-275 -225 740 450', radiusX: 235, radiusY: 165, nodeRadius: 28, fontSize: 20 },
+  wide: { viewBox: '-440 -225 880 450', radiusX: 235, radiusY: 165, nodeRadius: 28, fontSize: 20 },
   tall: { viewBox: '-175 -245 350 490', radiusX: 148, radiusY: 195, nodeRadius: 20, fontSize: 14 },
   small: { viewBox: '-150 -150 300 300', radiusX: 124, radiusY: 124, nodeRadius: 22, fontSize: 24 },
 } as const;
@@ -17,11 +17,18 @@ interface Props extends Omit<RingPicture, 'kind'> {
   readonly label: string;
 }
 
-export function Ring({ nodes, arrows, shape, label }: Props) {
+export function Ring({ nodes, arrows, centre, shape, label }: Props) {
   const { viewBox, radiusX, radiusY, nodeRadius, fontSize } = shapes[shape];
   const centreOf = (node: number): readonly [x: number, y: number] => {
     const angle = (2 * Math.PI * nodes.findIndex(({ id }) => id === node)) / nodes.length;
     return [radiusX * Math.sin(angle), -radiusY * Math.cos(angle)];
+  };
+  /** A caption stands outside the ring: beside its node if there is space, or else above or below it. */
+  const placeCaption = (node: number) => {
+    const [x, y] = centreOf(node);
+    return shape === 'wide' && Math.abs(x) > 1
+      ? { x: Math.sign(x) * (nodeRadius + 8), y: (12 * y) / radiusY, 'text-anchor': x > 0 ? 'start' : 'end' }
+      : { y: (y > 1 ? 1 : -1) * (nodeRadius + 0.8 * fontSize) };
   };
   return (
     <svg class="node-ring" viewBox={viewBox} font-size={fontSize} role="img" aria-label={label}>
@@ -49,11 +56,16 @@ export function Ring({ nodes, arrows, shape, label }: Props) {
           </g>
         );
       })}
-      {nodes.map(({ id, name, hue, state }) => (
+      {centre && (
+        <text class="centre" text-anchor="middle">
+          {centre}
+        </text>
+      )}
+      {nodes.map(({ id, name, hue, state, caption = state }) => (
         <g key={id} class={`ring-node hue-${hue} ${state ?? ''}`} transform={`translate(${centreOf(id).join(' ')})`}>
           <circle r={nodeRadius} />
           <text class="name">{name}</text>
-          {shape !== 'small' && <text y={(centreOf(id)[1] > 1 ? 1 : -1) * (nodeRadius + 0.8 * fontSize)}>{state}</text>}
+          {shape !== 'small' && <text {...placeCaption(id)}>{caption}</text>}
         </g>
       ))}
     </svg>

@@ -4,9 +4,11 @@
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { drawStepDiagram, namesWidthOf } from '../../../../shared/simulation/diagram/draw.ts';
+import { layOutInGroups } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
 import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/simulation/diagram/types.ts';
-import { useSize } from './use-size.ts';
+import { type GroupPicture, minGroupsWidth } from '../../lessons/pictures.ts';
+import { type Size, useSize } from './use-size.ts';
 import './step-diagram.css';
 
 interface DrawingProps {
@@ -82,4 +84,35 @@ export function StepDiagram({ diagram, label, untilUs, fontSize = 14, showsEnd =
     [diagram, untilUs, fontSize],
   );
   return <StepDrawing lanes={diagram.lanes} layOut={layOut} label={label} fontSize={fontSize} showsEnd={showsEnd} />;
+}
+
+/** The font size for a diagram that fills a projector. The fewer lanes it has, the larger its text can be. */
+export const largeFontSizeFor = ({ width, height }: Size, lanes: number): number =>
+  Math.round(Math.max(12, Math.min(28, width / 56, height / (3.5 * lanes) + 4)));
+
+/** The largest font size from `min` to `max` at which a diagram in groups fits into `width`. */
+export function fitFontSize({ diagram, groups }: GroupPicture, width: number, min: number, max: number): number {
+  for (let size = max; size > min; size -= 1) {
+    const plotWidth = width - namesWidthOf(diagram.lanes, size);
+    const layout = layOutInGroups(diagram, groups, plotWidth, size);
+    if (layout.width <= plotWidth && layout.headingSize === size) return size;
+  }
+  return min;
+}
+
+interface GroupProps extends Pick<DrawingProps, 'label' | 'fontSize'> {
+  readonly picture: GroupPicture;
+}
+
+/** Draws one group of messages after another. */
+export function GroupDiagram({ picture, label, fontSize }: GroupProps) {
+  const layOut = useMemo(() => {
+    const { diagram, groups, count } = picture;
+    const faded = groups.map((group, i) => ({
+      ...group,
+      arrows: group.arrows.map((arrow) => ({ ...arrow, isFaint: count !== undefined && i < count - 1 })),
+    }));
+    return (width: number) => layOutInGroups(diagram, faded, Math.max(minGroupsWidth, width), fontSize, count);
+  }, [picture, fontSize]);
+  return <StepDrawing lanes={picture.diagram.lanes} layOut={layOut} label={label} fontSize={fontSize} />;
 }

@@ -125,7 +125,7 @@ function Pictures({ state }: { readonly state: KnownState }) {
     <>
       <ClockPicture rest={showsConvergence ? undefined : rest} showsMinute={subject === 'large' && !showsConvergence} />
       {rest && subject === 'drift' ? (
-        <DriftPicture state={state} rest={rest} algorithm={algorithm}>
+        <DriftPicture state={state} rest={rest} algorithm={algorithm} large={large}>
           {links}
         </DriftPicture>
       ) : (

@@ -6,12 +6,13 @@ import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { haveCommonRate } from '../../data/analysis/clocks-at-rest.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
-import { clocks, store } from '../../data/state/model.ts';
+import { store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { useSteady } from '../part-view/use-steady.ts';
 import { type Correction, findCorrection, isLarge, isZeroRound, lastApartUs, leaderErrorAt } from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
+import { clocksOf, StepThroughCorrection } from './step-through.tsx';
 
 /** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
 function describeContext(correction: Correction, state: KnownState, apartUs: number, isAtRest: boolean): string {
@@ -65,9 +66,7 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
   );
   const correction =
     (showsLarge || (isPartial && last.correction === undefined) ? large : undefined) ?? last.correction;
-  const all = clocks.value.flatMap(({ id, hue }) =>
-    state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
-  );
+  const all = clocksOf(state);
   const isCurrentRound = correction?.kind === 'round' && correction.event.trueUs >= apartUs;
   const leaderErrorUs = isCurrentRound ? leaderErrorAt(store, correction.event) : undefined;
   const { subject, outcome, picture, working, key } =
@@ -88,7 +87,12 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
       title={title}
       ageUs={correction && atUs - correction.event.trueUs}
       sentence={correction && !hasScales && describeContext(correction, state, apartUs, isAtRest)}
-      button={button}
+      button={
+        <div class="buttons">
+          {button}
+          <StepThroughCorrection state={state} correction={correction} />
+        </div>
+      }
     >
       <div class={`drawing ${rows > maxRowsOnScreen ? 'is-tall' : ''}`} style={{ '--rows': rows }} ref={box}>
         {picture.kind === 'diagram' ? (

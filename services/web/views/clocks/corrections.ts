@@ -24,6 +24,8 @@ export type Correction = { readonly sizeUs: number } & (
   | { readonly kind: 'refusal'; readonly event: Refusal }
 );
 
+export type Round = Extract<Correction, { kind: 'round' }>;
+
 /** A large correction is shown for this long, and for longer while the clocks are still apart. */
 const lookBackUs = { inSync: 30_000_000, apart: 120_000_000 };
 
@@ -215,4 +217,26 @@ export function leaderErrorAt(
     .between(Math.max(jumpUs + 1, trueUs - 1_000_000), trueUs - 1)
     .flatMap(({ points }) => points[column]?.errorUs ?? []);
   return errorsUs.length > 1 && spreadOf(errorsUs) < 1_000 ? errorsUs.at(-1) : undefined;
+}
+
+/** An adjustment arrives within this time, unless its link is very slow. */
+const maxAdjustDelayUs = 2_000_000;
+
+/**
+ * The peers of a round that have recorded no answer to its adjustment by `atUs`. Of an old round the page has only the
+ * large adjustments, so there it cannot tell, and the list is empty.
+ */
+export function listUnadjusted(
+  { events }: Pick<Store, 'events'>,
+  { event, clocks, refusing }: Round,
+  atUs: number,
+): readonly number[] {
+  const hasStart = events
+    .between(event.trueUs - recentUs, event.trueUs)
+    .some((e) => e.kind === 'berkeley.round-started' && e.node === event.node && e.round === event.round);
+  const later = events.between(event.trueUs, Math.min(atUs, event.trueUs + maxAdjustDelayUs));
+  const hasAdjusted = (id: number): boolean =>
+    later.some((e) => e.kind === 'berkeley.adjusted' && e.node === id && e.round === event.round);
+  const peers = clocks.map(({ id }) => id).filter((id) => id !== event.node && !refusing.includes(id));
+  return hasStart ? peers.filter((id) => !hasAdjusted(id)) : [];
 }

@@ -11,8 +11,9 @@ import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { formatPpm, formatSigned } from '../../text/format.ts';
 import { Picture } from '../overview/picture.tsx';
-import { listRecentCorrections } from './corrections.ts';
+import { type Correction, listRecentCorrections } from './corrections.ts';
 import { describeDrift, describeFastestDrift, describeRateCorrection, explainRest } from './drift-sentences.ts';
+import { StepThroughCorrection } from './step-through.tsx';
 
 /** With more clocks, a row has only one line. With still more, the page scrolls. */
 const maxRows = { ofTwoLines: 7, onScreen: 12 };
@@ -21,11 +22,13 @@ interface Props {
   readonly state: KnownState;
   readonly rest: LastMinute;
   readonly algorithm: string;
+  /** The last large correction. */
+  readonly large: Correction | undefined;
   /** The links to the other pictures. */
   readonly children: ComponentChildren;
 }
 
-export function DriftPicture({ state, rest, algorithm, children }: Props) {
+export function DriftPicture({ state, rest, algorithm, large, children }: Props) {
   const recent = useMemo(() => listRecentCorrections(store, algorithm, rest.toUs), [algorithm, rest]);
   const offsets = presentOffsetsOf(state);
   const { length } = clocks.value;
@@ -34,6 +37,7 @@ export function DriftPicture({ state, rest, algorithm, children }: Props) {
       name="drift"
       title={describeFastestDrift(state)}
       sentence="No other clock drifts faster. A clock that is ahead has a positive offset."
+      button={<StepThroughCorrection state={state} correction={large ?? recent.at(-1)} />}
     >
       <div class={`drawing ${length > maxRows.ofTwoLines ? 'many' : ''} ${length > maxRows.onScreen ? 'is-tall' : ''}`}>
         <table>

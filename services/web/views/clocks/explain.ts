@@ -8,7 +8,7 @@ import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
 import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
 import type { OffsetRow, OffsetScale } from '../../lessons/pictures.ts';
 import { averageNameOf, formatterFor, noteMinutes } from '../../text/arithmetic.ts';
-import { type Correction, isLarge, type Sample } from './corrections.ts';
+import { type Correction, isLarge, type Round, type Sample } from './corrections.ts';
 import { explainExchange } from './exchange.ts';
 import type { Clock, Explanation } from './explanation.ts';
 
@@ -27,15 +27,17 @@ const isFrozen = ({ clock }: Clock): boolean => clock.driftPpm === frozenPpm;
 const listMembers = (names: readonly string[]): string =>
   names.length > 3 ? `${names.length} members` : formatAll(names);
 
+export const formatterOf = (correction: Correction): ReturnType<typeof formatterFor> =>
+  correction.sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(isLarge(correction) ? 1_000 : 10);
+
 function explainRound(
-  correction: Extract<Correction, { kind: 'round' }>,
+  correction: Round,
   leader: Clock,
   clocks: readonly Clock[],
   leaderErrorUs: number | undefined,
 ): Explanation {
   const { event } = correction;
-  const { round, number, operand, signed, average, roundAverage } =
-    correction.sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(isLarge(correction) ? 1_000 : 10);
+  const { round, number, operand, signed, average, roundAverage } = formatterOf(correction);
   const read = correction.clocks.flatMap(({ id, us, isLeftOut }) =>
     clocks.filter((clock) => clock.id === id).map((clock) => ({ clock, us: round(us), isLeftOut })),
   );
@@ -105,6 +107,7 @@ function explainRound(
       ),
     ],
     key: `Adjustment = ${rule} − offset. ${remark}`,
+    exception: exception || undefined,
   };
 }
 

@@ -8,6 +8,8 @@ export interface Explanation {
   readonly picture: Picture;
   readonly working: readonly string[];
   readonly key: string;
+  /** How a round differs from the textbook's, as a sentence. */
+  readonly exception?: string | undefined;
 }
 
 export type Clock = NodeView & { readonly hue: number };

@@ -19,11 +19,15 @@ const sameStepUs = 1_000;
 /** A shorter pause is not marked as a wait. */
 const minWaitUs = 20_000;
 const maxNameLength = 14;
+const maxNamedArrows = 6;
 const maxNamedLists = 5;
 /** In a larger ring, a list that is still growing shows only its newest id. */
 const maxWholeLists = 7;
 /** With more messages, the arrows of an election hide each other. */
 const maxArrows = 50;
+
+export const outcomeOf = (outcome: ElectionMessage['outcome']): Arrow['outcome'] =>
+  outcome === 'received' ? outcome : outcome === 'flying' ? 'late' : 'lost';
 
 function labelOf(kind: string): string {
   const name = messageNameOf(kind);
@@ -48,6 +52,9 @@ export const electionUpTo = (election: ElectionSteps, atUs: number): ElectionSte
 /** When each winner won. A leader that only confirmed its term has no such instant. */
 export const winsOf = ({ winners, results }: ElectionSteps): ElectionSteps['results'] =>
   winners.flatMap((winner) => results.findLast(({ node, leader }) => node === winner && leader === winner) ?? []);
+
+export const isRunning = (election: ElectionSteps, atUs: number): boolean =>
+  atUs < election.toUs || (winsOf(election).length === 0 && !election.isOver);
 
 /** Whether a message arrived at the node, or turned out to be undeliverable, in its step at `atUs`. */
 const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atUs: number): boolean =>
@@ -178,7 +185,7 @@ export function electionDiagramOf(
       sentUs,
       endUs: sentUs + delayUs,
       label: isShort ? formatList(ids) : `${labelOf(kind)}${ids ? ` [${ids.join(', ')}]` : ''}`,
-      outcome: outcome === 'received' ? 'received' : 'lost',
+      outcome: outcomeOf(outcome),
     };
   });
   const bars: readonly Bar[] = [
@@ -247,7 +254,26 @@ export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameO
   const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node));
   const isOne = subjects.length === 1;
   if (kind !== 'send') return `${formatAll(subjects)} ${marks[0]?.predicates?.[isOne ? 0 : 1] ?? label}.`;
-  const unreached = namesOf(arrows.filter(({ outcome }) => outcome !== 'received').map(({ to }) => to));
-  const sentence = `${formatAll(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${formatAll(namesOf(arrows.map(({ to }) => to)))}.`;
-  return unreached.length === 0 ? sentence : `${sentence} It does not reach ${formatAll(unreached)}.`;
+  const receiversOf = (some: readonly Arrow[]): string => formatAll(namesOf(some.map(({ to }) => to)));
+  const lost = arrows.filter(({ outcome }) => outcome === 'lost');
+  const late = arrows.filter(({ outcome }) => outcome === 'late');
+  const links = new Set(arrows.map(({ from, to }) => `${from} ${to}`));
+  // One list of receivers would claim messages that were not sent, unless every sender has the same receivers.
+  const isUniform = links.size === subjects.length * namesOf(arrows.map(({ to }) => to)).length;
+  const parts = [...Map.groupBy(arrows, ({ from }) => from)].map(([from, own], i) =>
+    i === 0 ? `${nameOf(from)} sends ${label} to ${receiversOf(own)}` : `${nameOf(from)} to ${receiversOf(own)}`,
+  );
+  const describeSends = (): string => {
+    if (isUniform) return `${formatAll(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${receiversOf(arrows)}.`;
+    return arrows.length > maxNamedArrows
+      ? `${formatAll(subjects)} send ${arrows.length} ${label} messages.`
+      : `${parts.join('; ')}.`;
+  };
+  const describeLosses = (): string =>
+    isOne ? `It does not reach ${receiversOf(lost)}.` : `Lost: ${lost.length} to ${receiversOf(lost)}.`;
+  return [
+    describeSends(),
+    ...(lost.length === 0 ? [] : [describeLosses()]),
+    ...(late.length === 0 ? [] : [`${isOne ? 'It has' : 'Some have'} not reached ${receiversOf(late)} yet.`]),
+  ].join(' ');
 }

@@ -10,6 +10,7 @@ export const ring = {
   rule: 'ELECTION goes round the ring and collects the numbers. COORDINATOR then goes round with the highest.',
   source: ['Le Lann 1977', "IFIP Congress, pages 155-160, in Tanenbaum's form"],
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
+  picture: 'list-on-ring',
   timers: ['ring.lap'],
   safety: synchronousModel,
   liveness: synchronousModel,

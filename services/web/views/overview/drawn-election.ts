@@ -1,0 +1,34 @@
+/** Chooses what the diagram of an election shows, for the width that it has. */
+import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
+import { namesWidthOf } from '../../../../shared/simulation/diagram/draw.ts';
+import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
+import type { Lane } from '../../../../shared/simulation/diagram/types.ts';
+import { type GroupPicture, minGroupsWidth } from '../../lessons/pictures.ts';
+import { electionDiagramOf, electionUpTo, type Selection, selectMessages } from './election-diagram.ts';
+
+export interface DrawnElection extends Selection {
+  readonly picture: GroupPicture;
+  readonly scrolls: boolean;
+}
+
+export function drawElection(
+  election: ElectionSteps,
+  atUs: number,
+  lanes: readonly Lane[],
+  nameOf: (id: number) => string,
+  width: number,
+  fontSize: number,
+): DrawnElection {
+  const freeWidth = width - namesWidthOf(lanes, fontSize);
+  const plotWidth = Math.max(minGroupsWidth, freeWidth);
+  const draw = (shown: ElectionSteps, messages: readonly ElectionMessage[]): GroupPicture => {
+    const diagram = electionDiagramOf(shown, lanes, nameOf, messages);
+    return { kind: 'groups', diagram, groups: stepsFor(diagram, plotWidth, fontSize) };
+  };
+  const widthOf = ({ diagram, groups }: GroupPicture): number =>
+    layOutInGroups(diagram, groups, plotWidth, fontSize).width;
+  const selection = selectMessages(election, nameOf, (all) => widthOf(draw(election, all)) <= plotWidth);
+  const messages = selection.messages.filter(({ sentUs }) => sentUs <= atUs);
+  const picture = draw(electionUpTo(election, atUs), messages);
+  return { picture, messages, note: selection.note, scrolls: widthOf(picture) > freeWidth };
+}

@@ -1,0 +1,144 @@
+/** The story of a correction. Its numbers are those of the explanation that the Clocks view shows. */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { Arrow } from '../../../../shared/simulation/diagram/types.ts';
+import { type DiagramPicture, diagramOf, type Layer, markAt, type OffsetPicture } from '../../lessons/pictures.ts';
+import type { Story, StoryStep } from '../../lessons/story.ts';
+import { averageNameOf } from '../../text/arithmetic.ts';
+import type { Correction, Round } from '../clocks/corrections.ts';
+import { explainCorrection, formatterOf } from '../clocks/explain.ts';
+import type { Clock, Explanation } from '../clocks/explanation.ts';
+
+/**
+ * A reading shows that a POLL and its REPORT arrived, and the leader sends ADJUST to every peer that it has read. So
+ * the arrows follow from the round's events, which the page keeps for longer than messages. Their times only give their
+ * order.
+ */
+function tellRound(
+  round: Round,
+  { subject, outcome, working, exception }: Explanation,
+  offsets: OffsetPicture,
+  clocks: readonly Clock[],
+  unadjusted: readonly number[],
+): Story {
+  const { signed } = formatterOf(round);
+  const rule = averageNameOf(round.event.rule);
+  const averageUs = offsets.mean?.us ?? 0;
+  const read = round.clocks.flatMap(({ id, isLeftOut }) => {
+    const name = clocks.find((clock) => clock.id === id)?.name;
+    return offsets.rows
+      .filter(({ label }) => label === name)
+      .map((row) => ({ ...row, id, name: row.label, isLeftOut }));
+  });
+  const leaderId = round.event.node;
+  const leader = read.find(({ id }) => id === leaderId)?.name;
+  const peers = read.filter(({ id }) => id !== leaderId);
+  const arrow = (from: number, to: number, sentUs: number, label = '', outcome: Arrow['outcome'] = 'received') => ({
+    from,
+    to,
+    sentUs,
+    endUs: sentUs + 1,
+    label,
+    outcome,
+  });
+  const polls = { arrows: peers.map(({ id }) => arrow(leaderId, id, 0, 'POLL')) };
+  const reports = {
+    arrows: peers.map(({ id }) => arrow(id, leaderId, 1)),
+    marks: peers.map(({ id, us }) => markAt(id, 1, `offset ${signed(us)}`)),
+  };
+  const adjustments = {
+    arrows: peers.map(({ id }) => arrow(leaderId, id, 3, '', unadjusted.includes(id) ? 'late' : 'received')),
+    marks: peers.map(({ id, us }) => markAt(id, 4, `ADJUST by ${signed(averageUs - us)}`)),
+  };
+  /** The later messages are hidden, so that the earlier ones keep their place. */
+  const drawUpTo = (untilUs: number, current: Layer) => {
+    const layers = [polls, reports, adjustments];
+    const picture = diagramOf(read, ...layers.filter((layer) => layer !== current), current);
+    return { ...picture, untilUs };
+  };
+  const leftOut = read.filter(({ isLeftOut }) => isLeftOut).map(({ name }) => name);
+  const missing = read.filter(({ id }) => unadjusted.includes(id)).map(({ name }) => name);
+  const before = read.map(({ toUs: _, ...row }) => row);
+  const after = read.map(({ toUs, isLeftOut: _, ...row }) =>
+    toUs === undefined || unadjusted.includes(row.id)
+      ? { ...row, text: signed(row.us) }
+      : { ...row, toUs, text: `from ${signed(row.us)} to ${signed(toUs)}` },
+  );
+  const messageSteps: readonly StoryStep[] = [
+    { text: `${leader}, the leader, sends POLL to the other members.`, picture: drawUpTo(0, polls) },
+    {
+      text: `They answer with a REPORT of their clocks. ${leader} works out each offset: that clock minus its own.`,
+      picture: drawUpTo(2, reports),
+    },
+  ];
+  const average = {
+    text: `${leader} takes the ${rule} of the offsets${leftOut.length === 0 ? '' : `, and leaves out ${formatAll(leftOut)}`}. ${exception ?? 'Its own offset is 0.'}`,
+    picture: { ...offsets, rows: before },
+    working: working.slice(0, 1),
+  };
+  const adjust = {
+    text: `${leader} sends ADJUST to each of them: the ${rule} minus that clock’s offset. It adjusts its own clock too.`,
+    picture: drawUpTo(4, adjustments),
+    working: working.slice(1),
+  };
+  const result = {
+    text: missing.length === 0 ? `${outcome}.` : `${formatAll(missing)} recorded no adjustment up to this point.`,
+    picture: { ...offsets, rows: after },
+  };
+  return {
+    title: `${subject} of Berkeley’s algorithm`,
+    steps: peers.length === 0 ? [average, result] : [...messageSteps, average, adjust, result],
+    note: 'A round can poll each member several times. One POLL and one REPORT are drawn.',
+  };
+}
+
+function tellExchange({ subject, outcome, working, key }: Explanation, triangle: DiagramPicture): Story {
+  const [server, client] = triangle.lanes.map(({ label }) => label);
+  const steps: readonly StoryStep[] = [
+    { text: `${client} reads its clock, T0, and sends REQUEST to ${server}.`, picture: { ...triangle, untilUs: 0 } },
+    { text: `${server} reads its clock, Ts, and sends that time in a REPLY.`, picture: { ...triangle, untilUs: 1 } },
+    {
+      text: `The REPLY arrives when the clock of ${client} shows T1. That gives the round-trip time, RTT.`,
+      picture: triangle,
+      working: working.slice(0, 1),
+    },
+    {
+      text: `${client} assumes that the REPLY took half of the round trip. ${key}`,
+      picture: triangle,
+      working: working.slice(1, 2),
+    },
+    { text: `So ${outcome}.`, picture: triangle, working: working.slice(2, -1) },
+    { text: `${working.at(-1)}.`, picture: triangle },
+  ];
+  return { title: `Cristian’s algorithm: ${subject.toLowerCase()}`, steps };
+}
+
+function tellSelection({ outcome, key }: Explanation, offsets: OffsetPicture): Story {
+  const { mean: _, ...readings } = offsets;
+  return {
+    title: 'A reading with Marzullo’s algorithm',
+    steps: [
+      { text: `These are the offsets of the servers from ${offsets.reference}. ${key}`, picture: readings },
+      { text: `${outcome}.`, picture: offsets },
+    ],
+  };
+}
+
+/** Whether a correction has recorded readings to step through. */
+export const hasStory = (correction: Correction | undefined): correction is Correction =>
+  correction?.kind === 'round' || (correction?.kind === 'adjustment' && correction.samples.length > 0);
+
+/** `unadjusted` are the peers of a round that have not applied its adjustment. */
+export function tellCorrection(
+  correction: Correction,
+  clocks: readonly Clock[],
+  unadjusted: readonly number[],
+): Story | undefined {
+  const explanation = explainCorrection(correction, clocks);
+  const picture = explanation?.picture;
+  if (explanation === undefined) return undefined;
+  if (picture?.kind === 'diagram') return tellExchange(explanation, picture);
+  if (picture?.kind !== 'offsets' || picture.mean === undefined) return undefined;
+  return correction.kind === 'round'
+    ? tellRound(correction, explanation, picture, clocks, unadjusted)
+    : tellSelection(explanation, picture);
+}

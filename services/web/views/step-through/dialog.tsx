@@ -1,0 +1,73 @@
+/**
+ * Step through: a story on the lessons' screen. It is a dialog that covers the view, so the view keeps its state, the
+ * page's other keys are off, and the focus returns to the button.
+ */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
+import { StepScreen, Working } from '../../components/panels/step-screen.tsx';
+import { onNavigation } from '../../data/state/navigation.ts';
+import { openStory, type Story, type StoryStep } from '../../lessons/story.ts';
+
+const stepsByKey: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  PageUp: -1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+  PageDown: 1,
+};
+
+const forgetStory = (): void => {
+  openStory.value = undefined;
+};
+onNavigation(forgetStory);
+
+export const StoryDialog = () => (openStory.value === undefined ? null : <OpenStory story={openStory.value} />);
+
+function OpenStory({ story: { title, steps, note } }: { readonly story: Story }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const index = useSignal(0);
+  const move = (by: number): void => {
+    index.value = Math.max(0, Math.min(steps.length - 1, index.peek() + by));
+  };
+  const close = (): void => dialog.current?.close();
+  useLayoutEffect(() => {
+    dialog.current?.showModal();
+    dialog.current?.querySelector<HTMLElement>('.onwards')?.focus();
+    const handleKey = (event: KeyboardEvent): void => {
+      const by = stepsByKey[event.key];
+      if (by === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+      // The arrow keys scroll a wide diagram that has the focus.
+      if (event.key.startsWith('Arrow') && document.activeElement?.matches('[role="img"]')) return;
+      event.preventDefault();
+      move(by);
+    };
+    addEventListener('keydown', handleKey);
+    return () => removeEventListener('keydown', handleKey);
+  }, []);
+  const { text, picture, working } = steps[index.value] as StoryStep;
+  const isLast = index.value === steps.length - 1;
+  return (
+    <dialog ref={dialog} class="story" aria-label="Step through" onClose={forgetStory}>
+      <StepScreen
+        title={title}
+        position={`${index.value + 1} of ${steps.length}`}
+        canGoBack={index.value > 0}
+        nextLabel={isLast ? 'Done' : 'Next'}
+        onBack={() => move(-1)}
+        onNext={isLast ? close : () => move(1)}
+        onClose={close}
+      >
+        <div class="said" role="status">
+          <p class="main">{text}</p>
+        </div>
+        <LessonPicture picture={picture} label={`Diagram: ${text}`} />
+        <div class="result" role="status">
+          <Working lines={working} />
+        </div>
+        {note && <p class="soft note">{note}</p>}
+      </StepScreen>
+    </dialog>
+  );
+}

@@ -1,0 +1,58 @@
+/** The story of an election: the groups of its diagram, or the way of one list round the ring, and then its cost. */
+import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
+import type { Picture } from '../../lessons/pictures.ts';
+import { type Story, type StoryStep, sumMessages } from '../../lessons/story.ts';
+import { findAlgorithm, messageNameOf, titleOf } from '../../text/algorithms.ts';
+import type { DrawnElection } from '../overview/drawn-election.ts';
+import { describeOutcome, describeStep, electionUpTo, isRunning } from '../overview/election-diagram.ts';
+import { maxRingSize, ringStepsOf } from './ring-steps.ts';
+
+const namesOf = (messages: readonly ElectionMessage[]): readonly string[] =>
+  messages.map(({ kind }) => messageNameOf(kind));
+const deliveredOf = (messages: readonly ElectionMessage[]): readonly ElectionMessage[] =>
+  messages.filter(({ outcome }) => outcome === 'received');
+
+function countByKind({ messages }: ElectionSteps): readonly string[] {
+  const delivered = deliveredOf(messages);
+  return delivered.length === messages.length
+    ? [sumMessages(namesOf(messages))]
+    : [`sent: ${sumMessages(namesOf(messages))}`, `delivered: ${sumMessages(namesOf(delivered))}`];
+}
+
+function countByInitiator(election: ElectionSteps, drawn: readonly ElectionMessage[]): readonly string[] {
+  const delivered = deliveredOf(election.messages);
+  const counts = [...Map.groupBy(delivered, ({ list }) => list?.[0]).values()].map(({ length }) => length);
+  if (counts.length < 2) return countByKind(election);
+  const total = counts.every((count) => count === counts[0])
+    ? `${counts.length} initiators × ${counts[0]}`
+    : `${counts.length} initiators: ${counts.join(' + ')}`;
+  return [`this list: ${sumMessages(namesOf(deliveredOf(drawn)))}`, `${total} = ${delivered.length} messages`];
+}
+
+/** The election as it is known at `atUs`. */
+export function tellElection(
+  election: ElectionSteps,
+  { picture, messages, note }: DrawnElection,
+  atUs: number,
+  nameOf: (id: number) => string,
+): Story {
+  const { algorithm, isPartial, messageCount } = election;
+  const isOnRing =
+    findAlgorithm(algorithm)?.picture === 'list-on-ring' &&
+    picture.diagram.lanes.length <= maxRingSize &&
+    messages.length > 0 &&
+    election.messages.every(({ list }) => list !== undefined);
+  const steps: readonly StoryStep[] = isOnRing
+    ? ringStepsOf(electionUpTo(election, atUs), picture, messages, nameOf)
+    : picture.groups.map((group, i) => ({ text: describeStep(group, nameOf), picture: { ...picture, count: i + 1 } }));
+  const whole: Picture = (isOnRing && steps.at(-1)?.picture) || picture;
+
+  function conclude(): StoryStep {
+    if (isRunning(election, atUs)) return { text: 'The election had not ended at this point.', picture: whole };
+    if (isPartial) return { text: 'Only a part of this election was recorded.', picture: whole };
+    const isComplete = election.messages.length === messageCount && messageCount > 0;
+    const working = isOnRing ? countByInitiator(election, messages) : countByKind(election);
+    return { text: `${describeOutcome(election, nameOf)}.`, picture: whole, working: isComplete ? working : [] };
+  }
+  return { title: `An election with ${titleOf(algorithm)}`, steps: [...steps, conclude()], note };
+}

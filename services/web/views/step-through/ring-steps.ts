@@ -1,0 +1,147 @@
+/** The steps of one list of the ring election, on a large ring. */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
+import type { GroupPicture, RingPicture } from '../../lessons/pictures.ts';
+import type { StoryStep } from '../../lessons/story.ts';
+import { messageNameOf, purposeOf } from '../../text/algorithms.ts';
+import { describeStep, outcomeOf, winsOf } from '../overview/election-diagram.ts';
+
+/** The nodes of a larger ring would touch each other. */
+export const maxRingSize = 12;
+/** In a larger ring, the lists would cover each other. Only the newest is shown, in the middle. */
+const maxLabelledSize = 6;
+
+const isRequest = ({ kind }: ElectionMessage): boolean => purposeOf(kind) === 'request';
+const formatList = ({ list = [] }: ElectionMessage): string => `[${list.join(', ')}]`;
+
+/** Splits the messages of one initiator into laps. A lap has one kind, and a new attempt has a shorter list. */
+function lapsOf(messages: readonly ElectionMessage[]): readonly (readonly ElectionMessage[])[] {
+  const laps: ElectionMessage[][] = [];
+  for (const message of messages) {
+    const last = laps.at(-1)?.at(-1);
+    if (last?.kind === message.kind && Number(last.list?.length) <= Number(message.list?.length))
+      laps.at(-1)?.push(message);
+    else laps.push([message]);
+  }
+  return laps;
+}
+
+export function ringStepsOf(
+  election: ElectionSteps,
+  { diagram, groups }: GroupPicture,
+  messages: readonly ElectionMessage[],
+  nameOf: (id: number) => string,
+): readonly StoryStep[] {
+  const lanes = diagram.lanes.toSorted((a, b) => a.id - b.id);
+  const ids = lanes.map(({ id }) => id);
+
+  function absenceOf(id: number, atUs: number): string | undefined {
+    const state = election.absences.find(
+      ({ node, fromUs, toUs }) => node === id && (fromUs ?? atUs) <= atUs && (toUs === null || atUs < toUs),
+    )?.state;
+    return state === 'starting' ? 'down' : state;
+  }
+
+  function draw(atUs: number, arrows: RingPicture['arrows'], centre?: string): RingPicture {
+    const nodes = lanes.map(({ id, label, hue = 0 }): RingPicture['nodes'][number] => {
+      const absence = absenceOf(id, atUs);
+      const leads = winsOf(election).some((win) => win.node === id && win.atUs <= atUs);
+      const state = absence ? 'down' : leads ? 'leader' : undefined;
+      return {
+        id,
+        name: `${id}`,
+        label,
+        hue,
+        state,
+        caption: state ? `${nameOf(id)}: ${absence ?? state}` : nameOf(id),
+      };
+    });
+    // A message that is sent again takes the place of the first.
+    const links = new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow]));
+    return { kind: 'ring', nodes, arrows: [...links.values()], centre };
+  }
+
+  const arrowOf = ({ from, to, outcome }: ElectionMessage, label = '') => ({
+    from,
+    to,
+    label,
+    outcome: outcomeOf(outcome),
+  });
+
+  function drawList(sent: readonly ElectionMessage[], last: ElectionMessage, atUs: number): RingPicture {
+    const hasLabels = lanes.length <= maxLabelledSize;
+    const arrows = sent.map((message) => ({
+      ...arrowOf(message, hasLabels && (message === last || message.outcome === 'received') ? formatList(message) : ''),
+      isFaint: message !== last,
+    }));
+    return draw(atUs, arrows, hasLabels ? undefined : formatList(last));
+  }
+
+  function describeFailure({ to, outcome }: ElectionMessage): string {
+    if (outcome === 'received') return '';
+    return outcome === 'flying' ? ` It has not reached ${nameOf(to)} yet.` : ` It does not reach ${nameOf(to)}.`;
+  }
+
+  function describeHop(message: ElectionMessage, previous: ElectionMessage | undefined): string {
+    const { kind, from, to, list = [], sentUs } = message;
+    const onward = [...ids.filter((id) => id > from), ...ids.filter((id) => id < from), from];
+    const skipped = onward.slice(0, onward.indexOf(to)).map((id) => {
+      const absence = absenceOf(id, sentUs);
+      return absence ? `${nameOf(id)} (${absence})` : nameOf(id);
+    });
+    const hasGrown = list.at(-1) === from && list.length !== previous?.list?.length;
+    const actions = [
+      ...(hasGrown ? [list.length === 1 ? 'starts a list with its id' : 'adds its id'] : []),
+      ...(skipped.length === 0 ? [] : [`skips ${formatAll(skipped)}`]),
+      `sends ${messageNameOf(kind)} ${formatList(message)} to ${nameOf(to)}`,
+    ];
+    return `${nameOf(from)} ${formatAll(actions)}.${describeFailure(message)}`;
+  }
+
+  type TimedStep = StoryStep & { readonly atUs: number };
+
+  function describeAnnouncement(lap: readonly ElectionMessage[], before: readonly ElectionMessage[]): TimedStep[] {
+    const [first] = lap as [ElectionMessage];
+    const last = lap.at(-1) ?? first;
+    const winner = Math.max(...(first.list ?? []));
+    const name = messageNameOf(first.kind);
+    const reached = [...new Set(lap.filter(({ outcome }) => outcome === 'received').map(({ to }) => to))];
+    const way = reached.length === 0 ? '' : ` It passes ${formatAll(reached.map(nameOf))}.`;
+    const isBack = last.outcome === 'received' && last.to === first.from;
+    const announcement = {
+      atUs: first.sentUs,
+      text: `${nameOf(first.from)} sends ${name} with the id ${winner} round the ring.${isBack ? '' : way + describeFailure(last)}`,
+      picture: draw(
+        last.sentUs + last.delayUs,
+        lap.map((message) => arrowOf(message)),
+        `${name} ${winner}`,
+      ),
+    };
+    const returned = before.at(-1);
+    if (returned === undefined || returned.to !== first.from) return [announcement];
+    const decision = {
+      atUs: first.sentUs,
+      text: `The list is back at ${nameOf(first.from)}, which started it. The highest id in it is that of ${nameOf(winner)}.`,
+      picture: drawList(before, returned, first.sentUs),
+      working: [`max(${first.list?.join(', ')}) = ${winner}`],
+    };
+    return [decision, announcement];
+  }
+
+  const causes = groups
+    .filter(({ kind }) => kind !== 'send')
+    .map((group): TimedStep => {
+      const timesUs = group.marks.map(({ atUs }) => atUs);
+      return { atUs: Math.min(...timesUs), text: describeStep(group, nameOf), picture: draw(Math.max(...timesUs), []) };
+    });
+  const hops = lapsOf(messages).flatMap((lap, i, laps): readonly TimedStep[] =>
+    lap.every(isRequest)
+      ? lap.map((message, hop) => ({
+          atUs: message.sentUs,
+          text: describeHop(message, lap[hop - 1]),
+          picture: drawList(lap.slice(0, hop + 1), message, message.sentUs),
+        }))
+      : describeAnnouncement(lap, laps[i - 1] ?? []),
+  );
+  return [...causes, ...hops].sort((a, b) => a.atUs - b.atUs);
+}
