@@ -104,6 +104,8 @@ const roundPart = (stepCount: number, describe: (context: Context, round: Round)
   },
 });
 
+const outlierFact = 'A clock that is far from a majority of the clocks is left out.';
+
 function describeRound(context: Context, round: Round): readonly Step[] {
   const { finished, master, clocks, meanUs } = round;
   const peers = clocks.filter(({ id }) => id !== master.id);
@@ -141,7 +143,7 @@ function describeRound(context: Context, round: Round): readonly Step[] {
     },
     {
       rule: 'The master takes the mean of the offsets, including its own offset of 0.',
-      text: 'The mean is the time that all clocks will move to.',
+      text: `The mean is the time that all clocks will move to. ${outlierFact}`,
       picture: meanPicture(round),
       working: [workingOf(round)],
     },
@@ -179,6 +181,7 @@ const outlierRule =
 
 /** Explains what a round does with one faulty clock. */
 const outlierStep = (round: Round, { name }: LessonNode): Step => ({
+  rule: outlierRule,
   text: `The other clocks agree, so ${name} is left out. With it, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}.`,
   picture: meanPicture(round),
   working: [workingOf(round)],
@@ -225,7 +228,6 @@ export const jumpLesson: Lesson = {
     roundPart(6, (context, round) => [
       ...describeRound(context, round),
       {
-        rule: outlierRule,
         text: `Suppose that the clock of ${context.lowest.name} now jumps ahead by ${jumpMs} ms. How far do the other clocks move towards it?`,
         options: ['not at all', 'part of the way'],
       },
@@ -285,12 +287,11 @@ export const frozenClockLesson: Lesson = {
     roundPart(2, ({ lowest }, round) => [
       {
         rule: 'In Berkeley’s algorithm, the master measures the offset of every clock from its own, and moves all clocks to the mean.',
-        text: 'The master repeats this round at regular intervals. A positive offset means “ahead”.',
+        text: `The master repeats this round at regular intervals. A positive offset means “ahead”. ${outlierFact}`,
         picture: meanPicture(round),
         working: [workingOf(round)],
       },
       {
-        rule: outlierRule,
         text: `Suppose that the clock of ${lowest.name} stops, but the node keeps answering. What do the other clocks do?`,
         options: ['they slow down', 'they keep their pace'],
       },

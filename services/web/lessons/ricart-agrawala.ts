@@ -148,6 +148,7 @@ export const permissionLesson: Lesson = {
   assignment: 'ricart-agrawala',
   // With this start, the node with the higher id gets the smaller timestamp. That shows that the timestamp decides.
   startUs: 4_500_000,
+  needs: () => 'two requests that cross each other',
   parts: [
     immediately(2, ({ members, lowest }) => {
       const n = members.length;

@@ -1,4 +1,4 @@
-/** The lesson on the ring election with a list, as in the lab sheet. */
+/** The lesson on the ring election with a list. */
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { electCommand, killCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
@@ -8,6 +8,8 @@ import { immediately, isDelivered, type Lesson, labelsOf, messagesOf, type Roles
 import { arrivalOf, arrowsOf, type LessonNode, type RingPicture } from './pictures.ts';
 
 const crashed = ['p6', 'p7', 'p8'];
+/** It does not win, because many students expect that it must. */
+const initiator = 'p2';
 
 const ringOf = (
   { members }: Roles,
@@ -44,15 +46,15 @@ export const ringLesson: Lesson = {
           picture: ringOf(roles, [], leader, links),
         },
         {
-          text: `Suppose that ${labelsOf(crashed.map(node))} crash, and only p5 notices. Which node becomes the leader?`,
-          options: ['p1', 'p4', 'p5', 'p8'],
+          text: `Suppose that ${labelsOf(crashed.map(node))} crash, and only ${initiator} notices. Which node becomes the leader?`,
+          options: ['p1', initiator, 'p5', 'p8'],
           picture: ringOf(roles, crashed, undefined, []),
         },
       ];
     }),
     {
-      preview: () => 'Three nodes crash, and p5 starts an election.',
-      commands: () => [...crashed.map(killCommand), electCommand('p5')],
+      preview: () => `Three nodes crash, and ${initiator} starts an election.`,
+      commands: () => [...crashed.map(killCommand), electCommand(initiator)],
       stepCount: 7,
       explain(context) {
         const { node } = context;
@@ -76,6 +78,8 @@ export const ringLesson: Lesson = {
           }));
         const faint = (arrows: RingPicture['arrows']) => arrows.map((arrow) => ({ ...arrow, isFaint: true }));
         const lost = elections.filter((message) => !isDelivered(message));
+        const beforeGap = lap.filter(({ sentUs }) => sentUs < Number(lost[0]?.sentUs));
+        const overGap = lap[beforeGap.length] ?? first;
         const list = listIn(lap.at(-1) ?? first);
         const steps = [
           {
@@ -84,14 +88,18 @@ export const ringLesson: Lesson = {
             picture: ringOf(context, crashed, undefined, lists(elections.slice(0, 1))),
           },
           {
-            rule: 'If the successor is down, the sender skips it and tries the next node.',
-            text: `${labelsOf(lost.map(({ to }) => node(to)))} do not answer, so the message goes to ${node(first.to).label}.`,
-            picture: ringOf(context, crashed, undefined, [...arrowsOf(lost, () => ''), ...lists([first])]),
+            rule: 'Each node adds its own id to the list, and passes ELECTION on.',
+            text: `The list grows by one id at each node. It reaches ${node(overGap.from).label} as [${listIn(beforeGap.at(-1) ?? first)}].`,
+            picture: ringOf(context, crashed, undefined, [...faint(lists([first])), ...lists(beforeGap.slice(1))]),
           },
           {
-            rule: 'Each node adds its own id to the list, and passes ELECTION on.',
-            text: `The list grows by one id at each node, until it is [${list}].`,
-            picture: ringOf(context, crashed, undefined, [...faint(lists([first])), ...lists(lap.slice(1))]),
+            rule: 'If the successor is down, the sender skips it and tries the next node.',
+            text: `${labelsOf(lost.map(({ to }) => node(to)))} do not answer, so the message goes to ${node(overGap.to).label}.`,
+            picture: ringOf(context, crashed, undefined, [
+              ...faint(lists(beforeGap)),
+              ...arrowsOf(lost, () => ''),
+              ...lists([overGap]),
+            ]),
           },
           {
             rule: 'When ELECTION returns to the node that started it, the highest id in the list wins.',

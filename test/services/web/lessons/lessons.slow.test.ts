@@ -58,7 +58,7 @@ it('leaves a question out of the sheet if its answer was skipped, and escapes th
   expect(sheet).not.toMatch(/Skipped|<b>/);
 });
 
-it('needs a simulation for only nine lessons, if the default cluster is running', () => {
+it('needs a simulation for only ten lessons, if the default cluster is running', () => {
   const { state } = live().store.snapshots.last;
   expect(lessons.filter((lesson) => obstacleOf(lesson, state) !== undefined).map(({ name }) => name)).toEqual([
     'asymmetry',
@@ -69,6 +69,7 @@ it('needs a simulation for only nine lessons, if the default cluster is running'
     'bully',
     'ring',
     'token',
+    'permission',
     'lease',
   ]);
 });
@@ -148,7 +149,7 @@ describe('the steps show what the nodes really sent and computed', () => {
     const { labels, working, received } = await run('ring');
     const lists = received('ring.election').map(({ message }) => `ELECTION [${message.list.join(', ')}]`);
     expect([...new Set(labels.filter((label) => label.startsWith('ELECTION')))]).toEqual([...new Set(lists.slice(-5))]);
-    expect(working).toContain('max(5, 1, 2, 3, 4) = 5');
+    expect(working).toContain('max(2, 3, 4, 5, 1) = 5');
   });
 
   it('asymmetry: the readings, the round-trip time and the error', async () => {
@@ -194,6 +195,12 @@ describe('the steps show what the nodes really sent and computed', () => {
     const { steps } = await run(name);
     const seen = steps.slice(0, steps.indexOf(steps.filter(({ options }) => options)[index]) + 1);
     expect(seen.flatMap(({ rule, text }) => [rule, text]).join()).toContain(fact);
+  });
+
+  it.each(['jump', 'frozen'])('%s: the rule that answers the first question is its next headline', async (name) => {
+    const { steps } = await run(name);
+    const index = steps.findIndex(({ options }) => options);
+    expect([steps[index].rule, steps[index + 1].rule]).toEqual([undefined, expect.stringContaining('left out')]);
   });
 
   it('logical-time: the clock readings and the calculations', async () => {
