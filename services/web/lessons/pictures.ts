@@ -54,6 +54,8 @@ export interface OffsetPicture {
   readonly kind: 'offsets';
   /** The name of the reference clock. */
   readonly reference: string;
+  /** Names the zero above the rows, where another picture with another zero is in sight. */
+  readonly heading?: string;
   /** The number line covers at least this range. */
   readonly minRangeUs?: number;
   readonly rows: readonly OffsetRow[];

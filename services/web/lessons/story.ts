@@ -7,14 +7,14 @@ export interface StoryStep {
   readonly picture: Picture;
   /** The calculations of this step. */
   readonly working?: readonly string[];
+  /** Says what the picture leaves out. */
+  readonly note?: string;
 }
 
 /** It is plain data, so later events cannot change it. */
 export interface Story {
   readonly title: string;
   readonly steps: readonly StoryStep[];
-  /** Says what the pictures leave out. */
-  readonly note?: string;
 }
 
 /** The story that Step through shows. */

@@ -22,7 +22,7 @@ const shortcuts = [
   [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step'],
   ['w', 'run the current algorithm’s worst case'],
   ['q', 'choose a lesson'],
-  ['l', 'lecture mode (larger text)'],
+  ['l', 'lecture mode (a larger picture)'],
   ['? Esc', 'this help; close'],
 ] as const;
 

@@ -45,8 +45,9 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   await showView(page, 'Overview');
   await button('Kill the leader').click();
   await heading('sols is the leader');
-  await button('Play it slowly').click();
-  await button('Show all steps').waitFor();
+  await button('Step through').click();
+  await button('Next').click();
+  await page.keyboard.press('Escape');
   await button('Restart master').click();
   await heading('master is the leader');
 

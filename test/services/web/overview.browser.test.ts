@@ -28,12 +28,15 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
     expect(await seriousViolationsOn(page)).toEqual([]);
   }
 
-  await press(page, 'Play it slowly');
-  await page.getByText(/^Step 1 of \d+: master goes down\.$/).waitFor();
-  expect(await headingsOfSteps(page)).not.toContain('COORDINATOR');
-  await page.getByText(/^Step \d+ of \d+: \w+ sends ELECTION to /).waitFor();
-  await press(page, 'Show all steps');
-  await page.locator('.step-diagram .heading', { hasText: 'COORDINATOR' }).waitFor();
+  await press(page, 'Step through');
+  const story = page.getByRole('dialog', { name: 'Step through' });
+  await story.getByText('master goes down.').waitFor();
+  expect(await story.locator('.heading').allTextContents()).toEqual(['down']);
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('PageDown');
+  await story.getByText(/^3 of \d+$/).waitFor();
+  await page.keyboard.press('Escape');
+  await story.waitFor({ state: 'detached' });
 
   await press(page, 'Restart master');
   await heading(page, 'master is the leader');

@@ -30,7 +30,7 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
   );
 }
 
-function Offsets({ reference, rows, mean, scales, minRangeUs = 0 }: OffsetPicture) {
+function Offsets({ reference, heading, rows, mean, scales, minRangeUs = 0 }: OffsetPicture) {
   const values = [
     -minRangeUs / 2,
     minRangeUs / 2,
@@ -53,6 +53,7 @@ function Offsets({ reference, rows, mean, scales, minRangeUs = 0 }: OffsetPictur
       class="offsets"
       style={scales && { gridTemplateRows: `1.6em repeat(${rows.length}, minmax(0, 4.2em))`, gridAutoRows: '1.4em' }}
     >
+      <span class="soft">{heading}</span>
       <p class="track">{mean && <strong style={labelAt(mean.us)}>{mean.text}</strong>}</p>
       {rows.map(({ label, hue, us, text, toUs, boundUs, isLeftOut }) => (
         <div key={label} class={`row hue-${hue}`}>

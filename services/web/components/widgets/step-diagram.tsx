@@ -90,12 +90,13 @@ export function StepDiagram({ diagram, label, untilUs, fontSize = 14, showsEnd =
 export const largeFontSizeFor = ({ width, height }: Size, lanes: number): number =>
   Math.round(Math.max(12, Math.min(28, width / 56, height / (3.5 * lanes) + 4)));
 
-/** The largest font size from `min` to `max` at which a diagram in groups fits into `width`. */
+/** The largest font size from `min` to `max` at which a diagram in groups fits, and its arrows keep their slope. */
 export function fitFontSize({ diagram, groups }: GroupPicture, width: number, min: number, max: number): number {
   for (let size = max; size > min; size -= 1) {
     const plotWidth = width - namesWidthOf(diagram.lanes, size);
     const layout = layOutInGroups(diagram, groups, plotWidth, size);
-    if (layout.width <= plotWidth && layout.headingSize === size) return size;
+    const hasSlope = layout.arrows.every(({ fromX, toX }) => toX - fromX >= 2.2 * size);
+    if (layout.width <= plotWidth && layout.headingSize === size && hasSlope) return size;
   }
   return min;
 }

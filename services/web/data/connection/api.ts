@@ -44,6 +44,10 @@ export const simulatorApi: {
   restart?: () => void;
   /** Whether a command at the end of the run, which is at `endUs`, would make the run longer. */
   canContinue?: (endUs: number) => boolean;
+  /** Whether a run that ends at `endUs` may be made longer. */
+  canExtend?: (endUs: number) => boolean;
+  /** Makes the run a minute longer, and plays on. */
+  extend?: () => void;
 } = {};
 
 /**

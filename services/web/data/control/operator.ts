@@ -43,7 +43,7 @@ export type OperatorDialog =
 export function requestCommand(command: OperatorCommand, { reportsSuccess = true } = {}): void {
   if (isWorking(command)) return;
   const state = untracked(store.stateToActOn);
-  const reason = state === undefined ? undefined : warningFor(command, state);
+  const reason = state === undefined ? undefined : warningFor(command, state, !isSimulated);
   if (reason === undefined) void sendCommand(command, { reportsSuccess });
   else pendingConfirmation.value = { command, reason };
 }

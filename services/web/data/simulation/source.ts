@@ -24,7 +24,7 @@ import { labErrors } from './errors.ts';
 import { type EditAnswer, type EditAnswers, refusal } from './experiment/answers.ts';
 import { formatCommand, formatHeal } from './experiment/edit-text.ts';
 import type { Experiment } from './experiment/experiment.ts';
-import { canContinue, isHomeRun } from './experiment/home.ts';
+import { canContinue, isHomeRun, maxSpan } from './experiment/home.ts';
 import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
 import type { RunResult } from './experiment/result.ts';
 import {
@@ -374,8 +374,21 @@ simulatorApi.history = (fromUs, toUs) =>
     sendToWorker({ is: 'history', ask: historyRequestCount, fromUs, toUs });
   });
 
+const extensionS = 60;
+
 simulatorApi.restart = () => openRun({ ...experiment.peek(), edits: [] });
 simulatorApi.canContinue = (endUs) => canContinue(experiment.peek(), endUs);
+// A run that had to be stopped would stop at the same place again.
+simulatorApi.canExtend = (endUs) => endUs < maxSpan && runResult.value?.stopReason === undefined;
+simulatorApi.extend = () => {
+  const endUs = runProgress.uptoUs;
+  const spanS = Math.ceil(endUs / 1e6) + extensionS;
+  const other = comparedExperiment.peek();
+  if (other !== undefined) comparedExperiment.value = { ...other, spanS };
+  sharedProvenance.value = undefined;
+  runExperiment({ ...experiment.peek(), spanS });
+  store.playback.play(endUs, store.playback.speed.peek(), performance.now());
+};
 
 simulatorApi.command = sendCommand;
 simulatorApi.addEdit = addEdit;

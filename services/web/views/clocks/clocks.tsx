@@ -11,6 +11,7 @@ import { titleOf } from '../../text/algorithms.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { useRest } from '../overview/use-last-minute.ts';
+import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import { ClockTable } from './clock-table.tsx';
@@ -123,7 +124,11 @@ function Pictures({ state }: { readonly state: KnownState }) {
   );
   return (
     <>
-      <ClockPicture rest={showsConvergence ? undefined : rest} showsMinute={subject === 'large' && !showsConvergence} />
+      <ClockPicture
+        rest={showsConvergence ? undefined : rest}
+        showsMinute={subject === 'large' && !showsConvergence}
+        choice={!store.hello.value?.hasIdleClocks && <AlgorithmChoice part="clock" />}
+      />
       {rest && subject === 'drift' ? (
         <DriftPicture state={state} rest={rest} algorithm={algorithm} large={large}>
           {links}

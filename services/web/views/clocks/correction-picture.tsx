@@ -30,6 +30,8 @@ function describeContext(correction: Correction, state: KnownState, apartUs: num
 
 /** With more clocks the page scrolls, because their labels would cover each other. */
 const maxRowsOnScreen = 10;
+/** More adjustments would leave no space for the picture. Step through has them all. */
+const maxAdjustmentLines = 7;
 
 interface Props {
   readonly state: KnownState;
@@ -79,6 +81,7 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
       all,
     );
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
+  const lines = rows > maxAdjustmentLines ? working.slice(0, 1) : working;
   const hasScales = picture.kind === 'offsets' && picture.scales !== undefined;
   const title = correction === undefined ? outcome : `${subject}: ${outcome}`;
   return (
@@ -102,7 +105,7 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
         )}
       </div>
       <ul class={`arithmetic of-${picture.kind}`}>
-        {(isZeroRound(correction) ? ['Every offset and every adjustment rounds to 0 ms.'] : working).map((line) => (
+        {(isZeroRound(correction) ? ['Every offset and every adjustment rounds to 0 ms.'] : lines).map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>

@@ -88,6 +88,7 @@ function explainRound(
     picture: {
       kind: 'offsets',
       reference: `the clock of ${leader.name}`,
+      heading: `from ${leader.name}:`,
       minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
       scales:

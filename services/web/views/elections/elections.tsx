@@ -18,6 +18,7 @@ import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.ts
 import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { PartView } from '../part-view/part-view.tsx';
+import { RestartButton } from '../part-view/restart-button.tsx';
 import './elections.css';
 
 const maxElections = 10;
@@ -42,11 +43,12 @@ export function Elections() {
       <Picture
         name="leaders"
         title={state ? describeLeadership(state) : 'The leaders'}
-        sentence={rejoin ? `After the restart, ${rejoin}.` : 'A bar shows who led.'}
+        sentence={rejoin && `After the restart, ${rejoin}.`}
         button={
           state && (
             <div class="buttons">
               {!store.hello.value?.hasFixedLeader && <AlgorithmChoice part="election" />}
+              <RestartButton state={state} />
               <CommandButton
                 commands={state.leader ? [killCommand(state.leader)] : []}
                 whyOff="There is no leader now."

@@ -1,5 +1,6 @@
 /** The picture of the clocks, in the Overview and in Clocks: one line for each clock. */
 
+import type { ComponentChildren } from 'preact';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { type ConvergenceView, isScramble } from '../../../../shared/monitor/frames/highlights.ts';
 import { presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
@@ -16,7 +17,7 @@ import { useSize } from '../../components/widgets/use-size.ts';
 import { haveCommonRate, isUndisturbed, type LastMinute } from '../../data/analysis/clocks-at-rest.ts';
 import { scrambleCommand } from '../../data/control/commands.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
-import { clocks, nameOf, store } from '../../data/state/model.ts';
+import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples } from './clock-curves.ts';
@@ -94,6 +95,9 @@ function OffsetList({ state }: { readonly state: KnownState }) {
 
 /** A longer list of offsets would not fit beside the chart. */
 const maxListedClocks = 14;
+/** In lecture mode the chart is enlarged with its labels, but keeps at least this height of its own, in pixels. */
+const minZoomedHeight = 220;
+const maxZoom = 2;
 const noState: KnownState = { leader: null, setup: null, nodes: [], faults: [] };
 
 interface Props {
@@ -103,11 +107,15 @@ interface Props {
   readonly rest?: LastMinute | undefined;
   /** Draws the last minute also if the clocks are not at rest. */
   readonly showsMinute?: boolean;
+  /** The list of algorithms, which stands beside the button. */
+  readonly choice?: ComponentChildren;
 }
 
-export function ClockPicture({ isInOverview = false, rest, showsMinute = false }: Props) {
+export function ClockPicture({ isInOverview = false, rest, showsMinute = false, choice }: Props) {
   const atUs = useCoarseInstant();
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, { width, height }] = useSize<HTMLDivElement>();
+  const zoom = isLecture.value && !isInOverview ? Math.min(maxZoom, Math.max(1, height / minZoomedHeight)) : 1;
+  const size = { width: Math.floor(width / zoom), height: Math.floor(height / zoom) };
   const state = store.known.value ?? noState;
   const isPartial = store.partial.value !== undefined;
   const convergence = rest || showsMinute ? undefined : lastHighlightAt(store.highlights.convergences, atUs);
@@ -134,15 +142,25 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false }
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
     : describeAlgorithm(state.setup?.clock, convergence, atUs);
+  const button = <ClockButton agreement={agreement} convergence={convergence} />;
   return (
     <Picture
       name="clocks"
       title={isKnown ? describeAgreement(agreement, formatTimeSpan) : 'The offsets at this time are not known'}
       sentence={describeChart()}
-      button={<ClockButton agreement={agreement} convergence={convergence} />}
+      button={
+        choice ? (
+          <div class="buttons">
+            {choice}
+            {button}
+          </div>
+        ) : (
+          button
+        )
+      }
     >
       <div class="chart-row">
-        <div class="drawing" ref={box}>
+        <div class="drawing" ref={box} style={{ '--zoom': zoom }}>
           {minute && size.width > 0 && <MinuteChart minute={minute} showsDrift={rest !== undefined} size={size} />}
           {convergence && curves && size.width > 0 && (
             <ConvergenceChart

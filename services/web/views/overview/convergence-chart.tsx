@@ -124,7 +124,7 @@ export function ConvergenceChart({
   ]
     .map(({ x, text }) => ({
       text,
-      x: Math.max(textWidth(text, 12) / 2, Math.min(x, right - textWidth(text, 12) / 2)),
+      x: Math.max((isNarrow ? 0 : left) + textWidth(text, 12) / 2, Math.min(x, right - textWidth(text, 12) / 2)),
     }))
     .filter(({ x, text }, i, all) =>
       all.slice(0, i).every((other) => Math.abs(other.x - x) > textWidth(text + other.text, 12) / 2 + 4),
@@ -148,6 +148,11 @@ export function ConvergenceChart({
       <text class="axis-title" x={width} y={12}>
         error
       </text>
+      {!isNarrow && (
+        <text class="axis-title" x={left - 14} y={12}>
+          from true time:
+        </text>
+      )}
       {times.map(({ x, text }) => (
         <text key={text} class="time" x={x} y={height - 4}>
           {text}

@@ -4,7 +4,7 @@
  */
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
 import { describeWinners } from '../../../../shared/monitor/frames/leaders.ts';
 import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
@@ -270,7 +270,9 @@ export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameO
       : `${parts.join('; ')}.`;
   };
   const describeLosses = (): string =>
-    isOne ? `It does not reach ${receiversOf(lost)}.` : `Lost: ${lost.length} to ${receiversOf(lost)}.`;
+    isOne
+      ? `It does not reach ${receiversOf(lost)}.`
+      : `${pluralise(lost.length, 'message')} to ${receiversOf(lost)} ${lost.length === 1 ? 'is' : 'are'} lost.`;
   return [
     describeSends(),
     ...(lost.length === 0 ? [] : [describeLosses()]),

@@ -3,13 +3,13 @@
 import type { ComponentChildren } from 'preact';
 import { Notices } from '../../components/operate/notices.tsx';
 import { statusIcons } from '../../components/widgets/icons.tsx';
-import { simulatorApi } from '../../data/connection/api.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { unknownVerdictsText } from '../../text/states.ts';
 import { ClockPicture } from './clocks.tsx';
+import { EndNote } from './end-note.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
 import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
@@ -58,13 +58,7 @@ function Note() {
       'This is a recorded run. It cannot be changed, so the buttons are off.',
       motion.value === 'still' ? ['Play', resumePlayback] : undefined,
     );
-  if (runState !== 'runs')
-    return note(
-      runState === 'waits'
-        ? 'The simulation waits for you. It goes on when you press one of the buttons below.'
-        : 'The simulated run has ended, so the buttons are off.',
-      ['Start again', () => simulatorApi.restart?.()],
-    );
+  if (runState !== 'runs') return <EndNote />;
   if (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated))
     return note(motion.value === 'still' ? 'Playback is paused.' : 'This is a replay.', [
       isSimulated ? 'Play at normal speed' : 'Go live',

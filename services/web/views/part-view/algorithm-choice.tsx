@@ -5,7 +5,7 @@ import { store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { useIsWatching } from '../overview/picture.tsx';
 
-const labels = { election: 'Election algorithm', mutex: 'Lock algorithm' } as const;
+const labels = { clock: 'Clock algorithm', election: 'Election algorithm', mutex: 'Lock algorithm' } as const;
 
 export function AlgorithmChoice({ part }: { readonly part: keyof typeof labels }) {
   const isWatching = useIsWatching();

@@ -16,7 +16,7 @@ import type { Clock, Explanation } from '../clocks/explanation.ts';
 function tellRound(
   round: Round,
   { subject, outcome, working, exception }: Explanation,
-  offsets: OffsetPicture,
+  { heading: _heading, ...offsets }: OffsetPicture,
   clocks: readonly Clock[],
   unadjusted: readonly number[],
 ): Story {
@@ -41,19 +41,16 @@ function tellRound(
     outcome,
   });
   const polls = { arrows: peers.map(({ id }) => arrow(leaderId, id, 0, 'POLL')) };
-  const reports = {
-    arrows: peers.map(({ id }) => arrow(id, leaderId, 1)),
-    marks: peers.map(({ id, us }) => markAt(id, 1, `offset ${signed(us)}`)),
-  };
+  const reports = { arrows: peers.map(({ id }) => arrow(id, leaderId, 1, id === peers[0]?.id ? 'REPORT' : '')) };
   const adjustments = {
-    arrows: peers.map(({ id }) => arrow(leaderId, id, 3, '', unadjusted.includes(id) ? 'late' : 'received')),
-    marks: peers.map(({ id, us }) => markAt(id, 4, `ADJUST by ${signed(averageUs - us)}`)),
+    arrows: peers.map(({ id }) => arrow(leaderId, id, 3, 'ADJUST', unadjusted.includes(id) ? 'late' : 'received')),
+    marks: read.map(({ id, us }) => markAt(id, 4, `by ${signed(averageUs - us)}`)),
   };
+  const measured = read.map((row) => ({ ...row, label: `${row.name} ${signed(row.us)}` }));
   /** The later messages are hidden, so that the earlier ones keep their place. */
-  const drawUpTo = (untilUs: number, current: Layer) => {
-    const layers = [polls, reports, adjustments];
-    const picture = diagramOf(read, ...layers.filter((layer) => layer !== current), current);
-    return { ...picture, untilUs };
+  const drawUpTo = (untilUs: number, current: Layer): DiagramPicture => {
+    const others = [polls, reports, adjustments].filter((layer) => layer !== current);
+    return { ...diagramOf(current === polls ? read : measured, ...others, current), untilUs };
   };
   const leftOut = read.filter(({ isLeftOut }) => isLeftOut).map(({ name }) => name);
   const missing = read.filter(({ id }) => unadjusted.includes(id)).map(({ name }) => name);
@@ -64,7 +61,11 @@ function tellRound(
       : { ...row, toUs, text: `from ${signed(row.us)} to ${signed(toUs)}` },
   );
   const messageSteps: readonly StoryStep[] = [
-    { text: `${leader}, the leader, sends POLL to the other members.`, picture: drawUpTo(0, polls) },
+    {
+      text: `${leader}, the leader, sends POLL to the other members.`,
+      picture: drawUpTo(0, polls),
+      note: 'A round can poll each member several times. One POLL is drawn.',
+    },
     {
       text: `They answer with a REPORT of their clocks. ${leader} works out each offset: that clock minus its own.`,
       picture: drawUpTo(2, reports),
@@ -87,7 +88,6 @@ function tellRound(
   return {
     title: `${subject} of Berkeley’s algorithm`,
     steps: peers.length === 0 ? [average, result] : [...messageSteps, average, adjust, result],
-    note: 'A round can poll each member several times. One POLL and one REPORT are drawn.',
   };
 }
 

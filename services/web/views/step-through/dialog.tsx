@@ -25,7 +25,7 @@ onNavigation(forgetStory);
 
 export const StoryDialog = () => (openStory.value === undefined ? null : <OpenStory story={openStory.value} />);
 
-function OpenStory({ story: { title, steps, note } }: { readonly story: Story }) {
+function OpenStory({ story: { title, steps } }: { readonly story: Story }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const index = useSignal(0);
   const move = (by: number): void => {
@@ -46,7 +46,7 @@ function OpenStory({ story: { title, steps, note } }: { readonly story: Story })
     addEventListener('keydown', handleKey);
     return () => removeEventListener('keydown', handleKey);
   }, []);
-  const { text, picture, working } = steps[index.value] as StoryStep;
+  const { text, picture, working, note } = steps[index.value] as StoryStep;
   const isLast = index.value === steps.length - 1;
   return (
     <dialog ref={dialog} class="story" aria-label="Step through" onClose={forgetStory}>
@@ -66,7 +66,7 @@ function OpenStory({ story: { title, steps, note } }: { readonly story: Story })
         <div class="result" role="status">
           <Working lines={working} />
         </div>
-        {note && <p class="soft note">{note}</p>}
+        <p class="soft note">{note}</p>
       </StepScreen>
     </dialog>
   );

@@ -54,5 +54,8 @@ export function tellElection(
     const working = isOnRing ? countByInitiator(election, messages) : countByKind(election);
     return { text: `${describeOutcome(election, nameOf)}.`, picture: whole, working: isComplete ? working : [] };
   }
-  return { title: `An election with ${titleOf(algorithm)}`, steps: [...steps, conclude()], note };
+  return {
+    title: `An election with ${titleOf(algorithm)}`,
+    steps: [...steps, conclude()].map((step) => ({ ...step, note })),
+  };
 }

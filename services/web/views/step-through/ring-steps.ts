@@ -34,6 +34,7 @@ export function ringStepsOf(
 ): readonly StoryStep[] {
   const lanes = diagram.lanes.toSorted((a, b) => a.id - b.id);
   const ids = lanes.map(({ id }) => id);
+  const hasLabels = lanes.length <= maxLabelledSize;
 
   function absenceOf(id: number, atUs: number): string | undefined {
     const state = election.absences.find(
@@ -69,7 +70,6 @@ export function ringStepsOf(
   });
 
   function drawList(sent: readonly ElectionMessage[], last: ElectionMessage, atUs: number): RingPicture {
-    const hasLabels = lanes.length <= maxLabelledSize;
     const arrows = sent.map((message) => ({
       ...arrowOf(message, hasLabels && (message === last || message.outcome === 'received') ? formatList(message) : ''),
       isFaint: message !== last,
@@ -113,8 +113,8 @@ export function ringStepsOf(
       text: `${nameOf(first.from)} sends ${name} with the id ${winner} round the ring.${isBack ? '' : way + describeFailure(last)}`,
       picture: draw(
         last.sentUs + last.delayUs,
-        lap.map((message) => arrowOf(message)),
-        `${name} ${winner}`,
+        lap.map((message) => arrowOf(message, hasLabels && message.outcome === 'received' ? `${name} ${winner}` : '')),
+        hasLabels ? undefined : `${name} ${winner}`,
       ),
     };
     const returned = before.at(-1);

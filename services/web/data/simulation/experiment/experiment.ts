@@ -6,7 +6,16 @@
  * and would have taken 3112 µs.
  */
 
-import { type Duration, later, minus, parseDuration, type TrueTime } from '../../../../../shared/core/time.ts';
+import {
+  type Duration,
+  later,
+  longest,
+  minus,
+  parseDuration,
+  seconds,
+  shortest,
+  type TrueTime,
+} from '../../../../../shared/core/time.ts';
 import {
   type NamedTimeline,
   nameOfPlan,
@@ -21,6 +30,7 @@ import { parseTimelineLine } from '../../../../../shared/simulation/scenario/tim
 import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
 import { healPattern, timelinePattern } from './edit-text.ts';
 import { type FileScenario, isFileScenario, scenarioOfFile } from './file-scenario.ts';
+import { maxSpan } from './home.ts';
 
 export interface Experiment {
   /** The name of a built-in scenario, a custom cluster, or a scenario file. */
@@ -28,6 +38,8 @@ export interface Experiment {
   readonly seed?: number | undefined;
   /** Settings that replace the scenario's own settings from the start of the run. */
   readonly instead?: Partial<Choice> & { readonly fencing?: boolean };
+  /** Makes the run last this many seconds, if its scenario is shorter. */
+  readonly spanS?: number | undefined;
   readonly edits: readonly string[];
 }
 
@@ -47,7 +59,7 @@ export interface InvalidExperiment {
 
 /** Resolves the scenario and parses the edits. `scenarios` are the built-in scenarios that the experiment may name. */
 export function prepareExperiment(
-  { scenario: requested, seed, instead = {}, edits }: Experiment,
+  { scenario: requested, seed, instead = {}, spanS = 0, edits }: Experiment,
   scenarios: readonly Scenario[],
 ): PreparedExperiment | InvalidExperiment {
   const found =
@@ -57,12 +69,13 @@ export function prepareExperiment(
         ? scenarioOfFile(requested)
         : scenarioOf(requested);
   if (typeof found === 'string') return { ok: false, errors: [found], editErrors: new Map() };
-  const scenario = applyOverrides(found, instead, seed);
+  const span = longest(found.span, shortest(maxSpan, seconds(spanS)));
+  const scenario = { ...applyOverrides(found, instead, seed), span };
   const parsedEdits = edits.map((line) => parseEdit(line, scenario, scenarios));
   const editErrors = new Map(parsedEdits.flatMap((edit, i) => (typeof edit === 'string' ? [[i, edit] as const] : [])));
   if (editErrors.size > 0)
     return { ok: false, errors: [...editErrors].map(([i, error]) => `${edits[i]}: ${error}`), editErrors };
-  const isUnchanged = edits.length === 0 && Object.keys(instead).length === 0;
+  const isUnchanged = edits.length === 0 && Object.keys(instead).length === 0 && span === found.span;
   return {
     ok: true,
     // The scenario's expectations do not apply to a changed run.

@@ -42,7 +42,7 @@ export const homeScenarios: readonly Scenario[] = [homeScenario, withoutLiveSett
 const isHome = (scenario: Experiment['scenario']): boolean => homeScenarios.some(({ name }) => name === scenario);
 
 /** A tab keeps the whole run, and receives all of it again after each command. */
-const maxSpan = seconds(600);
+export const maxSpan = seconds(600);
 /** The clocks and the election have settled this long after any command. */
 const aftermath = seconds(60);
 

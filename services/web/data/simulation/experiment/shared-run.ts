@@ -65,8 +65,10 @@ expect: { verdicts: { clock.bound: expected-violation, clock.monotonic: at-risk 
 /** A release that lacks a scenario, or has another of that name, must ask for an update. */
 const scenariosOfVersion3: readonly unknown[] = [...earlierScenarios.keys(), 'compose-cluster'];
 
-const versionOf = ({ scenario, edits }: SharedRun): number =>
-  scenariosOfVersion3.includes(scenario) ? 3 : versionFor(edits);
+function versionOf({ scenario, spanS, edits }: SharedRun): number {
+  if (spanS !== undefined) return 4;
+  return scenariosOfVersion3.includes(scenario) ? 3 : versionFor(edits);
+}
 
 /** Returns the value of `run=` in a URL. */
 export const encodeSharedRun = async (shared: SharedRun): Promise<string> =>
@@ -130,7 +132,7 @@ export function readSavedRun(text: string, source: string): SharedRunResult | un
  */
 function migrate(value: unknown, version: number): SharedRun | undefined {
   if (!isExperiment(value)) return undefined;
-  const { scenario, seed, instead, edits, recorded } = value;
+  const { scenario, seed, instead, spanS, edits, recorded } = value;
   const provenance =
     version === 1 ? { release: releaseOfVersion1 } : typeof recorded?.release === 'string' ? recorded : undefined;
   const file = version < 3 ? earlierScenarios.get(scenario) : undefined;
@@ -138,6 +140,7 @@ function migrate(value: unknown, version: number): SharedRun | undefined {
     scenario: file === undefined ? scenario : { file },
     ...(seed === undefined ? {} : { seed }),
     ...(instead && { instead }),
+    ...(version >= 4 && Number.isSafeInteger(spanS) && { spanS }),
     edits,
     ...(provenance && { recorded: provenance }),
   };

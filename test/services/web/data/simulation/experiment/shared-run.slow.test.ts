@@ -91,10 +91,17 @@ it('reports a URL as damaged wherever its run is cut off', async () => {
   }
 });
 
+it('stores a run that was made longer in version 4', async () => {
+  const shared = { ...withoutFaults, spanS: 180 };
+  const url = await encodeSharedRun(shared);
+  expect(Number.parseInt(url, 10)).toBe(4);
+  expect(await decodeSharedRun(url)).toEqual({ ok: true, shared });
+});
+
 it('says that a run in a later format needs a later Lockstep', async () => {
-  const error = 'this run has format version 4, but this Lockstep reads versions 1 to 3. Update Lockstep to open it.';
-  expect(await decodeSharedRun('4.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
-  expect(readSavedRun('{"format":"lockstep-run","version":4}', 'run.json')).toEqual({
+  const error = 'this run has format version 5, but this Lockstep reads versions 1 to 4. Update Lockstep to open it.';
+  expect(await decodeSharedRun('5.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
+  expect(readSavedRun('{"format":"lockstep-run","version":5}', 'run.json')).toEqual({
     ok: false,
     error: `run.json: ${error}`,
   });

@@ -1,0 +1,47 @@
+/** Checks the steps of a story against the history of its run. */
+import { expect } from 'vitest';
+import { messageNameOf } from '../../../services/web/text/algorithms.ts';
+import { fullNameOf } from '../../../shared/core/message-names.ts';
+
+export const plain = (text) => text.replaceAll('\u00a0', ' ');
+
+/** The messages that the nodes sent, each with the time at which its receiver recorded it. */
+export function messagesIn(history) {
+  const arrivals = new Map(
+    history
+      .filter(({ kind }) => kind === 'message.received')
+      .map(({ from, node, sentLamport, trueUs }) => [`${from} ${node} ${sentLamport}`, trueUs]),
+  );
+  return history
+    .filter(({ kind }) => kind === 'message.sent')
+    .map(({ node, to, lamport, trueUs, message }) => ({
+      from: node,
+      to,
+      sentUs: trueUs,
+      arrivedUs: arrivals.get(`${node} ${to} ${lamport}`),
+      name: messageNameOf(fullNameOf(message)),
+      message,
+    }));
+}
+
+/** Calculates `6 ELECTION + 6 OK` or `(8 + (−4)) / 2`. A side with a symbol, such as `T1 − T0`, has no value. */
+function calculate(side) {
+  const sum = side
+    .replaceAll(/(\d) [A-Za-z][\w-]*/g, '$1')
+    .replaceAll('−', '-')
+    .replaceAll('×', '*');
+  const formula = sum.replace(/^.*: /, '').replace('max', 'Math.max');
+  return /^(?:Math\.max)?[-+*/(),.\d ]+$/.test(formula) ? Function(`return ${formula}`)() : undefined;
+}
+
+/** Returns the number of equations that it could check. */
+export function expectTrueArithmetic({ steps }) {
+  expect(JSON.stringify(steps.map(({ text, working }) => [text, working ?? []]))).not.toMatch(/undefined|NaN|null/);
+  const equations = steps
+    .flatMap(({ working = [] }) => working.map(plain))
+    .map((line) => ({ line, values: line.split(/ [=≈] /).flatMap((side) => calculate(side) ?? []) }))
+    .filter(({ values }) => values.length > 1);
+  for (const { line, values } of equations)
+    expect(Math.max(...values) - Math.min(...values), line).toBeLessThanOrEqual(line.includes('≈') ? 0.5 : 1e-6);
+  return equations.length;
+}

@@ -1,0 +1,152 @@
+/** Step through, Lecture and the end of a simulation, at the size of a laptop's window. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
+import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { showView } from '../../helpers/browser/navigation.ts';
+import { startSimulated } from '../../helpers/browser/simulated.ts';
+import { type Site, serveSite } from '../../helpers/browser/site.ts';
+
+let site: Site;
+let browser: Browser;
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+async function open(url: string): Promise<Page> {
+  const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 657 } });
+  onTestFinished(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+  page.setDefaultTimeout(60_000);
+  await page.goto(url);
+  return page;
+}
+
+async function openRun(view: string, atS: number, scenario: object, edits: string[], instead = {}): Promise<Page> {
+  const run = await encodeSharedRun({ scenario: { nodes: 5, thinkMs: 2_000, spanS: 12, ...scenario }, instead, edits });
+  return open(`${site.url}#run=${run}&view=${view}&at=${atS * 1e6}`);
+}
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+it('keeps its story for a viewer without the token, while the cluster holds another election', async () => {
+  const lab = await startSimulated({ timeline: [{ at: 5e6, verb: 'kill', node: 'master' }] }, 9);
+  onTestFinished(() => lab.stop());
+  const page = await open(lab.url.replace(/#.*/, '#view=elections'));
+  await page.getByRole('heading', { name: /^The last election: sols won/ }).waitFor();
+  await button(page, 'Step through').focus();
+  await page.keyboard.press('Enter');
+  const story = page.getByRole('dialog', { name: 'Step through' });
+  await story.getByText('master goes down.').waitFor();
+  for (const key of ['PageUp', 'ArrowRight', 'PageDown', 'Enter', 'ArrowLeft']) await page.keyboard.press(key);
+  await story.getByText(/^3 of \d+$/).waitFor();
+  const shown = await story.textContent();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+
+  await lab.router.execute({ id: 'second', verb: 'kill', args: ['sols'] });
+  await page.locator('.picture-election h2', { hasText: 'tapmi won' }).waitFor({ state: 'attached' });
+  expect(await story.textContent()).toBe(shown);
+  await page.keyboard.press('Escape');
+  await story.waitFor({ state: 'detached' });
+  expect(await page.evaluate('document.activeElement.textContent')).toBe('Step through');
+  await page.locator('.line.live').waitFor();
+});
+
+/** The texts of the open step's picture that leave the window or cover each other, and whatever scrolls down. */
+const findLayoutFaults = (page: Page) =>
+  page.locator('.story').evaluate((story) => {
+    const texts = [...story.querySelectorAll('svg text, .offsets span, .offsets strong')]
+      .filter(({ textContent }) => textContent !== '')
+      .map((text) => ({ text: text.textContent, box: text.getBoundingClientRect() }));
+    // A box includes the space above and below the letters.
+    const covers = (a: DOMRect, b: DOMRect) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > a.height / 4;
+    const scrolls = story.querySelector('[role=img][tabindex]') !== null;
+    return [
+      ...texts.filter(({ box }) => !scrolls && (box.left < 0 || box.right > innerWidth)).map(({ text }) => text),
+      ...texts.flatMap((a, i) =>
+        texts.slice(0, i).flatMap((b) => (!scrolls && covers(a.box, b.box) ? `${a.text} covers ${b.text}` : [])),
+      ),
+      ...[story, ...story.querySelectorAll('.step-diagram > div')]
+        .filter(({ scrollHeight, clientHeight }) => scrollHeight > clientHeight)
+        .map(({ className }) => `${className} scrolls down`),
+    ];
+  });
+
+const stories = [
+  ['elections', { election: 'bully' }, ['5s kill LEADER']],
+  ['elections', { election: 'ring' }, ['5s kill LEADER', '5s kill mit']],
+  ['clocks', { clock: 'berkeley' }, ['5s scramble']],
+  ['clocks', { clock: 'cristian' }, []],
+] as const;
+
+it.each(stories.flatMap((story) => [5, 10].map((nodes) => [...story, nodes] as const)))(
+  'has room for every label of %s with %j after %j, with %i members',
+  async (view, instead, edits, nodes) => {
+    const leader = nodes === 5 ? 'master' : 'barbara';
+    const page = await openRun(
+      view,
+      9.5,
+      { nodes },
+      edits.map((edit) => edit.replace('LEADER', leader)),
+      instead,
+    );
+    await page.locator('.transport', { hasText: '09.500' }).waitFor();
+    await button(page, 'Step through').click();
+    const total = Number(/of (\d+)$/.exec(await page.locator('.story h2').textContent())[1]);
+    for (let step = 1; step <= total; step += 1) {
+      await page.getByText(`${step} of ${total}`, { exact: true }).waitFor();
+      for (const size of [
+        { width: 1920, height: 950 },
+        { width: 1366, height: 657 },
+      ]) {
+        await page.setViewportSize(size);
+        await expect.poll(() => findLayoutFaults(page), { timeout: 5_000, message: `step ${step}` }).toEqual([]);
+      }
+      await page.keyboard.press('ArrowRight');
+    }
+    expect(await seriousViolationsOn(page)).toEqual([]);
+  },
+);
+
+it.each([
+  ['clocks', '.picture-clocks .drawing', '.name text', 'Scramble the clocks'],
+  ['elections', '.picture-election .drawing', '.names text', 'Restart master'],
+])('Lecture enlarges the main picture of %s and its labels, and keeps the buttons', async (view, main, label, name) => {
+  const page = await openRun(view, 9.5, {}, ['5s kill master']);
+  await page.getByRole('switch', { name: 'Operate' }).setChecked(false);
+  await page.getByText('master is down').waitFor();
+  const labelHeight = async () => (await page.locator(main).locator(label).first().boundingBox()).height;
+  const normal = { ...(await page.locator(main).boundingBox()), label: await labelHeight() };
+  await button(page, 'Lecture').click();
+  await expect.poll(labelHeight).toBeGreaterThan(1.15 * normal.label);
+  const { width, height } = await page.locator(main).boundingBox();
+  expect(width * height).toBeGreaterThan(1.2 * normal.width * normal.height);
+  for (const control of [button(page, name), button(page, 'Step through'), page.getByLabel(/ algorithm$/)])
+    expect((await control.boundingBox()).y).toBeLessThan(600);
+});
+
+it('says in every view that a simulation has ended, and goes on for another minute', async () => {
+  const page = await openRun('home', 4, { spanS: 4 }, []);
+  const note = page.getByText('The simulated run has ended');
+  for (const view of ['Clocks', 'Elections', 'Lock', 'Verdicts']) {
+    await showView(page, view);
+    await note.waitFor();
+  }
+  await showView(page, 'Clocks');
+  await button(page, 'Simulate one more minute').click();
+  await note.waitFor({ state: 'detached' });
+  await page.getByLabel('Clock algorithm').selectOption('cristian');
+  expect(await page.locator('dialog[open]').textContent()).not.toContain('viewers');
+  await page.locator('dialog[open] button[type=submit]').click();
+  await expect.poll(() => page.getByLabel('Clock algorithm').inputValue()).toBe('cristian');
+  await expect.poll(() => page.url()).toContain('run=4.');
+});
