@@ -2,7 +2,7 @@ import { openStory, type Story } from '../../lessons/story.ts';
 
 /** `tell` makes the story of what the view draws, when the button is pressed. */
 export const StepThroughButton = ({ tell }: { readonly tell: () => Story | undefined }) => (
-  <button type="button" onClick={() => (openStory.value = tell())}>
+  <button type="button" class="step-through" onClick={() => (openStory.value = tell())}>
     Step through
   </button>
 );

@@ -1,6 +1,6 @@
 /**
- * Step through: a story on the lessons' screen. It is a dialog that covers the view, so the view keeps its state, the
- * page's other keys are off, and the focus returns to the button.
+ * Step through: a story on the lessons' screen. It is a dialog that covers the view, so the view keeps its state,
+ * and the page's other keys are off.
  */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -22,6 +22,12 @@ const forgetStory = (): void => {
   openStory.value = undefined;
 };
 onNavigation(forgetStory);
+
+function returnToView(): void {
+  forgetStory();
+  // The view may have replaced the button that opened the story.
+  document.querySelector<HTMLElement>('.step-through')?.focus();
+}
 
 export const StoryDialog = () => (openStory.value === undefined ? null : <OpenStory story={openStory.value} />);
 
@@ -49,7 +55,7 @@ function OpenStory({ story: { title, steps } }: { readonly story: Story }) {
   const { text, picture, working, note } = steps[index.value] as StoryStep;
   const isLast = index.value === steps.length - 1;
   return (
-    <dialog ref={dialog} class="story" aria-label="Step through" onClose={forgetStory}>
+    <dialog ref={dialog} class="story" aria-label="Step through" onClose={returnToView}>
       <StepScreen
         title={title}
         position={`${index.value + 1} of ${steps.length}`}

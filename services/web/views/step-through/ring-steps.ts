@@ -34,7 +34,8 @@ export function ringStepsOf(
 ): readonly StoryStep[] {
   const lanes = diagram.lanes.toSorted((a, b) => a.id - b.id);
   const ids = lanes.map(({ id }) => id);
-  const hasLabels = lanes.length <= maxLabelledSize;
+  // Between two nodes, both arrows lie on one line.
+  const hasLabels = lanes.length <= maxLabelledSize && new Set(messages.map(({ from }) => from)).size > 2;
 
   function absenceOf(id: number, atUs: number): string | undefined {
     const state = election.absences.find(
@@ -113,7 +114,7 @@ export function ringStepsOf(
       text: `${nameOf(first.from)} sends ${name} with the id ${winner} round the ring.${isBack ? '' : way + describeFailure(last)}`,
       picture: draw(
         last.sentUs + last.delayUs,
-        lap.map((message) => arrowOf(message, hasLabels && message.outcome === 'received' ? `${name} ${winner}` : '')),
+        lap.map((message) => arrowOf(message, hasLabels && message === first ? `${name} ${winner}` : '')),
         hasLabels ? undefined : `${name} ${winner}`,
       ),
     };
