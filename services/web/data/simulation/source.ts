@@ -24,7 +24,8 @@ import { labErrors } from './errors.ts';
 import { type EditAnswer, type EditAnswers, refusal } from './experiment/answers.ts';
 import { formatCommand, formatHeal } from './experiment/edit-text.ts';
 import type { Experiment } from './experiment/experiment.ts';
-import { canContinue, isHomeRun, maxSpan } from './experiment/home.ts';
+import { canContinue, isHomeRun } from './experiment/home.ts';
+import { maxSpan } from './experiment/max-span.ts';
 import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
 import type { RunResult } from './experiment/result.ts';
 import {

@@ -1,9 +1,9 @@
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
-import { hasStory, tellCorrection } from '../step-through/clock-story.ts';
 import { type Correction, listUnadjusted } from './corrections.ts';
 import type { Clock } from './explanation.ts';
+import { hasStory, tellCorrection } from './story.ts';
 
 export const clocksOf = (state: KnownState): readonly Clock[] =>
   clocks.value.flatMap(({ id, hue }) => state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })));

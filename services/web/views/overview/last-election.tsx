@@ -9,12 +9,12 @@ import { useSize } from '../../components/widgets/use-size.ts';
 import { clocks, isLecture, nameOf, store, view } from '../../data/state/model.ts';
 import { describeRule, findAlgorithm, titleOf } from '../../text/algorithms.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
-import { tellElection } from '../step-through/election-story.ts';
-import { maxRingSize } from '../step-through/ring-steps.ts';
 import { drawElection } from './drawn-election.ts';
 import { describeOutcome, describeStep, electionUpTo, isRunning, isStartUp, winsOf } from './election-diagram.ts';
+import { tellElection } from './election-story.ts';
 import { KeyItem } from './key.tsx';
 import { lastHighlightAt, Picture, useCoarseInstant } from './picture.tsx';
+import { maxRingSize } from './ring-steps.ts';
 
 export function LastElection() {
   const atUs = useCoarseInstant();

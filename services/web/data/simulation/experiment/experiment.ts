@@ -30,7 +30,7 @@ import { parseTimelineLine } from '../../../../../shared/simulation/scenario/tim
 import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
 import { healPattern, timelinePattern } from './edit-text.ts';
 import { type FileScenario, isFileScenario, scenarioOfFile } from './file-scenario.ts';
-import { maxSpan } from './home.ts';
+import { maxSpan } from './max-span.ts';
 
 export interface Experiment {
   /** The name of a built-in scenario, a custom cluster, or a scenario file. */

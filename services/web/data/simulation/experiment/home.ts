@@ -6,6 +6,7 @@ import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import { defaultNodes } from '../../../../../shared/simulation/scenario/default-cluster.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import type { Experiment } from './experiment.ts';
+import { maxSpan } from './max-span.ts';
 
 /** Shared URLs name these scenarios, so a change here changes their runs. Those of releases up to 0.6.0 name this one. */
 const withoutLiveSettings: Scenario = {
@@ -41,8 +42,6 @@ export const homeScenario: Scenario = {
 export const homeScenarios: readonly Scenario[] = [homeScenario, withoutLiveSettings];
 const isHome = (scenario: Experiment['scenario']): boolean => homeScenarios.some(({ name }) => name === scenario);
 
-/** A tab keeps the whole run, and receives all of it again after each command. */
-export const maxSpan = seconds(600);
 /** The clocks and the election have settled this long after any command. */
 const aftermath = seconds(60);
 

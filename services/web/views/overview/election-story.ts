@@ -3,8 +3,8 @@ import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/
 import type { Picture } from '../../lessons/pictures.ts';
 import { type Story, type StoryStep, sumMessages } from '../../lessons/story.ts';
 import { findAlgorithm, messageNameOf, titleOf } from '../../text/algorithms.ts';
-import type { DrawnElection } from '../overview/drawn-election.ts';
-import { describeOutcome, describeStep, electionUpTo, isRunning } from '../overview/election-diagram.ts';
+import type { DrawnElection } from './drawn-election.ts';
+import { describeOutcome, describeStep, electionUpTo, isRunning } from './election-diagram.ts';
 import { maxRingSize, ringStepsOf } from './ring-steps.ts';
 
 const namesOf = (messages: readonly ElectionMessage[]): readonly string[] =>

@@ -4,9 +4,9 @@ import type { Arrow } from '../../../../shared/simulation/diagram/types.ts';
 import { type DiagramPicture, diagramOf, type Layer, markAt, type OffsetPicture } from '../../lessons/pictures.ts';
 import type { Story, StoryStep } from '../../lessons/story.ts';
 import { averageNameOf } from '../../text/arithmetic.ts';
-import type { Correction, Round } from '../clocks/corrections.ts';
-import { explainCorrection, formatterOf } from '../clocks/explain.ts';
-import type { Clock, Explanation } from '../clocks/explanation.ts';
+import type { Correction, Round } from './corrections.ts';
+import { explainCorrection, formatterOf } from './explain.ts';
+import type { Clock, Explanation } from './explanation.ts';
 
 /**
  * A reading shows that a POLL and its REPORT arrived, and the leader sends ADJUST to every peer that it has read. So

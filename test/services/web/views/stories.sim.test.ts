@@ -1,11 +1,11 @@
 /** Every step of an election or a correction agrees with the history of a seeded run. */
 import { describe, expect, it } from 'vitest';
-import { findCorrection, listUnadjusted } from '../../../../../services/web/views/clocks/corrections.ts';
-import { drawElection } from '../../../../../services/web/views/overview/drawn-election.ts';
-import { tellCorrection } from '../../../../../services/web/views/step-through/clock-story.ts';
-import { tellElection } from '../../../../../services/web/views/step-through/election-story.ts';
-import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
-import { expectTrueArithmetic, messagesIn, plain } from '../../../../helpers/sim/stories.ts';
+import { findCorrection, listUnadjusted } from '../../../../services/web/views/clocks/corrections.ts';
+import { tellCorrection } from '../../../../services/web/views/clocks/story.ts';
+import { drawElection } from '../../../../services/web/views/overview/drawn-election.ts';
+import { tellElection } from '../../../../services/web/views/overview/election-story.ts';
+import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
+import { expectTrueArithmetic, messagesIn, plain } from '../../../helpers/sim/stories.ts';
 
 const textsOf = ({ steps }) => steps.map(({ text }) => plain(text));
 

@@ -4,7 +4,7 @@ import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/
 import type { GroupPicture, RingPicture } from '../../lessons/pictures.ts';
 import type { StoryStep } from '../../lessons/story.ts';
 import { messageNameOf, purposeOf } from '../../text/algorithms.ts';
-import { describeStep, outcomeOf, winsOf } from '../overview/election-diagram.ts';
+import { describeStep, outcomeOf, winsOf } from './election-diagram.ts';
 
 /** The nodes of a larger ring would touch each other. */
 export const maxRingSize = 12;
