@@ -80,8 +80,6 @@ export interface Lesson {
   /** The name in the URL. */
   readonly name: string;
   readonly title: string;
-  /** The title while the lesson runs, if that depends on the cluster. */
-  readonly titleFor?: (roles: Roles) => string;
   /** What the lesson teaches, for the list. It must not give an answer away. */
   readonly summary: string;
   readonly minutes: number;
@@ -92,7 +90,7 @@ export interface Lesson {
   readonly experiment: Experiment;
   readonly startUs: number;
   /** The lesson is about whichever algorithm of this kind is running, so a simulation keeps the user's choice. */
-  readonly keeps?: 'election' | 'mutex';
+  readonly keeps?: 'election';
   /** Returns what the lesson needs and this live cluster lacks, or `undefined` if the cluster is suitable. */
   readonly needs?: (state: StateView) => string | undefined;
   readonly parts: readonly Part[];

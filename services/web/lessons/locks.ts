@@ -5,7 +5,7 @@ import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { enterCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
-import { findAlgorithm, purposeOf, titleOf } from '../text/algorithms.ts';
+import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
 import { formatTimeSpan } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';
 import {
@@ -19,7 +19,19 @@ import {
   messagesOf,
   type Roles,
 } from './lesson.ts';
-import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, markAt, messageName, withoutIds } from './pictures.ts';
+import {
+  arrivalOf,
+  arrowsOf,
+  barOf,
+  diagramOf,
+  type Layer,
+  markAt,
+  maxLabelledSize,
+  messageName,
+  type RingPicture,
+  startingWith,
+  withoutIds,
+} from './pictures.ts';
 
 export const lockLesson = {
   minutes: 4,
@@ -60,26 +72,26 @@ export function entriesOf(context: Context): readonly Entry[] {
 export const insideBar = ({ node, enteredUs }: Entry, untilUs?: number): Bar =>
   barOf('inside', node, 'enters', enteredUs, untilUs);
 
-/** How a lock is requested, granted and passed on. */
-function rulesOf({ setup }: Roles): readonly [request: string, grant: string, release: string] {
-  const purposes = Object.values(findAlgorithm(setup.mutex)?.purposes ?? {});
-  if (setup.mutex?.startsWith('central'))
-    return [
-      'A node that wants the lock sends REQUEST to the coordinator, which is the leader.',
-      'The coordinator gives the lock to the first request. It puts the others in a queue, in order of arrival.',
-      'A node that leaves sends RELEASE. The coordinator then sends GRANT to the next node in the queue.',
-    ];
-  if (purposes.includes('token'))
-    return [
-      'There is one TOKEN. A node that wants the lock must wait for it.',
-      'Only the node that holds the TOKEN may enter.',
-      'A node that leaves passes the TOKEN on.',
-    ];
-  return [
-    'A node that wants the lock asks for permission.',
-    'A node enters when it has all the permissions that it needs. The others wait.',
-    'A node that leaves lets a waiting node have its permission.',
-  ];
+/** The members around the coordinator's queue, with the holder of `entry` inside. */
+function queuePicture(
+  { members, leader, node }: Roles,
+  entry: Entry,
+  queued: readonly Entry[],
+  messages: readonly Message[],
+): RingPicture {
+  const nodes = members.map((member): RingPicture['nodes'][number] => {
+    const waits = queued.some((other) => other.node === member.id) ? 'waits' : undefined;
+    const state = member.id === entry.node ? 'inside' : waits;
+    const caption = state ? `${member.name}: ${state}` : member.name;
+    return { ...member, name: `${member.id}`, state, caption, detail: member.id === leader.id ? 'coordinator' : '' };
+  });
+  return {
+    kind: 'ring',
+    nodes: startingWith(nodes, leader.id),
+    arrows: arrowsOf(messages, (message) => (members.length > maxLabelledSize ? '' : messageName(message))),
+    isUnlinked: true,
+    queue: { title: `queue at ${leader.name}`, nodes: queued.map((other) => node(other.node)) },
+  };
 }
 
 const durations = ['as long as the longest stay', 'at least the sum of all stays'] as const;
@@ -87,16 +99,14 @@ const durations = ['as long as the longest stay', 'at least the sum of all stays
 export const contentionLesson: Lesson = {
   ...lockLesson,
   ...nameLesson('crowd'),
-  titleFor: ({ setup: { mutex } }) =>
-    `${mutex === null || mutex.startsWith('central') ? 'Central lock' : titleOf(mutex)}: one at a time`,
-  summary: 'All nodes ask at once. It shows another lock if the cluster runs one.',
+  summary: 'All nodes ask at once, and wait in a queue.',
   minutes: 2,
-  keeps: 'mutex',
+  needs: ({ setup }) => (findAlgorithm(setup?.mutex)?.picture === 'queue' ? undefined : 'a central lock'),
   parts: [
-    immediately(2, ({ members, setup, leader }) => [
+    immediately(2, ({ members, leader }) => [
       {
         rule: 'At most one node may be in the critical section at a time. A node must get the lock before it enters.',
-        text: `The lock is ${setup.mutex}, and ${leader.label} is the leader. Each line is one node, and time runs from left to right.`,
+        text: `${leader.label} is the leader. Each line is one node, and time runs from left to right.`,
         picture: diagramOf(members, { marks: members.map(({ id }) => markAt(id, 0, 'wants the lock')) }),
       },
       {
@@ -129,29 +139,28 @@ export const contentionLesson: Lesson = {
           messagesOf(context, setup.mutex).filter((m) => isDelivered(m) && m.sentUs >= sinceUs && m.sentUs <= untilUs);
         const isRequest = ({ kind }: Message): boolean => purposeOf(kind) === 'request';
         const requests = { arrows: arrowsOf(sentIn(fromUs, first.exitedUs - 1).filter(isRequest)) };
-        const grants = arrowsOf(sentIn(fromUs, first.enteredUs).filter((message) => !isRequest(message)));
-        const [requestRule, grantRule, releaseRule] = rulesOf(context);
+        const grants = sentIn(first.requestedUs, first.enteredUs).filter((m) => !isRequest(m) && m.to === first.node);
+        const handOver = sentIn(leaver.exitedUs, next.enteredUs).filter((message) => !isRequest(message));
+        const queuedBehind = ({ enteredUs, exitedUs }: Entry): readonly Entry[] =>
+          served.filter((other) => other.enteredUs > enteredUs && other.requestedUs < exitedUs);
         const staysMs = served.map(({ enteredUs, exitedUs }) => Math.floor((exitedUs - enteredUs) / 1_000));
         const sumMs = staysMs.reduce((a, b) => a + b);
         const totalMs = Math.floor((last.exitedUs - fromUs) / 1_000);
         const steps = [
           {
-            rule: requestRule,
+            rule: 'A node that wants the lock sends REQUEST to the coordinator, which is the leader.',
             text: `${served.length} nodes want the lock. A node sends no message to itself.`,
             picture: diagramOf(members, requests),
           },
           {
-            rule: grantRule,
-            text: `${node(first.node).label} enters first. ${labelsOf(served.slice(1).map((entry) => node(entry.node)))} wait.`,
-            picture: diagramOf(members, requests, { arrows: grants, bars: [insideBar(first)] }),
+            rule: 'The coordinator gives the lock to the first request. It puts the others in a queue, in order of arrival.',
+            text: `${node(first.node).label} enters first. ${labelsOf(queuedBehind(first).map((entry) => node(entry.node)))} wait.`,
+            picture: queuePicture(context, first, queuedBehind(first), grants),
           },
           {
-            rule: releaseRule,
+            rule: 'A node that leaves sends RELEASE. The coordinator then sends GRANT to the next node in the queue.',
             text: `${node(leaver.node).label} leaves, and ${node(next.node).label} enters.`,
-            picture: diagramOf(members, {
-              arrows: arrowsOf(sentIn(leaver.exitedUs, next.enteredUs)),
-              bars: [{ ...insideBar(leaver, leaver.exitedUs), text: 'leaves' }, insideBar(next)],
-            }),
+            picture: queuePicture(context, next, queuedBehind(next), handOver),
           },
           {
             rule: 'Every request is served in the end.',

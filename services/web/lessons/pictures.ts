@@ -33,6 +33,9 @@ export interface GroupPicture {
 /** On a narrower screen a diagram in groups scrolls. In pixels. */
 export const minGroupsWidth = 760;
 
+/** On a circle of more nodes, the labels of the arrows would cover each other or the nodes. */
+export const maxLabelledSize = 6;
+
 /** Nodes on a circle, clockwise from the top. */
 export interface RingPicture {
   readonly kind: 'ring';
@@ -40,11 +43,19 @@ export interface RingPicture {
     readonly state?: 'down' | 'leader' | 'token' | 'inside' | 'waits' | undefined;
     /** The text beside the node, in place of its state. */
     readonly caption?: string;
+    /** A second line below the caption. */
+    readonly detail?: string;
   })[];
   /** A narrow picture has the `shortLabel` of an arrow. */
   readonly arrows: readonly (Pick<Arrow, 'from' | 'to' | 'label' | 'outcome' | 'isFaint'> & {
     readonly shortLabel?: string;
   })[];
+  /** Set if the nodes only stand on a circle, and form no ring. */
+  readonly isUnlinked?: boolean;
+  /** The node that has the token. */
+  readonly tokenAt?: number | undefined;
+  /** A queue above the nodes, with its first node on the left. */
+  readonly queue?: { readonly title: string; readonly nodes: readonly LessonNode[] } | undefined;
   /** A text in the middle of the ring. */
   readonly centre?: string | undefined;
 }
@@ -142,3 +153,12 @@ export const barOf = (kind: Bar['kind'], node: number, text: string, fromUs: num
   fromUs,
   untilUs,
 });
+
+/** Turns a circle of nodes, so that one of them is at the top. */
+export function startingWith<T extends LessonNode>(nodes: readonly T[], first: number | undefined): readonly T[] {
+  const index = Math.max(
+    0,
+    nodes.findIndex(({ id }) => id === first),
+  );
+  return [...nodes.slice(index), ...nodes.slice(0, index)];
+}

@@ -15,7 +15,12 @@ const ringOf = (
   { members }: Roles,
   arrows: RingPicture['arrows'],
   states: Readonly<Record<string, RingPicture['nodes'][number]['state']>>,
-): RingPicture => ({ kind: 'ring', nodes: members.map((node) => ({ ...node, state: states[node.name] })), arrows });
+): RingPicture => ({
+  kind: 'ring',
+  nodes: members.map((node) => ({ ...node, state: states[node.name] })),
+  arrows,
+  tokenAt: members.find(({ name }) => states[name] === 'token' || states[name] === 'inside')?.id,
+});
 
 export const tokenRingLesson: Lesson = {
   ...lockLesson,

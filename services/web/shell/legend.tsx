@@ -20,7 +20,7 @@ const shortcuts = [
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],
   [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step'],
-  ['w', 'run the current algorithm’s worst case'],
+  ['w', 'open the lesson on the worst case'],
   ['q', 'choose a lesson'],
   ['l', 'lecture mode (a larger picture)'],
   ['? Esc', 'this help; close'],

@@ -35,6 +35,11 @@ export interface LockDescriptor extends Descriptor {
    * overtakes a waiting node at most once.
    */
   readonly fairness?: 'request-order' | 'bounded-bypass';
+  /**
+   * The picture of Step through, if it is not the space-time diagram. `queue`: the leader grants in order of arrival.
+   * `timestamps`: a node defers its reply while it is inside or has an earlier request.
+   */
+  readonly picture?: 'queue' | 'token-on-ring' | 'timestamps';
   /** The lock can skip a suspected peer if `onCrash` is `suspect`. */
   readonly maySkipSuspects?: true;
   /** Says who waits for what. Without it, the views say only who has asked, for how long, and who is down. */

@@ -22,7 +22,7 @@ export interface Entry {
   readonly purposes: Lock['purposes'];
   readonly topology?: Lock['topology'];
   readonly anyLeads?: Election['anyLeads'];
-  readonly picture?: Election['picture'];
+  readonly picture?: Election['picture'] | Lock['picture'];
   /** Whether an election can run in safe mode, in which a leader needs the votes of a majority. */
   readonly safe?: boolean;
   /** The worst case of an election. `messages[n - 1]` is the number of messages delivered among n members. */
@@ -86,7 +86,7 @@ export const catalogue: Catalogue = Object.fromEntries([
     .map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),
   ...Object.values(locks)
     .filter(isBuiltIn)
-    .map((descriptor) => [descriptor.name, entryOf('lock', descriptor)]),
+    .map((descriptor) => [descriptor.name, { ...entryOf('lock', descriptor), picture: (descriptor as Lock).picture }]),
   ...Object.values(elections)
     .filter(isBuiltIn)
     .map((descriptor) => [descriptor.name, electionOf(descriptor)]),

@@ -46,7 +46,7 @@ it.each([
   await page.getByRole('heading', { name: /^\w+ crashed while it held the lock$/ }).waitFor();
   await page.locator('.picture-crash', { hasText: /master waits for RELEASE from \w+, which is down/ }).waitFor();
   await page.locator('.queue li', { hasText: /master.*waits for RELEASE/ }).waitFor();
-  expect(await countControls(page)).toBe(10);
+  expect(await countControls(page)).toBe(12);
   expect(await seriousViolationsOn(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Kill the holder' }).click();

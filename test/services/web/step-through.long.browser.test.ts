@@ -81,6 +81,24 @@ const findLayoutFaults = (page: Page) =>
     ];
   });
 
+async function expectRoomInEveryStep(page: Page): Promise<void> {
+  await button(page, 'Step through').click();
+  const total = Number(/of (\d+)$/.exec(await page.locator('.story h2').textContent())[1]);
+  const sizes = [
+    [{ width: 1366, height: 657 }, 'ArrowRight', 1],
+    [{ width: 1920, height: 950 }, 'ArrowLeft', -1],
+  ] as const;
+  for (const [size, key, direction] of sizes) {
+    await page.setViewportSize(size);
+    for (let step = direction > 0 ? 1 : total; step >= 1 && step <= total; step += direction) {
+      await page.getByText(`${step} of ${total}`, { exact: true }).waitFor();
+      await expect.poll(() => findLayoutFaults(page), { timeout: 10_000, message: `step ${step}` }).toEqual([]);
+      await page.keyboard.press(key);
+    }
+  }
+  expect(await seriousViolationsOn(page)).toEqual([]);
+}
+
 const stories = [
   ['elections', { election: 'bully' }, ['5s kill LEADER']],
   ['elections', { election: 'ring' }, ['5s kill LEADER', '5s kill mit']],
@@ -100,26 +118,55 @@ it.each(stories.flatMap((story) => [5, 10].map((nodes) => [...story, nodes] as c
       instead,
     );
     await page.locator('.transport', { hasText: '09.500' }).waitFor();
-    await button(page, 'Step through').click();
-    const total = Number(/of (\d+)$/.exec(await page.locator('.story h2').textContent())[1]);
-    for (let step = 1; step <= total; step += 1) {
-      await page.getByText(`${step} of ${total}`, { exact: true }).waitFor();
-      for (const size of [
-        { width: 1920, height: 950 },
-        { width: 1366, height: 657 },
-      ]) {
-        await page.setViewportSize(size);
-        await expect.poll(() => findLayoutFaults(page), { timeout: 5_000, message: `step ${step}` }).toEqual([]);
-      }
-      await page.keyboard.press('ArrowRight');
-    }
-    expect(await seriousViolationsOn(page)).toEqual([]);
+    await expectRoomInEveryStep(page);
   },
 );
 
 it.each([
+  ['central-lease', 10],
+  ['token-ring', 5],
+  ['ricart-agrawala', 10],
+  ['raymond', 5],
+])('keeps the entries of all members under %s, and has room for %i', async (mutex, nodes) => {
+  const page = await openRun('lock', 5, { nodes, spanS: 20 }, [], { mutex });
+  await page.locator('.transport', { hasText: '05.000' }).waitFor();
+  await button(page, 'Let all ask at once').click();
+  await page.getByRole('heading', { name: /^The entries of the/ }).waitFor();
+  await page.locator('.transport', { hasText: /00:00:(1\d|20)/ }).waitFor();
+  await expectRoomInEveryStep(page);
+  await page.keyboard.press('Escape');
+  await button(page, 'Show the present').click();
+  await page.getByRole('heading', { name: /^The entries of the/ }).waitFor({ state: 'detached' });
+});
+
+it('keeps the crash of the holder with its recovery, until the holder is restarted', async () => {
+  const lab = await startSimulated({}, 8);
+  onTestFinished(() => lab.stop());
+  const page = await open(`${lab.url}&view=lock`);
+  await button(page, 'Kill the holder').click();
+  const kept = page.getByRole('heading', { name: /and what followed$/ });
+  await kept.waitFor();
+  await page.getByText('was the next to enter').waitFor();
+  const headings = await page.locator('.pictures h2').allTextContents();
+  const holder = headings[0].split(' ')[0];
+  expect(headings).toEqual([
+    expect.stringContaining(`${holder} held the lock`),
+    expect.stringContaining(`entry of ${holder}`),
+    expect.stringMatching(`^${holder}.* crashed while it held the lock`),
+  ]);
+  lab.fastForward(40);
+  await page.locator('.picture-crash hgroup', { hasText: /[4-9]\d.s ago|min/ }).waitFor();
+  expect(await page.locator('.pictures h2').allTextContents()).toEqual(headings);
+  await expectRoomInEveryStep(page);
+  await page.keyboard.press('Escape');
+  await button(page, `Restart ${holder}`).click();
+  await kept.waitFor({ state: 'detached' });
+});
+
+it.each([
   ['clocks', '.picture-clocks .drawing', '.name text', 'Scramble the clocks'],
   ['elections', '.picture-election .drawing', '.names text', 'Restart master'],
+  ['lock', '.picture-entry .drawing', '.names text', 'Kill the holder'],
 ])('Lecture enlarges the main picture of %s and its labels, and keeps the buttons', async (view, main, label, name) => {
   const page = await openRun(view, 9.5, {}, ['5s kill master']);
   await page.getByRole('switch', { name: 'Operate' }).setChecked(false);

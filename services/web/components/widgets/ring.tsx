@@ -7,9 +7,9 @@ import './ring.css';
  * labels.
  */
 const shapes = {
-  wide: { viewBox: '-440 -225 880 450', radiusX: 235, radiusY: 165, nodeRadius: 28, fontSize: 20 },
-  tall: { viewBox: '-175 -245 350 490', radiusX: 148, radiusY: 195, nodeRadius: 20, fontSize: 14 },
-  small: { viewBox: '-150 -150 300 300', radiusX: 124, radiusY: 124, nodeRadius: 22, fontSize: 24 },
+  wide: { box: [-440, -225, 880, 450], radiusX: 235, radiusY: 165, nodeRadius: 28, fontSize: 20 },
+  tall: { box: [-175, -245, 350, 490], radiusX: 148, radiusY: 195, nodeRadius: 20, fontSize: 14 },
+  small: { box: [-150, -150, 300, 300], radiusX: 124, radiusY: 124, nodeRadius: 22, fontSize: 24 },
 } as const;
 
 interface Props extends Omit<RingPicture, 'kind'> {
@@ -17,8 +17,11 @@ interface Props extends Omit<RingPicture, 'kind'> {
   readonly label: string;
 }
 
-export function Ring({ nodes, arrows, centre, shape, label }: Props) {
-  const { viewBox, radiusX, radiusY, nodeRadius, fontSize } = shapes[shape];
+export function Ring({ nodes, arrows, isUnlinked, tokenAt, queue, centre, shape, label }: Props) {
+  const { box, radiusX, radiusY, nodeRadius, fontSize } = shapes[shape];
+  const [left, top, width, height] = box;
+  const queueHeight = queue === undefined ? 0 : 2.6 * fontSize;
+  const viewBox = [left, top - queueHeight, width, height + queueHeight].join(' ');
   const centreOf = (node: number): readonly [x: number, y: number] => {
     const angle = (2 * Math.PI * nodes.findIndex(({ id }) => id === node)) / nodes.length;
     return [radiusX * Math.sin(angle), -radiusY * Math.cos(angle)];
@@ -32,7 +35,8 @@ export function Ring({ nodes, arrows, centre, shape, label }: Props) {
   };
   return (
     <svg class="node-ring" viewBox={viewBox} font-size={fontSize} role="img" aria-label={label}>
-      <polygon points={nodes.map(({ id }) => centreOf(id)).join(' ')} />
+      {!isUnlinked && <polygon points={nodes.map(({ id }) => centreOf(id)).join(' ')} />}
+      {queue && <Queue {...queue} places={nodes.length} y={top - queueHeight / 2} fontSize={fontSize} />}
       {arrows.map(({ from, to, label: text, shortLabel = text, outcome, isFaint }) => {
         const [x1, y1] = centreOf(from);
         const [x2, y2] = centreOf(to);
@@ -61,13 +65,66 @@ export function Ring({ nodes, arrows, centre, shape, label }: Props) {
           {centre}
         </text>
       )}
-      {nodes.map(({ id, name, hue, state, caption = state }) => (
+      {nodes.map(({ id, name, hue, state, caption = state, detail }) => (
         <g key={id} class={`ring-node hue-${hue} ${state ?? ''}`} transform={`translate(${centreOf(id).join(' ')})`}>
           <circle r={nodeRadius} />
           <text class="name">{name}</text>
-          {shape !== 'small' && <text {...placeCaption(id)}>{caption}</text>}
+          {id === tokenAt && <circle class="token" cx={0.8 * nodeRadius} cy={0.8 * nodeRadius} r={0.45 * nodeRadius} />}
+          {shape !== 'small' && (
+            <Caption place={placeCaption(id)} caption={caption} detail={shape === 'wide' && detail} />
+          )}
         </g>
       ))}
     </svg>
+  );
+}
+
+interface CaptionProps {
+  readonly place: { readonly x?: number; readonly y: number };
+  readonly caption: string | undefined;
+  readonly detail: string | false | undefined;
+}
+
+/** Above or below a node there is space for only one line. */
+const Caption = ({ place, caption, detail }: CaptionProps) =>
+  detail && place.x !== undefined ? (
+    <>
+      <text {...place} dy="-0.6em">
+        {caption}
+      </text>
+      <text {...place} dy="0.6em" class="detail">
+        {detail}
+      </text>
+    </>
+  ) : (
+    <text {...place}>
+      {caption}
+      {detail && <tspan class="detail">, {detail}</tspan>}
+    </text>
+  );
+
+type QueueProps = NonNullable<RingPicture['queue']> & {
+  readonly places: number;
+  readonly y: number;
+  readonly fontSize: number;
+};
+
+function Queue({ title, nodes, places, y, fontSize }: QueueProps) {
+  const size = 1.8 * fontSize;
+  const left = 4 * fontSize - (places * size) / 2;
+  return (
+    <g class="ring-queue" transform={`translate(${left} ${y})`}>
+      <text x={-10} text-anchor="end">
+        {title}
+      </text>
+      {Array.from({ length: places }, (_, i) => (
+        <g key={i} class={nodes[i] && `hue-${nodes[i].hue}`} transform={`translate(${i * size} 0)`}>
+          <rect y={-size / 2} width={size - 4} height={size} rx={4} />
+          <text x={size / 2 - 2} text-anchor="middle">
+            {nodes[i]?.id}
+          </text>
+        </g>
+      ))}
+    </g>
   );
 }

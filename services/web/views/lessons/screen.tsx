@@ -67,7 +67,7 @@ function Obstacle({ lesson }: { readonly lesson: Lesson }) {
 const rulesIn = (steps: readonly Step[]): readonly string[] => steps.flatMap(({ rule }) => rule ?? []);
 
 function Progress(progress: LessonProgress) {
-  const { lesson, roles, steps, index, partIndex, commands } = progress;
+  const { lesson, steps, index, partIndex, commands } = progress;
   const step = steps[index];
   const part = lesson.parts[partIndex];
   const seen = steps.slice(0, index + 1);
@@ -78,7 +78,7 @@ function Progress(progress: LessonProgress) {
   const stepLabel = step?.options === undefined ? 'Next' : 'Skip the question';
   return (
     <Frame
-      title={lesson.titleFor?.(roles) ?? lesson.title}
+      title={lesson.title}
       position={`${index + 1} of ${total}${isSimulated ? ' · simulated cluster' : ''}`}
       chapterUrl={LESSON_SECTIONS[lesson.name] ?? chapterUrls[lesson.topic]}
       canGoBack={index > 0}

@@ -5,15 +5,14 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { absentNodesOf, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { hostRestartOf, revive } from '../overview/leader.tsx';
-import { CommandButton, Picture } from '../overview/picture.tsx';
+import { Picture } from '../overview/picture.tsx';
 import { describeCrash, describeCrashStep } from './crash-sentences.ts';
 
 /** After the restart, the story stays for this long. */
 const maxAgeUs = 60_000_000;
 
 /** The last crash under the running lock, with its steps up to `nowUs`. */
-function findCrash({ nodes }: StateView, nowUs: number): CrashView | undefined {
+export function findCrash({ nodes }: StateView, nowUs: number): CrashView | undefined {
   const crash = store.highlights.crashes.at(nowUs);
   if (crash === undefined || crash.fromUs < store.setups.lastUs('mutex', nowUs)) return undefined;
   const steps = crash.steps.filter(({ atUs }) => atUs <= nowUs);
@@ -21,8 +20,13 @@ function findCrash({ nodes }: StateView, nowUs: number): CrashView | undefined {
   return isDown || nowUs - (steps.at(-1)?.atUs ?? crash.fromUs) < maxAgeUs ? { ...crash, steps } : undefined;
 }
 
-export function CrashPicture({ state, nowUs }: { readonly state: StateView; readonly nowUs: number }) {
-  const crash = findCrash(state, nowUs);
+interface Props {
+  readonly state: StateView;
+  readonly crash: CrashView | undefined;
+  readonly nowUs: number;
+}
+
+export function CrashPicture({ state, crash, nowUs }: Props) {
   const obstacle = state.mutex?.obstacle;
   const absent = absentNodesOf(obstacle);
   if (crash === undefined && absent.length === 0) return null;
@@ -50,26 +54,7 @@ export function CrashPicture({ state, nowUs }: { readonly state: StateView; read
             {text}
           </p>
         ))}
-        <RestartButton state={state} />
       </div>
     </Picture>
-  );
-}
-
-function RestartButton({ state }: { readonly state: StateView }) {
-  const absent = state.nodes.filter((node) => node.role === 'member' && !node.up && node.state !== 'starting');
-  const [first, second] = absent.filter((node) => hostRestartOf(state, node) === undefined);
-  if (first === undefined) {
-    const [command] = absent.map((node) => hostRestartOf(state, node));
-    return command === undefined ? null : (
-      <p>
-        To bring it back: <code>{command}</code>
-      </p>
-    );
-  }
-  return (
-    <CommandButton commands={absent.filter((node) => hostRestartOf(state, node) === undefined).map(revive)}>
-      {second === undefined ? `${first.state === 'paused' ? 'Resume' : 'Restart'} ${first.name}` : 'Restart all'}
-    </CommandButton>
   );
 }

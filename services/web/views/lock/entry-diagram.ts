@@ -9,7 +9,7 @@ import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
-import { arrowsOf } from '../../lessons/pictures.ts';
+import { arrivalOf, arrowsOf } from '../../lessons/pictures.ts';
 import { familyOf } from '../../styles/message-style.ts';
 import { findAlgorithm, messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
@@ -18,10 +18,14 @@ import { type Entry, hasEnded, hasEntered, knowsRequest, type Scene } from './sc
 
 type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'known'>;
 
+export type Span = readonly [fromUs: number, toUs: number];
+
 /** A node's step and the messages that it sends are recorded within this time. */
 const sameStepUs = 1_000;
 /** With more messages of other entries than this, only those that hand the lock on are drawn. */
 const maxOtherMessages = 8;
+/** With more messages than this, a story has only those that pass the lock on or are lost. */
+const maxStoryMessages = 20;
 const maxArrows = 60;
 
 const isLost = ({ outcome }: Message): boolean => outcome !== 'received' && outcome !== 'flying';
@@ -29,7 +33,7 @@ const isLost = ({ outcome }: Message): boolean => outcome !== 'received' && outc
 const endOf = (entry: Entry, nowUs: number): number => Math.min(nowUs, entry.endUs + sameStepUs);
 
 /** Includes a token that was on its way at `fromUs`. */
-const lockMessagesBetween = ({ messages }: Source, fromUs: number, toUs: number): readonly Message[] =>
+export const lockMessagesBetween = ({ messages }: Source, fromUs: number, toUs: number): readonly Message[] =>
   messages
     .between(fromUs, toUs)
     .filter(
@@ -41,7 +45,7 @@ const lockMessagesBetween = ({ messages }: Source, fromUs: number, toUs: number)
 const maxRestUs = 300_000;
 
 /** The time that is drawn. On a ring, it includes the token's way once round before the entry, and its next pass. */
-function spanOf(source: Source, entry: Entry, members: number, nowUs: number): readonly [fromUs: number, toUs: number] {
+function spanOf(source: Source, entry: Entry, members: number, nowUs: number): Span {
   const endUs = endOf(entry, nowUs);
   const passes = lockMessagesBetween(
     source,
@@ -107,7 +111,7 @@ function describeMessages(messages: readonly Message[]): string {
     : `${pluralise(delivered.length, 'message')}: ${formatAll(names)}`;
 }
 
-const eventTexts: Readonly<Partial<Record<ConsoleEvent['kind'], string>>> = {
+export const eventTexts: Readonly<Partial<Record<ConsoleEvent['kind'], string>>> = {
   'mutex.regenerated': 'creates a token',
   'mutex.reclaimed': 'takes the lock back',
   'mutex.lapsed': 'lease expires',
@@ -116,7 +120,7 @@ const eventTexts: Readonly<Partial<Record<ConsoleEvent['kind'], string>>> = {
 };
 
 /** The times in which a node did not run, also if it runs again at `toUs`. */
-function absencesOf({ lanes, known }: Source, id: number, fromUs: number, toUs: number): readonly Bar[] {
+export function absencesOf({ lanes, known }: Source, id: number, fromUs: number, toUs: number): readonly Bar[] {
   const runs = lanes.bars(id, 'up').filter((run) => run.fromUs <= toUs);
   const since = (us = 0): number => (us >= fromUs ? us : Number.NEGATIVE_INFINITY);
   const ended = runs.flatMap(({ toUs: stoppedUs, stateAfter: text }, i): readonly Bar[] => {
@@ -131,16 +135,17 @@ function absencesOf({ lanes, known }: Source, id: number, fromUs: number, toUs: 
   return [...ended, { node: id, kind: 'down', fromUs: since(runs.at(-1)?.toUs), text }];
 }
 
-/** `isIncomplete`: some messages of other entries are not drawn. */
+/** A `story` has the messages of all entries in its span. `isIncomplete`: some messages of other entries are not drawn. */
 export function entryDiagramOf(
   source: Source,
   scene: Scene,
   subject: Entry,
   lanes: readonly Lane[],
   nowUs: number,
-): StepDiagram & { readonly isIncomplete: boolean } {
-  const [fromUs, ownToUs] = spanOf(source, subject, lanes.length, nowUs);
-  const successor = successorOf(subject, scene);
+  story?: Span,
+): StepDiagram & { readonly isIncomplete: boolean; readonly span: Span } {
+  const [fromUs, ownToUs] = story ?? spanOf(source, subject, lanes.length, nowUs);
+  const successor = story ? undefined : successorOf(subject, scene);
   const toUs = Math.max(ownToUs, successor?.enterUs ?? 0);
   const entries = scene.entries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs > fromUs);
 
@@ -150,12 +155,19 @@ export function entryDiagramOf(
     const key = `${kind} ${from} ${to}`;
     return outcome === 'received' || (!seen.has(key) && seen.add(key));
   });
-  const others = messages.filter((message) => message.sentUs > ownToUs || !serves(message, subject, scene));
+  const others = story
+    ? []
+    : messages.filter((message) => message.sentUs > ownToUs || !serves(message, subject, scene));
   const handsOn = ({ from, to, sentUs }: Message): boolean =>
     (to === successor?.node && sentUs >= subject.endUs) ||
     entries.some(({ node, endUs }) => node === from && Math.abs(sentUs - endUs) < sameStepUs);
+  const isBusy = story !== undefined && messages.length > maxStoryMessages;
+  const isDecisive = (message: Message): boolean =>
+    isLost(message) ||
+    purposeOf(message.kind) === 'release' ||
+    entries.some(({ node, enterUs }) => node === message.to && Math.abs(arrivalOf(message) - enterUs) < sameStepUs);
   const arrows: readonly Arrow[] = [
-    ...arrowsOf(messages.filter((message) => !others.includes(message))),
+    ...arrowsOf(messages.filter((message) => !others.includes(message) && (!isBusy || isDecisive(message)))),
     ...arrowsOf(others.length > Math.max(maxOtherMessages, lanes.length) ? others.filter(handsOn) : others).map(
       (arrow) => ({
         ...arrow,
@@ -196,6 +208,7 @@ export function entryDiagramOf(
     marks: marks.filter(({ node }) => hasLane(node)),
     bars: [...bars, ...absences],
     isIncomplete: arrows.length < messages.length,
+    span: [fromUs, toUs],
   };
 }
 

@@ -1,35 +1,29 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
+import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import { usesTopology } from '../../components/network-graph/structure.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
-import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { Explained, Term } from '../../components/widgets/term.tsx';
 import { enterCommand, killHolderCommand } from '../../data/control/commands.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
-import { clocks, nameOf, store } from '../../data/state/model.ts';
+import { nameOf, store } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
 import { describeRule } from '../../text/algorithms.ts';
 import { formatCount } from '../../text/format.ts';
-import { KeyItem } from '../overview/key.tsx';
 import { CommandButton, Picture } from '../overview/picture.tsx';
 import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
+import { RestartButton } from '../part-view/restart-button.tsx';
 import { steadyUs } from '../part-view/steady.ts';
 import { useSteady } from '../part-view/use-steady.ts';
-import { CrashPicture } from './crash.tsx';
-import {
-  describeEntry,
-  describeRecovery,
-  describeRepeatedRequest,
-  entryDiagramOf,
-  knowsMessagesOf,
-  messagesOf,
-} from './entry-diagram.ts';
+import { CrashPicture, findCrash } from './crash.tsx';
+import { knowsMessagesOf, messagesOf } from './entry-diagram.ts';
+import { EntryPicture } from './entry-picture.tsx';
 import { Queue } from './queue.tsx';
 import {
   type Entry,
@@ -40,9 +34,9 @@ import {
   isWorthInterrupting,
   presentScene,
   recentScene,
-  type Scene,
 } from './scene.ts';
 import { describeKnownHolders, describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
+import { isDismissed, keepCrowd, useKeptStory } from './use-kept-story.ts';
 import './lock.css';
 
 export function Lock() {
@@ -61,6 +55,7 @@ export function Lock() {
       </p>
     );
   const entries = known ? entriesUpTo(store, known, nowUs) : [];
+  const crash = state && findCrash(state, nowUs);
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -88,10 +83,13 @@ export function Lock() {
           algorithm={algorithm}
           isComplete={partial === undefined || partial.lockSinceUs !== undefined}
           entries={entries}
+          crash={crash}
           nowUs={nowUs}
         />
       )}
-      {state && <CrashPicture state={state} nowUs={nowUs} />}
+      {state && (
+        <CrashPicture state={state} crash={crash && isDismissed(crash, nowUs) ? undefined : crash} nowUs={nowUs} />
+      )}
     </PartView>
   );
 }
@@ -102,10 +100,11 @@ interface LockProps {
   /** Whether `entries` has every node that waits or is inside. */
   readonly isComplete: boolean;
   readonly entries: readonly Entry[];
+  readonly crash: CrashView | undefined;
   readonly nowUs: number;
 }
 
-function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs }: LockProps) {
+function LockPictures({ state, algorithm, isComplete, entries: allEntries, crash, nowUs }: LockProps) {
   // Only a lock that serves requests by their timestamps has this invariant.
   const checked = store.stateToActOn();
   const isByTimestamp =
@@ -127,7 +126,8 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
   const lock = store.shown.value?.mutex ?? undefined;
   // While a node is missing, some locks still let the others enter, too fast to follow.
   const isHeldUp = absentNodesOf(lock?.obstacle).length > 0 && nowUs - lastExitUs(entries) > calmUs;
-  const scene = useSteady(
+  const kept = useKeptStory(crash, nowUs, isByTimestamp);
+  const recent = useSteady(
     nowUs,
     (isExact) =>
       (isExact || isHeldUp || isStalled(entries, nowUs)
@@ -139,6 +139,9 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
       isWorthInterrupting(next, shown) ||
       (shown.inside.length < 2 && !hasMessages(shown.subject) && hasMessages(next.subject)),
   );
+  // A lock that is still held up is its own story.
+  const scene = kept === undefined || (kept.kind === 'crash' && !kept.isOver) ? recent : kept.scene;
+  const subject = kept?.scene.subject ?? scene.subject;
   const members = state.nodes.filter(({ role }) => role === 'member');
   const running = members.filter(({ up }) => up);
   const canAim = meansHolder(state.nodes, holderWord);
@@ -155,7 +158,12 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
         button={
           <div class="buttons">
             <AlgorithmChoice part="mutex" />
-            <CommandButton commands={running.map(({ name }) => enterCommand(name))} whyOff="No member is running.">
+            {store.shown.value && <RestartButton state={store.shown.value} />}
+            <CommandButton
+              commands={running.map(({ name }) => enterCommand(name))}
+              whyOff="No member is running."
+              onSent={keepCrowd}
+            >
               Let all ask at once
             </CommandButton>
             <CommandButton
@@ -176,15 +184,15 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
           lock={lock}
         />
       </Picture>
-      {scene.subject === undefined && store.partial.value !== undefined ? (
+      {subject === undefined && store.partial.value !== undefined ? (
         <Picture name="entry" title="The last entry before this time is not known">
           {null}
         </Picture>
-      ) : scene.subject === undefined || scene.subject.requestUs < switchUs ? (
+      ) : subject === undefined || subject.requestUs < switchUs ? (
         <Picture
           name="entry"
           title={
-            scene.subject === undefined && nowUs - switchUs > maxNewsAgeUs
+            subject === undefined && nowUs - switchUs > maxNewsAgeUs
               ? 'No node has asked for the lock lately'
               : 'Waiting for a whole entry with the new lock'
           }
@@ -193,10 +201,13 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, nowUs
         </Picture>
       ) : (
         <EntryPicture
-          scene={scene}
-          subject={scene.subject}
+          algorithm={algorithm ?? ''}
+          kept={kept}
+          crash={crash}
+          scene={kept?.scene ?? scene}
+          subject={subject}
           coordinators={coordinators}
-          nowUs={scene.isPresent ? scene.atUs : nowUs}
+          nowUs={scene.isPresent && !kept ? scene.atUs : nowUs}
         />
       )}
     </>
@@ -213,54 +224,6 @@ const lastExitUs = (entries: readonly Entry[]): number =>
 
 /** A switch is mentioned for this long. */
 const maxNewsAgeUs = 60_000_000;
-
-interface EntryProps {
-  readonly scene: Scene;
-  readonly subject: Entry;
-  readonly coordinators: readonly number[];
-  readonly nowUs: number;
-}
-
-function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
-  const lanes = clocks.value
-    .filter(({ role }) => role === 'member')
-    .map(({ id, name, hue }) => ({ id, hue, label: `${id} ${name}` }));
-  const current = entryDiagramOf(store, scene, subject, lanes, nowUs);
-  // A new object would draw the diagram again, and reset its scrolling.
-  const diagram = useMemo(() => current, [JSON.stringify(current)]);
-  const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
-  const title = describeEntry(subject, nameOf(subject.node), messages, store.shown.value?.mutex?.algorithm);
-  const recovery = store.events
-    .between(subject.requestUs, Math.min(subject.endUs, nowUs))
-    .findLast(({ kind }) => kind === 'mutex.regenerated' || kind === 'mutex.reclaimed');
-  const sentence =
-    recovery === undefined
-      ? (describeRepeatedRequest(store, subject, messages ?? [], nameOf) ??
-        (coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'))
-      : describeRecovery(recovery, nameOf);
-  return (
-    <Picture
-      name="entry"
-      title={title}
-      ageUs={hasEntered(subject) ? undefined : nowUs - subject.requestUs}
-      sentence={sentence}
-    >
-      <div class="drawing" style={{ '--lanes': lanes.length }}>
-        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 12 : 14} showsEnd={false} />
-      </div>
-      <p class="key">
-        <span>time → (not to scale)</span>
-        {store.messages.lacks(subject.requestUs, Math.min(subject.endUs, nowUs)) && (
-          <span>some messages are not known</span>
-        )}
-        {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waits" />}
-        {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="for another entry" />}
-        {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
-        {diagram.isIncomplete && <span>other entries are drawn in part</span>}
-      </p>
-    </Picture>
-  );
-}
 
 function Ledger({ state: { ledger } }: { readonly state: StateView }) {
   if (ledger === null) return null;

@@ -98,7 +98,12 @@ function queueOf(waiting: readonly Entry[], isByTimestamp: boolean): Pick<Scene,
   return { order: 'request', waiting };
 }
 
-function sceneOf(entries: readonly Entry[], atUs: number, subject: Entry | undefined, isByTimestamp: boolean): Scene {
+export function sceneOf(
+  entries: readonly Entry[],
+  atUs: number,
+  subject: Entry | undefined,
+  isByTimestamp: boolean,
+): Scene {
   const { waiting, order } = queueOf(
     entries.filter(({ requestUs, enterUs, endUs }) => requestUs <= atUs && atUs < Math.min(enterUs, endUs)),
     isByTimestamp,

@@ -83,11 +83,12 @@ interface ButtonProps {
   readonly commands: readonly OperatorCommand[];
   readonly whyOff?: string;
   readonly label?: string;
+  readonly onSent?: () => void;
   readonly children: ComponentChildren;
 }
 
 /** A picture's button. The picture shows the result, so only an error gets a notice. */
-export function CommandButton({ commands, whyOff, label, children }: ButtonProps) {
+export function CommandButton({ commands, whyOff, label, onSent, children }: ButtonProps) {
   const isWatching = useIsWatching();
   const isPast = store.partial.value !== undefined;
   const reason = isPast ? 'This is an earlier time. Go live first.' : commands.length === 0 ? whyOff : undefined;
@@ -99,7 +100,10 @@ export function CommandButton({ commands, whyOff, label, children }: ButtonProps
       aria-label={label}
       aria-describedby={isWatching ? watchingNoteId : undefined}
       title={isWatching ? undefined : reason}
-      onSent={() => isAtEnd(store.playback.at(performance.now())) || resumePlayback()}
+      onSent={() => {
+        onSent?.();
+        if (!isAtEnd(store.playback.at(performance.now()))) resumePlayback();
+      }}
     >
       {children}
     </SendButton>

@@ -1,15 +1,13 @@
 /** The steps of one list of the ring election, on a large ring. */
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
-import type { GroupPicture, RingPicture } from '../../lessons/pictures.ts';
+import { type GroupPicture, maxLabelledSize, type RingPicture } from '../../lessons/pictures.ts';
 import type { StoryStep } from '../../lessons/story.ts';
 import { messageNameOf, purposeOf } from '../../text/algorithms.ts';
 import { describeStep, outcomeOf, winsOf } from './election-diagram.ts';
 
 /** The nodes of a larger ring would touch each other. */
 export const maxRingSize = 12;
-/** In a larger ring, the lists would cover each other. Only the newest is shown, in the middle. */
-const maxLabelledSize = 6;
 
 const isRequest = ({ kind }: ElectionMessage): boolean => purposeOf(kind) === 'request';
 const formatList = ({ list = [] }: ElectionMessage): string => `[${list.join(', ')}]`;

@@ -29,6 +29,7 @@ export const centralLease = {
   maxWait: (options, _, down) => ((1 + down) * leaseTimeout(options)) as Duration,
   // Excludes renewals, which cost two messages each.
   cost: coordinatorCost,
+  picture: 'queue',
   explanation,
   lock: (options) =>
     withLeaderEpochs(

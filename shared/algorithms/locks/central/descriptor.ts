@@ -19,6 +19,7 @@ export const central = {
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],
   liveness: stableCluster,
   maxWait: ({ grace }) => grace,
+  picture: 'queue',
   cost: coordinatorCost,
   explanation,
   lock: ({ grace, plant = noMutation }) =>

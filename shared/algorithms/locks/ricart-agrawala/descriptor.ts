@@ -17,6 +17,7 @@ export const ricartAgrawala = {
   timers: [],
   safety: [],
   liveness: ['no-crash', ...stableCluster],
+  picture: 'timestamps',
   cost: (n) => exactCost(2 * (n - 1)),
   maySkipSuspects: true,
   explanation: { findWaits: findReplyWaits },

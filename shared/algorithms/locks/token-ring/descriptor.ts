@@ -24,6 +24,7 @@ export const tokenRing = {
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: stableCluster,
   maxWait: (options, n) => (tokenSearchTime(options) + n * options.idlePause) as Duration,
+  picture: 'token-on-ring',
   cost: (n) => ({ least: 0, most: Number.POSITIVE_INFINITY, each: false, ...(n === 1 ? {} : { saturated: 1 }) }),
   explanation,
   lock: ({ idlePause, resend, plant = noMutation }) =>

@@ -3,7 +3,6 @@ import { describe, it } from 'vitest';
 import { lessons } from '../../../../services/web/lessons/index.ts';
 import { obstacleOf } from '../../../../services/web/lessons/lesson.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
-import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { inTab, live, play } from '../../../helpers/sim/lesson-play.ts';
 
 const clusters = {
@@ -24,8 +23,6 @@ describe.each(Object.entries(clusters))('live, with %s', (_, overrides) => {
 describe.each(lessons.filter(({ keeps }) => keeps !== undefined))(
   '$title, with the algorithm that the user chose',
   (lesson) => {
-    it.each({ election: electionNames, mutex: lockNames }[lesson.keeps])('finishes with %s', (name) =>
-      play(lesson, inTab(lesson, { [lesson.keeps]: name })),
-    );
+    it.each(electionNames)('finishes with %s', (name) => play(lesson, inTab(lesson, { [lesson.keeps]: name })));
   },
 );

@@ -141,6 +141,14 @@ describe('the steps show what the nodes really sent and computed', () => {
     expect(working).toEqual(['term 2 of master is newer than term 2 of sols, because id 5 > id 4']);
   });
 
+  it('crowd: the queue is the order of the next entries, and another lock cannot take its place', async () => {
+    const { steps, history } = await run('crowd');
+    const entered = history.filter(({ kind }) => kind === 'mutex.entered').map(({ node }) => node);
+    const { queue } = steps.find(({ picture }) => picture?.queue).picture;
+    expect(queue.nodes.map(({ id }) => id)).toEqual(entered.slice(1));
+    expect(lessonOf('crowd').needs({ setup: { mutex: 'token-ring' } })).toBe('a central lock');
+  });
+
   it('token: the passes for which each node waits', async () => {
     expect((await run('token')).working).toEqual(['p3: 2 passes', 'p5: 4 passes']);
   });

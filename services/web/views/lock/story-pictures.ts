@@ -1,0 +1,188 @@
+/**
+ * The pictures of a lock's story: the coordinator's queue, the token on its ring, the deferred replies, and for any other
+ * lock a space-time diagram.
+ */
+import type { Entry as Algorithm } from '../../../../shared/runtime/node/catalogue.ts';
+import type { Bar } from '../../../../shared/simulation/diagram/types.ts';
+import {
+  type GroupPicture,
+  type LessonNode,
+  maxLabelledSize,
+  type RingPicture,
+  startingWith,
+} from '../../lessons/pictures.ts';
+import { purposeOf } from '../../text/algorithms.ts';
+import { lockMessagesBetween } from './entry-diagram.ts';
+import type { Entry } from './scene.ts';
+import type { LockArrow, LockGroup, Source, Timeline } from './timeline.ts';
+
+type Message = LockArrow['message'];
+
+/** What the steps up to one of them have shown. */
+interface Moment {
+  /** The time of the latest of these steps. */
+  readonly atUs: number;
+  readonly inside: readonly Entry[];
+  readonly waiting: readonly Entry[];
+  /** Includes those from before the first step, if a request is older than that. */
+  readonly delivered: readonly Message[];
+  readonly absences: ReadonlyMap<number, string>;
+}
+
+function momentOf(source: Source, { span: [fromUs], entries, diagram }: Timeline, shown: readonly LockGroup[]): Moment {
+  const marks = shown.flatMap((group) => group.marks);
+  const arrows = shown.flatMap((group) => group.arrows);
+  const absences = new Map(
+    diagram.bars.filter((bar) => bar.kind === 'down' && bar.fromUs < fromUs).map(({ node, text }) => [node, `${text}`]),
+  );
+  for (const { what, node, text } of marks) {
+    if (what === 'stop') absences.set(node, text);
+    if (what === 'return') absences.delete(node);
+  }
+  const has = (entry: Entry, what: 'ask' | 'enter' | 'leave', atUs: number): boolean =>
+    atUs < fromUs || marks.some((mark) => mark.what === what && mark.entry === entry);
+  const hasEnded = (entry: Entry): boolean =>
+    entry.isCutShort
+      ? marks.some(({ what, node, atUs }) => what === 'stop' && node === entry.node && atUs >= entry.endUs)
+      : has(entry, 'leave', entry.endUs);
+  const open = entries.filter((entry) => !hasEnded(entry));
+  const inside = open.filter((entry) => has(entry, 'enter', entry.enterUs));
+  const earlier = lockMessagesBetween(
+    source,
+    Math.min(fromUs, ...entries.map(({ requestUs }) => requestUs)),
+    fromUs - 1,
+  );
+  return {
+    atUs: Math.max(fromUs, ...marks.map(({ atUs }) => atUs), ...arrows.map(({ sentUs }) => sentUs)),
+    inside,
+    waiting: open.filter((entry) => !inside.includes(entry) && has(entry, 'ask', entry.requestUs)),
+    delivered: [...earlier, ...arrows.map(({ message }) => message)].filter(({ outcome }) => outcome === 'received'),
+    absences,
+  };
+}
+
+const findRequest = ({ delivered }: Moment, { node, requestUs }: Entry, to: number): Message | undefined =>
+  delivered.find((m) => m.from === node && m.to === to && m.sentUs >= requestUs && purposeOf(m.kind) === 'request');
+
+const isAnswered = ({ delivered }: Moment, request: Message): boolean =>
+  delivered.some(
+    ({ kind, from, to, sentUs }) =>
+      from === request.to &&
+      to === request.from &&
+      sentUs >= request.sentUs + request.delayUs &&
+      ['reply', 'grant', 'lease'].includes(purposeOf(kind)),
+  );
+
+/** The requests that have reached the coordinator and have no grant yet, in the order of their arrival. */
+function queueAt(moment: Moment, coordinator: number): readonly number[] {
+  const queued = moment.waiting.flatMap((entry) => {
+    if (entry.node === coordinator) return { node: entry.node, atUs: entry.requestUs };
+    const request = findRequest(moment, entry, coordinator);
+    return request && !isAnswered(moment, request) ? { node: entry.node, atUs: request.sentUs + request.delayUs } : [];
+  });
+  return queued.sort((a, b) => a.atUs - b.atUs).map(({ node }) => node);
+}
+
+const isEarlier = (a: Entry, b: Entry): boolean => (Number(a.timestamp) - Number(b.timestamp) || a.node - b.node) < 0;
+
+/** The nodes whose requests have reached a node that is inside or has an earlier request, and have no reply yet. */
+const deferredBy = (moment: Moment, own: Entry): readonly number[] =>
+  moment.waiting
+    .filter((other) => {
+      const request = findRequest(moment, other, own.node);
+      return request && !isAnswered(moment, request) && (moment.inside.includes(own) || isEarlier(own, other));
+    })
+    .map(({ node }) => node)
+    .sort((a, b) => a - b);
+
+/** Where the token is after some groups. Before its first move, it is at the node that then uses it. */
+function findToken({ groups, entries, span }: Timeline, count: number): number | undefined {
+  const moves = groups.map(({ arrows, marks }) => ({
+    pass: arrows.findLast(({ message }) => purposeOf(message.kind) === 'token'),
+    creator: marks.find((mark) => mark.what === 'recovery' && mark.createsToken)?.node,
+    user: marks.find(({ what }) => what === 'enter')?.node,
+  }));
+  const isMove = ({ pass, creator, user }: (typeof moves)[number]): boolean => (pass ?? creator ?? user) !== undefined;
+  const last = moves.slice(0, count).findLast(isMove);
+  if (last?.pass !== undefined) return last.pass.outcome === 'received' ? last.pass.to : undefined;
+  if (last !== undefined) return last.creator ?? last.user;
+  const first = moves.find(isMove);
+  return entries.find(({ enterUs }) => enterUs < span[0])?.node ?? first?.pass?.from ?? first?.user;
+}
+
+/** The picture after the first `count` groups, with the arrows of the last of them. */
+export function drawLock(
+  kind: Algorithm['picture'],
+  source: Source,
+  timeline: Timeline,
+  members: readonly LessonNode[],
+  count: number,
+): RingPicture {
+  const moment = momentOf(source, timeline, timeline.groups.slice(0, count));
+  const { atUs, inside, waiting, absences } = moment;
+  const leads = ({ id }: LessonNode): boolean => !absences.has(id) && source.lanes.at(id, 'leads', atUs) !== undefined;
+  const leaders = kind === 'queue' ? members.filter(leads) : [];
+  const coordinator = leaders.length === 1 ? leaders[0] : undefined;
+  const token = kind === 'token-on-ring' ? findToken(timeline, count) : undefined;
+  const tokenAt = token === undefined || absences.get(token) === 'down' ? undefined : token;
+  const nodes = members.map((member): RingPicture['nodes'][number] => {
+    const { id, name } = member;
+    const entry = [...inside, ...waiting].find(({ node }) => node === id);
+    const absence = absences.get(id);
+    const activity = entry && (inside.includes(entry) ? 'inside' : 'waits');
+    const deferred = kind === 'timestamps' && entry ? deferredBy(moment, entry) : [];
+    const stamp = kind === 'timestamps' && entry?.timestamp !== undefined ? ` (${entry.timestamp}, ${id})` : '';
+    const states = [activity, absence].filter(Boolean).join(', ');
+    const details = [
+      leaders.includes(member) && 'coordinator',
+      id === tokenAt && 'has the TOKEN',
+      deferred.length > 0 && `defers ${deferred.join(', ')}`,
+    ];
+    return {
+      ...member,
+      name: `${id}`,
+      state: absence ? 'down' : activity,
+      caption: `${name}${stamp}${states && `: ${states}`}`,
+      detail: details.filter(Boolean).join(', '),
+    };
+  });
+  // The first coordinator stands at the top, below its queue.
+  const first = kind === 'queue' ? members.find(({ id }) => source.lanes.at(id, 'leads', timeline.span[0])) : undefined;
+  const arrows = timeline.groups[count - 1]?.arrows ?? [];
+  const queued = coordinator ? queueAt(moment, coordinator.id).flatMap((id) => members.filter((m) => m.id === id)) : [];
+  const queueTitle = coordinator ? `queue at ${coordinator.name}` : 'no single coordinator';
+  return {
+    kind: 'ring',
+    nodes: startingWith(nodes, first?.id),
+    arrows: arrows.map(({ from, to, outcome, label }) => ({
+      from,
+      to,
+      outcome,
+      label: arrows.length > 1 || members.length > maxLabelledSize ? '' : label,
+    })),
+    isUnlinked: kind !== 'token-on-ring',
+    tokenAt,
+    queue: kind === 'queue' ? { title: queueTitle, nodes: queued } : undefined,
+  };
+}
+
+/** With more groups at once, the labels of a diagram would be too small for a projector. */
+const groupsPerPage = 10;
+
+/** The page of the space-time diagram that has the last of the first `count` groups. */
+export function drawPage({ diagram, groups }: Timeline, count: number): GroupPicture {
+  const start = groupsPerPage * Math.floor(Math.max(0, count - 1) / groupsPerPage);
+  const end = start + groupsPerPage;
+  const indexOf = (node: number, us: number | undefined): number =>
+    groups.findIndex(({ marks }) =>
+      marks.some((mark) => mark.node === node && Math.floor(mark.atUs) === us && mark.what !== 'ask'),
+    );
+  const bars = diagram.bars.flatMap((bar): readonly Bar[] => {
+    const first = indexOf(bar.node, bar.fromUs);
+    const last = indexOf(bar.node, bar.untilUs);
+    if (first >= end || (last !== -1 && last < start)) return [];
+    const fromUs = first < start ? Number.NEGATIVE_INFINITY : bar.fromUs;
+    return [{ ...bar, fromUs, untilUs: last >= end ? undefined : bar.untilUs }];
+  });
+  return { kind: 'groups', diagram: { ...diagram, bars }, groups: groups.slice(start, end), count: count - start };
+}

@@ -1,0 +1,106 @@
+/** The story of what the Lock view draws: one entry, the entries of all members, or a crash of the holder. */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
+import type { LessonNode, Picture } from '../../lessons/pictures.ts';
+import { type Story, type StoryStep, sumMessages } from '../../lessons/story.ts';
+import { findAlgorithm, titleOf } from '../../text/algorithms.ts';
+import { formatTimeSpan } from '../../text/format.ts';
+import { describeStep } from '../overview/election-diagram.ts';
+import { maxRingSize } from '../overview/ring-steps.ts';
+import type { Span } from './entry-diagram.ts';
+import type { Entry } from './scene.ts';
+import { drawLock, drawPage } from './story-pictures.ts';
+import { type LockGroup, type Source, type Timeline, timelineOf } from './timeline.ts';
+
+export interface LockSubject {
+  readonly kind: 'entry' | 'crowd' | 'crash';
+  readonly algorithm: string;
+  readonly span: Span;
+  /** All entries that may overlap the span. */
+  readonly entries: readonly Entry[];
+  /** The last crash, which may be older than the span. */
+  readonly crash: CrashView | undefined;
+  /** The sentence of the last step. */
+  readonly ending: string;
+}
+
+type NameOf = (id: unknown) => string;
+
+const titles = { entry: 'an entry', crowd: 'all ask at once', crash: 'the holder crashes' } as const;
+/** An idle token that circles for seconds would make a story that nobody reads. */
+const maxGroups = 150;
+
+const sendersOf = ({ arrows }: LockGroup): readonly number[] => [...new Set(arrows.map(({ from }) => from))];
+
+function describeGroup(group: LockGroup, nameOf: NameOf): string {
+  const sentences = group.marks.flatMap((mark) => (mark.what === 'recovery' ? mark.sentence : []));
+  return sentences.length > 0 ? sentences.join(' ') : describeStep(group, nameOf);
+}
+
+/** A node that asks or leaves sends its messages in the same step. */
+const isOneStep = ({ marks }: LockGroup, next: LockGroup | undefined): boolean =>
+  next?.kind === 'send' &&
+  marks.every(({ what }) => what === 'ask' || what === 'leave') &&
+  sendersOf(next).every((sender) => marks.some(({ node }) => node === sender));
+
+function describeStart({ entries, span: [fromUs] }: Timeline, nameOf: NameOf): string {
+  const namesOf = (some: readonly Entry[]): string => formatAll(some.map(({ node }) => nameOf(node)));
+  const inside = entries.filter(({ enterUs }) => enterUs < fromUs);
+  const waiting = entries.filter(({ requestUs, enterUs }) => requestUs < fromUs && enterUs >= fromUs);
+  const clauses = [
+    ...(inside.length === 0 ? [] : [`${namesOf(inside)} ${inside.length > 1 ? 'are' : 'is'} inside`]),
+    ...(waiting.length === 0 ? [] : [`${namesOf(waiting)} ${waiting.length > 1 ? 'wait' : 'waits'}`]),
+  ];
+  return `At first, ${clauses.join(', and ') || 'nobody is inside, and nobody waits'}.`;
+}
+
+export function tellLock(source: Source, subject: LockSubject, members: readonly LessonNode[], nameOf: NameOf): Story {
+  const { kind, algorithm, span, entries, crash, ending } = subject;
+  const whole = timelineOf(source, span, entries, crash, members, nameOf);
+  const timeline = { ...whole, groups: whole.groups.slice(0, maxGroups) };
+  const { groups } = timeline;
+  const lacksMessages = source.messages.lacks(...span);
+  // The textbook's pictures follow from the messages.
+  const style = lacksMessages || members.length > maxRingSize ? undefined : findAlgorithm(algorithm)?.picture;
+  const draw = (count: number): Picture =>
+    style === undefined ? drawPage(timeline, count) : drawLock(style, source, timeline, members, count);
+  const drawAtRest = (count: number): Picture => {
+    const picture = draw(count);
+    return picture.kind === 'ring' ? { ...picture, arrows: [] } : picture;
+  };
+
+  /** The time in which nothing could go on is a step of its own, before the first step that ends it. */
+  const crashIndex = groups.findIndex(({ marks }) => marks.some((m) => m.what === 'stop' && m.node === crash?.node));
+  const isProgress = ({ what }: LockGroup['marks'][number]): boolean => what === 'recovery' || what === 'enter';
+  const waitIndex =
+    kind === 'crash' ? groups.findIndex(({ marks }, i) => i > crashIndex && marks.some(isProgress)) : -1;
+  const waitOf = ({ marks }: LockGroup): string => formatTimeSpan(Number(marks[0]?.atUs) - Number(crash?.fromUs));
+
+  const steps = groups.flatMap((group, i): readonly StoryStep[] => {
+    if (isOneStep(group, groups[i + 1])) return [];
+    const before = groups[i - 1];
+    const told = before !== undefined && isOneStep(before, group) ? [before, group] : [group];
+    const step = { text: told.map((one) => describeGroup(one, nameOf)).join(' '), picture: draw(i + 1) };
+    if (i !== waitIndex) return [step];
+    return [{ text: `For ${waitOf(group)} after the crash, nobody enters.`, picture: drawAtRest(i) }, step];
+  });
+  const delivered = whole.groups.flatMap(({ arrows }) => arrows).filter(({ outcome }) => outcome === 'received');
+  const last = {
+    text: groups.length < whole.groups.length ? `The later steps are left out. ${ending}` : ending,
+    picture: drawAtRest(groups.length),
+    working:
+      kind === 'crowd' && !lacksMessages ? [`in these steps: ${sumMessages(delivered.map((a) => a.label))}`] : [],
+  };
+  const legend =
+    style === 'timestamps'
+      ? 'A request is (timestamp, id). “defers 4” means that the reply to node 4 is sent later.'
+      : '';
+  const note = lacksMessages ? 'Some messages are not known.' : legend;
+  return {
+    title: `${titleOf(algorithm)}: ${titles[kind]}`,
+    steps: [{ text: describeStart(timeline, nameOf), picture: draw(0) }, ...steps, last].map((step) => ({
+      ...step,
+      note,
+    })),
+  };
+}

@@ -1,0 +1,169 @@
+/**
+ * What happened at the lock in a span of time, as groups of messages and marks. It knows only the purposes of a lock's
+ * messages, so it works for every lock.
+ */
+import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
+import { type Step, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
+import type { Message } from '../../data/history/messages.ts';
+import type { Store } from '../../data/state/store.ts';
+import { messageNameOf } from '../../text/algorithms.ts';
+import { outcomeOf } from '../overview/election-diagram.ts';
+import { describeCrashStep } from './crash-sentences.ts';
+import { absencesOf, describeRecovery, eventTexts, lockMessagesBetween, type Span } from './entry-diagram.ts';
+import { type Entry, knowsRequest } from './scene.ts';
+
+export type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'known'>;
+
+export interface LockArrow extends Arrow {
+  readonly message: Message;
+}
+
+export type LockMark = Mark &
+  (
+    | { readonly what: 'ask' | 'enter' | 'leave'; readonly entry: Entry }
+    | { readonly what: 'stop' | 'return' }
+    /** A step that is no part of an ordinary entry. */
+    | { readonly what: 'recovery'; readonly sentence: string; readonly createsToken: boolean }
+  );
+
+export interface LockGroup extends Step {
+  readonly arrows: LockArrow[];
+  readonly marks: LockMark[];
+}
+
+export interface Timeline {
+  readonly span: Span;
+  readonly entries: readonly Entry[];
+  readonly diagram: StepDiagram;
+  readonly groups: readonly LockGroup[];
+}
+
+const entryWords = {
+  ask: { text: 'asks', predicates: ['asks for the lock', 'ask for the lock'] },
+  enter: { text: 'enters', predicates: ['enters the critical section', 'enter the critical section'] },
+  leave: { text: 'leaves', predicates: ['leaves the critical section', 'leave the critical section'] },
+} as const;
+
+/** A coordinator can leave, or take the lock back, and enter in one step. */
+const orderInInstant: readonly LockMark['what'][] = ['return', 'leave', 'recovery', 'ask', 'enter', 'stop'];
+
+function marksOf(entry: Entry): readonly LockMark[] {
+  const mark = (what: keyof typeof entryWords, atUs: number): LockMark => ({
+    ...entryWords[what],
+    what,
+    entry,
+    atUs,
+    node: entry.node,
+    kind: 'step',
+  });
+  return [
+    ...(knowsRequest(entry) ? [mark('ask', entry.requestUs)] : []),
+    mark('enter', entry.enterUs),
+    ...(entry.isCutShort ? [] : [mark('leave', entry.endUs)]),
+  ];
+}
+
+function presenceOf({ node, fromUs, untilUs, text }: Bar): readonly LockMark[] {
+  const state = text === 'paused' || text === 'unreachable' ? text : 'down';
+  const predicates =
+    state === 'down' ? (['goes down', 'go down'] as const) : ([`is ${state}`, `are ${state}`] as const);
+  // A crash is timed from the node's last step, and must come after the messages of that step.
+  const stop: LockMark = { what: 'stop', node, atUs: fromUs + 0.5, kind: 'crash', text: state, predicates };
+  if (untilUs === undefined) return [stop];
+  return [
+    stop,
+    { what: 'return', node, atUs: untilUs, kind: 'step', text: 'runs', predicates: ['runs again', 'run again'] },
+  ];
+}
+
+const takeOvers: Readonly<Partial<Record<CrashView['steps'][number]['kind'], string | undefined>>> = {
+  leader: 'leads',
+  coordinator: 'takes over',
+  reclaimed: eventTexts['mutex.reclaimed'],
+  regenerated: eventTexts['mutex.regenerated'],
+  skipped: 'skips',
+};
+
+/** A step after a crash has a fuller sentence than its event. */
+function recoveriesOf(
+  { events }: Source,
+  [fromUs, toUs]: Span,
+  crash: CrashView | undefined,
+  nameOf: (id: unknown) => string,
+): readonly LockMark[] {
+  const mark = (node: number, atUs: number, text: string, sentence: string, createsToken: boolean): LockMark => ({
+    what: 'recovery',
+    kind: 'step',
+    node,
+    atUs,
+    text,
+    sentence,
+    createsToken,
+  });
+  const afterCrash = (crash?.steps ?? []).flatMap((step) => {
+    const text = takeOvers[step.kind];
+    return text ? mark(step.node, step.atUs, text, describeCrashStep(step, nameOf), step.kind === 'regenerated') : [];
+  });
+  const others = events.between(fromUs, toUs).flatMap((event) => {
+    const { kind, node, trueUs } = event;
+    const text = eventTexts[kind];
+    if (text === undefined || afterCrash.some((one) => one.node === node && one.atUs === trueUs)) return [];
+    const hasCause = kind === 'mutex.regenerated' || kind === 'mutex.reclaimed';
+    const sentence = hasCause ? describeRecovery(event, nameOf) : `${nameOf(node)}: ${text}.`;
+    return mark(node, trueUs, text, sentence, kind === 'mutex.regenerated');
+  });
+  return [...afterCrash, ...others];
+}
+
+/** A lock repeats a message that gets no answer. Only the first attempt is kept. */
+function arrowsIn(source: Source, [fromUs, toUs]: Span): readonly LockArrow[] {
+  const seen = new Set<string>();
+  return lockMessagesBetween(source, fromUs, toUs).flatMap((message): readonly LockArrow[] => {
+    const { kind, from, to, sentUs, delayUs, outcome } = message;
+    const key = `${kind} ${from} ${to}`;
+    if (outcome !== 'received' && seen.has(key)) return [];
+    if (outcome !== 'received') seen.add(key);
+    const label = messageNameOf(kind);
+    return [{ from, to, sentUs, endUs: sentUs + delayUs, label, outcome: outcomeOf(outcome), message }];
+  });
+}
+
+export function timelineOf(
+  source: Source,
+  span: Span,
+  allEntries: readonly Entry[],
+  crash: CrashView | undefined,
+  lanes: readonly Lane[],
+  nameOf: (id: unknown) => string,
+): Timeline {
+  const [fromUs, toUs] = span;
+  const hasLane = (node: number): boolean => lanes.some(({ id }) => id === node);
+  const entries = allEntries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs >= fromUs);
+  const absences = lanes.flatMap(({ id }) => absencesOf(source, id, fromUs, toUs));
+  const marks = [
+    ...entries.flatMap(marksOf),
+    ...absences.flatMap(presenceOf),
+    ...recoveriesOf(source, span, crash, nameOf),
+  ]
+    .filter(({ node, atUs }) => hasLane(node) && atUs >= fromUs && atUs <= toUs)
+    .sort((a, b) => orderInInstant.indexOf(a.what) - orderInInstant.indexOf(b.what));
+  const arrows = arrowsIn(source, span).filter(({ from, to }) => hasLane(from) && hasLane(to));
+  // Nothing is grouped across a wait. As waits, entries and exits therefore keep their order.
+  const barriers = marks.map((mark): Mark => (mark.what === 'ask' ? mark : { ...mark, kind: 'wait' }));
+  const groups = stepsFor({ lanes, arrows, marks: barriers, bars: [] }, 0, 1).map((group): LockGroup => {
+    const own = group.marks.map((barrier) => marks[barriers.indexOf(barrier)] as LockMark);
+    return { ...group, kind: own[0]?.kind ?? 'send', arrows: group.arrows as LockArrow[], marks: own };
+  });
+  const stays = entries
+    .filter(({ enterUs }) => enterUs <= toUs)
+    .map(
+      ({ node, enterUs, endUs }): Bar => ({
+        node,
+        kind: 'inside',
+        fromUs: enterUs < fromUs ? Number.NEGATIVE_INFINITY : enterUs,
+        untilUs: endUs > toUs ? undefined : endUs,
+      }),
+    );
+  return { span, entries, groups, diagram: { lanes, arrows, marks, bars: [...stays, ...absences] } };
+}

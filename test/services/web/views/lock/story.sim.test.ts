@@ -1,0 +1,146 @@
+/** Every step of a lock's story agrees with the history of a seeded run. */
+import { expect, it } from 'vitest';
+import { findCrashStory, findCrowdStory } from '../../../../../services/web/views/lock/kept-story.ts';
+import { tellLock } from '../../../../../services/web/views/lock/story.ts';
+import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
+import { expectTrueArithmetic, messagesIn, plain } from '../../../../helpers/sim/stories.ts';
+
+const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
+const members = names.map((name, i) => ({ id: i + 1, name, label: name, hue: i }));
+const askUs = 5e6;
+const allAsk = names.map((name) => `${askUs}us enter ${name}`);
+
+const run = (mutex, edits, seed, untilS) =>
+  storeAfter(untilS, edits, { scenario: { nodes: 5 }, seed, instead: { mutex } });
+
+function tell({ store, cluster, nameOf }, algorithm, kept, crash = undefined) {
+  const subject = { kind: kept.kind, algorithm, span: kept.span, entries: kept.scene.entries, crash, ending: 'End.' };
+  const story = tellLock(store, subject, members, nameOf);
+  const [fromUs, toUs] = kept.span;
+  const history = cluster.history.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= toUs);
+  const sent = messagesIn(cluster.history).filter(
+    ({ sentUs, arrivedUs = sentUs, message: { kind } }) =>
+      arrivedUs >= fromUs && sentUs <= toUs && !/^(berkeley|bully|ledger|heartbeat)\./.test(kind),
+  );
+  const entered = history.filter(({ kind }) => kind === 'mutex.entered').map(({ node }) => node);
+  return { story, sent, history, entered, texts: story.steps.map(({ text }) => plain(text)) };
+}
+
+function tellCrowd(mutex, seed) {
+  const result = run(mutex, allAsk, seed, 7);
+  return tell(result, mutex, findCrowdStory(result.store, result.state, askUs - 300_000, result.nowUs, false));
+}
+
+/** The arrows that a step adds. */
+function arrowsOf({ picture }, i, steps) {
+  if (picture.kind === 'ring') return picture.arrows;
+  const shownBy = (one) => one?.groups.slice(0, one.count).flatMap(({ arrows }) => arrows) ?? [];
+  return shownBy(picture).filter((arrow) => !shownBy(steps[i - 1]?.picture).includes(arrow));
+}
+
+/** The steps have each delivered message once, and no message that was not sent. */
+function expectRecorded({ story, sent, entered, texts }) {
+  const drawn = story.steps.flatMap((step, i, steps) => arrowsOf(step, i, steps).map((arrow) => ({ ...arrow, step })));
+  const unused = new Set(sent);
+  for (const { from, to, outcome, step } of drawn) {
+    const message = [...unused].find(
+      (m) =>
+        m.from === from &&
+        m.to === to &&
+        step.text.includes(m.name) &&
+        (outcome === 'received') === (m.arrivedUs !== undefined),
+    );
+    expect(unused.delete(message), step.text).toBe(true);
+    expect(message.arrivedUs ?? message.sentUs).toBeGreaterThanOrEqual(message.sentUs);
+  }
+  expect([...unused].filter(({ arrivedUs }) => arrivedUs !== undefined)).toEqual([]);
+  expect(texts.flatMap((text) => /^(\w+) enters/.exec(text)?.[1] ?? [])).toEqual(entered.map((id) => names[id - 1]));
+  for (const { picture } of story.steps)
+    expect(picture.nodes?.filter(({ state }) => state === 'inside').length ?? 0).toBeLessThanOrEqual(1);
+}
+
+it.each(['central-lease', 'token-ring', 'ricart-agrawala', 'maekawa'])(
+  '%s: all ask at once, and the steps have the recorded messages and entries',
+  (mutex) => {
+    const told = tellCrowd(mutex, 1);
+    expectRecorded(told);
+    expect(told.entered).toHaveLength(5);
+    expect(expectTrueArithmetic(told.story)).toBe(1);
+    expect(told.story.steps.at(-1).working[0]).toContain(`= ${told.sent.length} messages`);
+  },
+);
+
+it('the coordinator’s queue is always the order of the next entries', () => {
+  const { story, entered } = tellCrowd('central', 2);
+  const queues = story.steps.map(({ picture }) => picture.queue.nodes.map(({ id }) => id));
+  expect(Math.max(...queues.map(({ length }) => length))).toBeGreaterThanOrEqual(4);
+  for (const queue of queues) expect(entered.join()).toContain(queue.join());
+});
+
+it('each page of a diagram has a bar for the nodes that are inside on it, and for no other', () => {
+  const pages = tellCrowd('maekawa', 2).story.steps.map(({ picture }) => picture);
+  expect(new Set(pages.map(({ groups }) => groups[0])).size).toBeGreaterThan(2);
+  for (const { diagram, groups } of pages) {
+    const marks = groups.flatMap((group) => group.marks).filter(({ what }) => what !== 'ask');
+    if (marks.length > 0)
+      expect(new Set(diagram.bars.map(({ node }) => node))).toEqual(new Set(marks.map(({ node }) => node)));
+  }
+});
+
+it('the token is with the node that is inside', () => {
+  const inside = tellCrowd('token-ring', 3).story.steps.flatMap(({ picture: { nodes, tokenAt } }) =>
+    nodes.filter(({ state }) => state === 'inside').map(({ id }) => id === tokenAt),
+  );
+  expect(inside).toEqual([true, true, true, true, true]);
+});
+
+it('a node that enters has the timestamp that it sent, and defers exactly the later requests', () => {
+  const { story, sent, entered } = tellCrowd('ricart-agrawala', 4);
+  for (const [place, id] of entered.entries()) {
+    const { picture } = story.steps.find(({ text }) => text.startsWith(`${names[id - 1]} enters`));
+    const { time } = sent.find(({ from, name }) => from === id && name === 'REQUEST').message;
+    const later = entered.slice(place + 1).sort();
+    expect(picture.nodes[id - 1]).toMatchObject({
+      caption: expect.stringContaining(`(${time}, ${id})`),
+      detail: later.length === 0 ? '' : `defers ${later.join(', ')}`,
+    });
+  }
+});
+
+function tellCrash(mutex, waiter = 'mit') {
+  const asks = [`${askUs}us enter kmc`];
+  const entry = run(mutex, asks, 5, 6).cluster.history.find(({ kind }) => kind === 'mutex.entered');
+  const soonUs = entry.trueUs + 10_000;
+  const edits = [...asks, `${soonUs}us enter ${waiter}`, `${soonUs + 20_000}us kill kmc`];
+  const result = run(mutex, edits, 5, 11);
+  const crash = result.store.highlights.crashes.at(result.nowUs);
+  const kept = findCrashStory(result.store, result.state, crash, result.nowUs, false);
+  return { ...tell(result, mutex, kept, crash), kept };
+}
+
+it.each([
+  ['central-lease', 'mit', /took the lock back from kmc/],
+  ['central-lease', 'master', /took the lock back from kmc/],
+  ['token-ring', 'mit', /created a new one/],
+])('%s: entry, crash, wait, recovery and the entry of %s', (mutex, waiter, recovery) => {
+  const told = tellCrash(mutex, waiter);
+  expectRecorded(told);
+  const order = [/^kmc enters/, /^kmc goes down/, /nobody enters/, recovery, new RegExp(`^${waiter} enters`)].map(
+    (pattern) => told.texts.findIndex((text) => pattern.test(text)),
+  );
+  expect(order).not.toContain(-1);
+  expect(order).toEqual(order.toSorted((a, b) => a - b));
+  expect(told.kept.scene.inside.map(({ node }) => node)).toEqual([1]);
+});
+
+it('ends with the waiting node if the crash blocks the lock', () => {
+  const told = tellCrash('ricart-agrawala');
+  expectRecorded(told);
+  expect(told.kept.isOver).toBe(false);
+  expect(
+    told.story.steps
+      .at(-1)
+      .picture.nodes.slice(0, 2)
+      .map(({ state }) => state),
+  ).toEqual(['down', 'waits']);
+});
