@@ -98,7 +98,18 @@ describe('on a live cluster', () => {
   // The other lessons need another cluster, and open a simulation.
   const liveLessons = lessons.filter(
     ({ name }) =>
-      !['holdover', 'asymmetry', 'jump', 'frozen', 'logical-time', 'bully', 'ring', 'token', 'lease'].includes(name),
+      ![
+        'holdover',
+        'asymmetry',
+        'jump',
+        'frozen',
+        'logical-time',
+        'bully',
+        'ring',
+        'token',
+        'permission',
+        'lease',
+      ].includes(name),
   );
   it.each(liveLessons)('$name', async (lesson) => {
     const { page, errors } = observed;

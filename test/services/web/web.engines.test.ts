@@ -46,6 +46,20 @@ describe.each([
     await page.textOf('h2', 'The clocks agree');
   });
 
+  it('steps through an election, and returns the focus to its button', async () => {
+    await page.goto(`${site.url}#view=elections`);
+    await page.textOf('h2', 'master is the leader');
+    await page.click('button', 'Kill the leader');
+    await page.textOf('h2', 'sols won');
+    await page.click('button', 'Step through');
+    await page.textOf('.story .said', 'master goes down');
+    await page.click('.story .onwards');
+    await page.textOf('.story h2', '2 of');
+    expect(await page.run(() => document.querySelector('.story .names').clientHeight)).toBeGreaterThan(200);
+    await page.click('.story .leave');
+    await expect.poll(() => page.run(() => document.activeElement.textContent)).toBe('Step through');
+  });
+
   it('shows the Overview of a live cluster', async () => {
     await page.goto(lab.url);
     await page.textOf('h2', 'master is the leader');

@@ -88,7 +88,7 @@ export function StepDiagram({ diagram, label, untilUs, fontSize = 14, showsEnd =
 
 /** The font size for a diagram that fills a projector. The fewer lanes it has, the larger its text can be. */
 export const largeFontSizeFor = ({ width, height }: Size, lanes: number): number =>
-  Math.round(Math.max(12, Math.min(28, width / 56, height / (3.5 * lanes) + 4)));
+  Math.round(Math.max(12, Math.min(width > 1_500 ? 28 : 22, width / 48, height / (3.5 * lanes) + 4)));
 
 /** The largest font size from `min` to `max` at which a diagram in groups fits, and its arrows keep their slope. */
 export function fitFontSize({ diagram, groups }: GroupPicture, width: number, min: number, max: number): number {
