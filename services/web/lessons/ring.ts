@@ -70,16 +70,17 @@ export const ringLesson: Lesson = {
         /** Each node that has passed the message on has added its id. */
         const listIn = (message: Message): string =>
           [...new Set(elections.filter(({ sentUs }) => sentUs <= message.sentUs).map(({ from }) => from))].join(', ');
-        const lists = (messages: readonly Message[]) =>
-          arrowsOf(messages, (message) => `[${listIn(message)}]`).map((arrow) => ({
-            ...arrow,
-            label: `ELECTION ${arrow.label}`,
-            shortLabel: arrow.label,
-          }));
-        const faint = (arrows: RingPicture['arrows']) => arrows.map((arrow) => ({ ...arrow, isFaint: true }));
         const lost = elections.filter((message) => !isDelivered(message));
         const beforeGap = lap.filter(({ sentUs }) => sentUs < Number(lost[0]?.sentUs));
         const overGap = lap[beforeGap.length] ?? first;
+        const lists = (messages: readonly Message[]) =>
+          arrowsOf(messages, (message) => `[${listIn(message)}]`).map((arrow, i) => ({
+            ...arrow,
+            // The arrow across the ring has no space for the name.
+            label: messages[i] === overGap ? arrow.label : `ELECTION ${arrow.label}`,
+            shortLabel: arrow.label,
+          }));
+        const faint = (arrows: RingPicture['arrows']) => arrows.map((arrow) => ({ ...arrow, isFaint: true }));
         const list = listIn(lap.at(-1) ?? first);
         const steps = [
           {

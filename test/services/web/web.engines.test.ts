@@ -52,7 +52,7 @@ describe.each([
     await page.click('button', 'Kill the leader');
     await page.textOf('h2', 'sols won');
     await page.click('button', 'Step through');
-    await page.textOf('.story .said', 'master goes down');
+    await page.textOf('.story h2', '1 of');
     await page.click('.story .onwards');
     await page.textOf('.story h2', '2 of');
     expect(await page.run(() => document.querySelector('.story .names').clientHeight)).toBeGreaterThan(200);

@@ -8,6 +8,7 @@ import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/sim
 import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
 import { messageNameOf } from '../../text/algorithms.ts';
+import { toWebSentence } from '../../text/event-sentences.ts';
 import { outcomeOf } from '../overview/election-diagram.ts';
 import { describeCrashStep } from './crash-sentences.ts';
 import { absencesOf, describeRecovery, eventTexts, lockMessagesBetween, type Span } from './entry-diagram.ts';
@@ -110,7 +111,7 @@ function recoveriesOf(
     const text = eventTexts[kind];
     if (text === undefined || afterCrash.some((one) => one.node === node && one.atUs === trueUs)) return [];
     const hasCause = kind === 'mutex.regenerated' || kind === 'mutex.reclaimed';
-    const sentence = hasCause ? describeRecovery(event, nameOf) : `${nameOf(node)}: ${text}.`;
+    const sentence = hasCause ? describeRecovery(event, nameOf) : `${toWebSentence(event, nameOf)?.brief}.`;
     return mark(node, trueUs, text, sentence, kind === 'mutex.regenerated');
   });
   return [...afterCrash, ...others];

@@ -155,8 +155,8 @@ describe('the steps show what the nodes really sent and computed', () => {
 
   it('ring: the lists', async () => {
     const { labels, working, received } = await run('ring');
-    const lists = received('ring.election').map(({ message }) => `ELECTION [${message.list.join(', ')}]`);
-    expect([...new Set(labels.filter((label) => label.startsWith('ELECTION')))]).toEqual([...new Set(lists.slice(-5))]);
+    const lists = received('ring.election').map(({ message }) => `[${message.list.join(', ')}]`);
+    expect([...new Set(labels.flatMap((label) => label.match(/\[.*/) ?? []))]).toEqual([...new Set(lists.slice(-5))]);
     expect(working).toContain('max(2, 3, 4, 5, 1) = 5');
   });
 
