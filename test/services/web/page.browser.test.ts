@@ -161,6 +161,8 @@ describe('the web UI', () => {
     await page.getByText(/^Central lock with leases: /).waitFor();
     await page.getByRole('button', { name: 'Let all ask at once' }).click();
     await page.locator('.queue', { hasText: /(?:Was inside|Inside)\d.*1st: .*2nd: / }).waitFor();
+    await page.getByRole('heading', { name: /^The entries of the \d nodes that asked$/ }).waitFor();
+    await page.getByRole('button', { name: 'Show the present' }).click();
     await page.getByRole('heading', { name: /Entry and exit took 3 messages: REQUEST, GRANT and RELEASE$/ }).waitFor();
     await openDetails(page);
     const panel = page.locator('.ledger');

@@ -50,11 +50,11 @@ describe.each([
     await page.goto(`${site.url}#view=elections`);
     await page.textOf('h2', 'master is the leader');
     await page.click('button', 'Kill the leader');
-    await page.textOf('h2', 'sols won');
+    await page.textOf('h2', 'The last election: sols won');
     await page.click('button', 'Step through');
-    await page.textOf('.story h2', '1 of');
+    await page.textOf('.story h2 span', '1 of');
     await page.click('.story .onwards');
-    await page.textOf('.story h2', '2 of');
+    await page.textOf('.story h2 span', '2 of');
     expect(await page.run(() => document.querySelector('.story .names').clientHeight)).toBeGreaterThan(200);
     await page.click('.story .leave');
     await expect.poll(() => page.run(() => document.activeElement.textContent)).toBe('Step through');
