@@ -1,5 +1,6 @@
 /** The pictures of a lesson as data, and functions that build a step diagram from a history. */
 
+import type { Step } from '../../../shared/simulation/diagram/in-groups.ts';
 import type { Arrow, Bar, Mark, StepDiagram } from '../../../shared/simulation/diagram/types.ts';
 import type { Message } from '../data/history/messages.ts';
 import { messageNameOf } from '../text/algorithms.ts';
@@ -12,18 +13,51 @@ export interface LessonNode {
   readonly hue: number;
 }
 
-export type Picture = ({ readonly kind: 'diagram' } & StepDiagram) | RingPicture | OffsetPicture;
+export type Picture = DiagramPicture | GroupPicture | RingPicture | OffsetPicture;
+
+export interface DiagramPicture extends StepDiagram {
+  readonly kind: 'diagram';
+  /** Hides what comes later. The rest keeps its place. */
+  readonly untilUs?: number;
+}
+
+/** A diagram that is drawn one group of messages after another. */
+export interface GroupPicture {
+  readonly kind: 'groups';
+  readonly diagram: StepDiagram;
+  readonly groups: readonly Step[];
+  /** Shows only this many groups, and all but the last of them faintly. */
+  readonly count?: number;
+}
+
+/** On a narrower screen a diagram in groups scrolls. In pixels. */
+export const minGroupsWidth = 760;
+
+/** On a circle of more nodes, the labels of the arrows would cover each other or the nodes. */
+export const maxLabelledSize = 6;
 
 /** Nodes on a circle, clockwise from the top. */
 export interface RingPicture {
   readonly kind: 'ring';
   readonly nodes: readonly (LessonNode & {
     readonly state?: 'down' | 'leader' | 'token' | 'inside' | 'waits' | undefined;
+    /** The text beside the node, in place of its state. */
+    readonly caption?: string;
+    /** A second line below the caption. */
+    readonly detail?: string;
   })[];
   /** A narrow picture has the `shortLabel` of an arrow. */
   readonly arrows: readonly (Pick<Arrow, 'from' | 'to' | 'label' | 'outcome' | 'isFaint'> & {
     readonly shortLabel?: string;
   })[];
+  /** Set if the nodes only stand on a circle, and form no ring. */
+  readonly isUnlinked?: boolean;
+  /** The node that has the token. */
+  readonly tokenAt?: number | undefined;
+  /** A queue above the nodes, with its first node on the left. */
+  readonly queue?: { readonly title: string; readonly nodes: readonly LessonNode[] } | undefined;
+  /** A text in the middle of the ring. */
+  readonly centre?: string | undefined;
 }
 
 /** Clocks on a number line, one in each row. A value is the distance from a reference clock, in microseconds. */
@@ -31,6 +65,8 @@ export interface OffsetPicture {
   readonly kind: 'offsets';
   /** The name of the reference clock. */
   readonly reference: string;
+  /** Names the zero above the rows, where another picture with another zero is in sight. */
+  readonly heading?: string;
   /** The number line covers at least this range. */
   readonly minRangeUs?: number;
   readonly rows: readonly OffsetRow[];
@@ -61,7 +97,7 @@ export interface OffsetRow {
 export type Layer = Partial<Omit<StepDiagram, 'lanes'>>;
 
 /** Draws layers on the lanes of some nodes. The last layer is the subject of the step, and the others are faint. */
-export function diagramOf(nodes: readonly LessonNode[], ...layers: readonly Layer[]): Picture {
+export function diagramOf(nodes: readonly LessonNode[], ...layers: readonly Layer[]): DiagramPicture {
   const hasLane = (node: number): boolean => nodes.some(({ id }) => id === node);
   const collect = <T>(partsOf: (layer: Layer) => readonly T[] | undefined): T[] =>
     layers.flatMap((layer, i) => (partsOf(layer) ?? []).map((part) => ({ ...part, isFaint: i < layers.length - 1 })));
@@ -117,3 +153,12 @@ export const barOf = (kind: Bar['kind'], node: number, text: string, fromUs: num
   fromUs,
   untilUs,
 });
+
+/** Turns a circle of nodes, so that one of them is at the top. */
+export function startingWith<T extends LessonNode>(nodes: readonly T[], first: number | undefined): readonly T[] {
+  const index = Math.max(
+    0,
+    nodes.findIndex(({ id }) => id === first),
+  );
+  return [...nodes.slice(index), ...nodes.slice(0, index)];
+}

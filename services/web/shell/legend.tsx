@@ -19,10 +19,10 @@ const shortcuts = [
   ['1 … 9', 'select a node'],
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],
-  [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step of a lesson'],
-  ['w', 'run the current algorithm’s worst case'],
+  [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step'],
+  ['w', 'open the lesson on the worst case'],
   ['q', 'choose a lesson'],
-  ['l', 'lecture mode (larger text)'],
+  ['l', 'lecture mode (a larger picture)'],
   ['? Esc', 'this help; close'],
 ] as const;
 

@@ -46,6 +46,20 @@ describe.each([
     await page.textOf('h2', 'The clocks agree');
   });
 
+  it('steps through an election, and returns the focus to its button', async () => {
+    await page.goto(`${site.url}#view=elections`);
+    await page.textOf('h2', 'master is the leader');
+    await page.click('button', 'Kill the leader');
+    await page.textOf('h2', 'The last election: sols won');
+    await page.click('button', 'Step through');
+    await page.textOf('.story h2 span', '1 of');
+    await page.click('.story .onwards');
+    await page.textOf('.story h2 span', '2 of');
+    expect(await page.run(() => document.querySelector('.story .names').clientHeight)).toBeGreaterThan(200);
+    await page.click('.story .leave');
+    await expect.poll(() => page.run(() => document.activeElement.textContent)).toBe('Step through');
+  });
+
   it('shows the Overview of a live cluster', async () => {
     await page.goto(lab.url);
     await page.textOf('h2', 'master is the leader');

@@ -58,7 +58,7 @@ it('leaves a question out of the sheet if its answer was skipped, and escapes th
   expect(sheet).not.toMatch(/Skipped|<b>/);
 });
 
-it('needs a simulation for only nine lessons, if the default cluster is running', () => {
+it('needs a simulation for only ten lessons, if the default cluster is running', () => {
   const { state } = live().store.snapshots.last;
   expect(lessons.filter((lesson) => obstacleOf(lesson, state) !== undefined).map(({ name }) => name)).toEqual([
     'asymmetry',
@@ -69,6 +69,7 @@ it('needs a simulation for only nine lessons, if the default cluster is running'
     'bully',
     'ring',
     'token',
+    'permission',
     'lease',
   ]);
 });
@@ -140,15 +141,23 @@ describe('the steps show what the nodes really sent and computed', () => {
     expect(working).toEqual(['term 2 of master is newer than term 2 of sols, because id 5 > id 4']);
   });
 
+  it('crowd: the queue is the order of the next entries, and another lock cannot take its place', async () => {
+    const { steps, history } = await run('crowd');
+    const entered = history.filter(({ kind }) => kind === 'mutex.entered').map(({ node }) => node);
+    const { queue } = steps.find(({ picture }) => picture?.queue).picture;
+    expect(queue.nodes.map(({ id }) => id)).toEqual(entered.slice(1));
+    expect(lessonOf('crowd').needs({ setup: { mutex: 'token-ring' } })).toBe('a central lock');
+  });
+
   it('token: the passes for which each node waits', async () => {
     expect((await run('token')).working).toEqual(['p3: 2 passes', 'p5: 4 passes']);
   });
 
   it('ring: the lists', async () => {
     const { labels, working, received } = await run('ring');
-    const lists = received('ring.election').map(({ message }) => `ELECTION [${message.list.join(', ')}]`);
-    expect([...new Set(labels.filter((label) => label.startsWith('ELECTION')))]).toEqual([...new Set(lists.slice(-5))]);
-    expect(working).toContain('max(5, 1, 2, 3, 4) = 5');
+    const lists = received('ring.election').map(({ message }) => `[${message.list.join(', ')}]`);
+    expect([...new Set(labels.flatMap((label) => label.match(/\[.*/) ?? []))]).toEqual([...new Set(lists.slice(-5))]);
+    expect(working).toContain('max(2, 3, 4, 5, 1) = 5');
   });
 
   it('asymmetry: the readings, the round-trip time and the error', async () => {
@@ -194,6 +203,12 @@ describe('the steps show what the nodes really sent and computed', () => {
     const { steps } = await run(name);
     const seen = steps.slice(0, steps.indexOf(steps.filter(({ options }) => options)[index]) + 1);
     expect(seen.flatMap(({ rule, text }) => [rule, text]).join()).toContain(fact);
+  });
+
+  it.each(['jump', 'frozen'])('%s: the rule that answers the first question is its next headline', async (name) => {
+    const { steps } = await run(name);
+    const index = steps.findIndex(({ options }) => options);
+    expect([steps[index].rule, steps[index + 1].rule]).toEqual([undefined, expect.stringContaining('left out')]);
   });
 
   it('logical-time: the clock readings and the calculations', async () => {
