@@ -314,7 +314,7 @@ it.each([
   ['mutex', { algorithm: 'raymond', nodes: 'K, L, M', requests: 'K' }, { total: 2 }, /K-L and K-M.*M, has the token/s],
   ['mutex', { algorithm: 'raymond', nodes: 'K -> L -> M', requests: 'K' }, { total: 4 }, /line.*K-L and L-M/],
   ['mutex', { algorithm: 'roucairol-carvalho', nodes: '4', requests: '2' }, { total: 2 }, /every higher process/],
-  ['mutex', { algorithm: 'token-ring', nodes: '3, 2, 1' }, {}, /1 -> 2 -> 3 -> 1/],
+  ['mutex', { algorithm: 'token-ring', nodes: '3, 2, 1' }, {}, /1 -> 3 -> 2 -> 1/],
 ])('gives the numbers and the assumptions of %s with %j', expectAnswer);
 
 it('shows an OK that comes after the crash of the process that asked', async () => {
