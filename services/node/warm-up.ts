@@ -1,9 +1,9 @@
 /**
  * Runs the first round of Berkeley's algorithm a few times in memory, before the node joins its cluster.
  *
- * That round sends all its probes at once, and JavaScript code is several times slower on its first run. On a busy
- * core, the reports would wait for the leader, and the wait would count as an offset. The clocks would then be tens of
- * milliseconds apart after their first correction, and the leader would slew for a minute.
+ * That round sends all its probes at once, and JavaScript code is several times slower on its first run. A frame that
+ * arrives while that code runs is timestamped only afterwards, and the wait counts as an offset. On a busy core, the
+ * first correction would be less accurate.
  *
  * The warm-up has its own nodes, clocks and time. It sends, logs and persists nothing.
  */
