@@ -182,7 +182,9 @@ describe('a message that waits for its link', () => {
     await expect.poll(() => classOf('berkeley.poll')).toBe('drop');
     await expect.poll(() => classOf('heartbeat.beat')).toBe('keep-latest');
     const critical = waiting.filter(({ isTimeCritical }) => isTimeCritical);
-    expect(new Set(critical.map((frame) => JSON.parse(frame.encode()).message.kind))).toEqual(new Set(['berkeley.poll']));
+    expect(new Set(critical.map((frame) => JSON.parse(frame.encode()).message.kind))).toEqual(
+      new Set(['berkeley.poll']),
+    );
   });
 });
 
