@@ -4,10 +4,9 @@
  */
 import type { Obstacle } from '../../algorithms/locks/explanation.ts';
 import type { Purpose } from '../../core/descriptor.ts';
-import { isSilent, type NodeState } from '../../core/node-state.ts';
+import type { NodeState } from '../../core/node-state.ts';
 import { describeDuration } from '../../core/text/duration.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import { describeActiveFaults } from '../../runtime/faults/descriptions.ts';
 import type { LinkCommandName } from '../../runtime/faults/types.ts';
 
 /** A message that a running member needs and has not received. A coordinator waits even if it does not want to enter. */
@@ -36,6 +35,8 @@ export interface Waits {
   readonly absent: readonly { readonly node: string; readonly state: NodeState }[];
   readonly linkFaults: readonly LinkCommandName[];
 }
+
+const canReturn = (state: NodeState): boolean => state === 'paused' || state === 'unreachable';
 
 const maxNames = 4;
 const maxClauses = 4;
@@ -93,7 +94,7 @@ export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitVie
     case 'message':
       return 'Nodes wait, but nobody enters';
     case 'token':
-      return isSilent(obstacle.state)
+      return canReturn(obstacle.state)
         ? `The TOKEN is stuck at ${formatNames(obstacle.nodes)}`
         : `The TOKEN was lost with ${formatNames(obstacle.nodes)}`;
     default:
@@ -108,7 +109,7 @@ function describeEnding(obstacle: ObstacleView, absent: Waits['absent']): string
   // Only one member is absent, or the end would not be certain.
   const [{ node = '', state = 'down' } = {}] = absent;
   if (obstacle.until === 'restart' || obstacle.until === 'return' || 'fixedLeader' in obstacle)
-    return `No time-out ends this wait. ${isSilent(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`}.`;
+    return `No time-out ends this wait. ${canReturn(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`}.`;
   switch (obstacle.until) {
     case 'lease':
       return `The wait ends when the lease of ${node} expires.`;
@@ -123,14 +124,29 @@ function describeEnding(obstacle: ObstacleView, absent: Waits['absent']): string
   }
 }
 
-/** The active faults as a sentence; empty if there are none but those of the `named` nodes. */
-export const describeFaults = (
+const activeLinkFaults: Readonly<Partial<Record<LinkCommandName, string>>> = {
+  partition: 'the network is partitioned',
+  delay: 'links delay messages',
+  lose: 'links lose messages',
+  burst: 'links lose bursts of messages',
+  duplicate: 'links duplicate messages',
+  reorder: 'links reorder messages',
+  corrupt: 'links corrupt messages',
+  hold: 'links hold messages back',
+};
+
+/** `Active faults: kmc is down; the network is partitioned.` Empty if there are none but those of the `named` nodes. */
+export function describeFaults(
   { absent = [], linkFaults = [] }: Partial<Waits>,
   named: readonly string[] = [],
-): string =>
-  linkFaults.length === 0 && absent.every(({ node }) => named.includes(node))
-    ? ''
-    : describeActiveFaults(absent, linkFaults, formatNames);
+): string {
+  if (linkFaults.length === 0 && absent.every(({ node }) => named.includes(node))) return '';
+  const nodes = [...Map.groupBy(absent, ({ state }) => state)].map(
+    ([state, group]) => `${formatNames(group.map(({ node }) => node))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
+  );
+  const clauses = [...nodes, ...linkFaults.flatMap((verb) => activeLinkFaults[verb] ?? [])];
+  return `Active ${absent.length + linkFaults.length === 1 ? 'fault' : 'faults'}: ${clauses.join('; ')}.`;
+}
 
 /** The whole answer in a few parts, each of whole sentences; none if nothing holds the lock up. */
 export function explainWaits(lock: Partial<Waits>): readonly string[] {

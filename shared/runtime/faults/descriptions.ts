@@ -1,12 +1,11 @@
 /** Describes a fault in a sentence for the user, with the unit of every number. */
 
 import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
-import type { NodeState } from '../../core/node-state.ts';
 import { amount, Clause, clause, type Text } from '../../core/text/clause.ts';
 import { describeDuration } from '../../core/text/duration.ts';
 import type { Duration } from '../../core/time.ts';
 import type { Delay } from './delay.ts';
-import type { LinkCommandName, LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
+import type { LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
 
 /** A running cluster ends every fault after this time. A scenario does not. */
 const liveLimit = ', for ten minutes at most';
@@ -98,30 +97,6 @@ const listNodes = (side: readonly string[] | undefined): string =>
   side === undefined
     ? 'all nodes'
     : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
-
-const activeLinkFaults: Readonly<Partial<Record<LinkCommandName, string>>> = {
-  partition: 'the network is partitioned',
-  delay: 'links delay messages',
-  lose: 'links lose messages',
-  burst: 'links lose bursts of messages',
-  duplicate: 'links duplicate messages',
-  reorder: 'links reorder messages',
-  corrupt: 'links corrupt messages',
-  hold: 'links hold messages back',
-};
-
-/** `Active faults: kmc and mit are down; the network is partitioned.` */
-export function describeActiveFaults(
-  absent: readonly { readonly node: string; readonly state: NodeState }[],
-  linkFaults: readonly LinkCommandName[],
-  formatNames: (names: readonly string[]) => string,
-): string {
-  const nodes = [...Map.groupBy(absent, ({ state }) => state)].map(
-    ([state, group]) => `${formatNames(group.map(({ node }) => node))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
-  );
-  const clauses = [...nodes, ...linkFaults.flatMap((verb) => activeLinkFaults[verb] ?? [])];
-  return `Active ${absent.length + linkFaults.length === 1 ? 'fault' : 'faults'}: ${clauses.join('; ')}.`;
-}
 
 /** Describes a node fault. The caller puts the node's name in front. */
 export const explainNodeFault = (fault: NodeFault<string>, untimed = liveLimit): Clause =>
