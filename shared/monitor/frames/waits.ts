@@ -36,6 +36,7 @@ export interface Waits {
   readonly linkFaults: readonly LinkCommandName[];
 }
 
+/** The same as `isSilent`, whose module `lockstep status` would otherwise load at every start. */
 const canReturn = (state: NodeState): boolean => state === 'paused' || state === 'unreachable';
 
 const maxNames = 4;

@@ -2,6 +2,7 @@
  * What happened at the lock in a span of time, as groups of messages and marks. It knows only the purposes of a lock's
  * messages, so it works for every lock.
  */
+import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
 import { type Step, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
@@ -66,7 +67,7 @@ function marksOf(entry: Entry): readonly LockMark[] {
 }
 
 function presenceOf({ node, fromUs, untilUs, text }: Bar): readonly LockMark[] {
-  const state = text === 'paused' || text === 'unreachable' ? text : 'down';
+  const state = isSilent(text) ? text : 'down';
   const predicates =
     state === 'down' ? (['goes down', 'go down'] as const) : ([`is ${state}`, `are ${state}`] as const);
   // A crash is timed from the node's last step, and must come after the messages of that step.
