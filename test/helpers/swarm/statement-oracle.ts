@@ -135,7 +135,7 @@ function checkPromise(cluster, text, { waits }) {
   const waiting = cluster.listWaiting();
   const delayUs = maxDelayOf(scenario.delay);
   if (promise.verb !== undefined) {
-    // Half of the runs first test that no time-out ends the wait.
+    // Half of the runs first test that no timeout ends the wait.
     if (scenario.seed % 2 === 1) sim.run(6e6 + 10 * delayUs);
     const blocked = waits.filter((wait) => wait.from.includes(node) && waiting.includes(wait.node));
     expect(blocked.map((wait) => wait.node).filter(hasEntered), 'entered without the remedy').toEqual([]);
@@ -181,6 +181,8 @@ export function checkStatements(text) {
     said = end;
     const lines = story.lines(scenario.span, 200, 200);
     for (const some of [lines, story.lines(scenario.span, 12, 200)]) checkSummary(some, run, cluster.pauses);
+    // An empty summary would have no untrue line.
+    if (run.history.some(({ kind }) => kind === 'node.stopped')) expect(lines.join('\n')).toMatch(/ (?:crash|stop)/);
     expect(checkDeadlocks(run, verdictsOf(run))).toEqual([]);
     const hasAbsent = cluster.members.some(({ name }) => cluster.stateOf(name) !== 'running');
     if (hasAbsent && cluster.listWaiting().length > 0) expect(end).toMatch(/wait/);
