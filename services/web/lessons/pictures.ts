@@ -54,8 +54,10 @@ export interface RingPicture {
   readonly isUnlinked?: boolean;
   /** The node that has the token. */
   readonly tokenAt?: number | undefined;
-  /** A queue above the nodes, with its first node on the left. */
-  readonly queue?: { readonly title: string; readonly nodes: readonly LessonNode[] } | undefined;
+  /** A queue above its owner, with its first node on the left. */
+  readonly queue?:
+    | { readonly title: string; readonly owner?: number | undefined; readonly nodes: readonly LessonNode[] }
+    | undefined;
   /** A text in the middle of the ring. */
   readonly centre?: string | undefined;
 }
@@ -71,8 +73,8 @@ export interface OffsetPicture {
   readonly minRangeUs?: number;
   readonly rows: readonly OffsetRow[];
   readonly mean?: { readonly us: number; readonly text: string };
-  /** Axes below the rows, in place of the name of the reference clock. */
-  readonly scales?: readonly OffsetScale[] | undefined;
+  /** A second axis below the rows, in place of the name of the reference clock. */
+  readonly scale?: OffsetScale | undefined;
 }
 
 /** The values of the reference clock and of the mean, measured from one origin. */
@@ -89,6 +91,8 @@ export interface OffsetRow {
   readonly text: string;
   /** An arrow leads to this value. */
   readonly toUs?: number;
+  /** Set if the clock may not have reached `toUs` yet. */
+  readonly isUnderWay?: boolean;
   readonly boundUs?: number | undefined;
   readonly isLeftOut?: boolean;
 }

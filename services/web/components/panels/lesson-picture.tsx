@@ -30,7 +30,7 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
   );
 }
 
-function Offsets({ reference, heading, rows, mean, scales, minRangeUs = 0 }: OffsetPicture) {
+function Offsets({ reference, heading, rows, mean, scale, minRangeUs = 0 }: OffsetPicture) {
   const values = [
     -minRangeUs / 2,
     minRangeUs / 2,
@@ -51,11 +51,11 @@ function Offsets({ reference, heading, rows, mean, scales, minRangeUs = 0 }: Off
   return (
     <div
       class="offsets"
-      style={scales && { gridTemplateRows: `1.6em repeat(${rows.length}, minmax(0, 4.2em))`, gridAutoRows: '1.4em' }}
+      style={scale && { gridTemplateRows: `1.6em repeat(${rows.length}, minmax(0, 4.2em))`, gridAutoRows: '1.4em' }}
     >
       <span class="soft">{heading}</span>
       <p class="track">{mean && <strong style={labelAt(mean.us)}>{mean.text}</strong>}</p>
-      {rows.map(({ label, hue, us, text, toUs, boundUs, isLeftOut }) => (
+      {rows.map(({ label, hue, us, text, toUs, isUnderWay, boundUs, isLeftOut }) => (
         <div key={label} class={`row hue-${hue}`}>
           <strong data-node={label}>{label}</strong>
           <p class="track">
@@ -65,25 +65,23 @@ function Offsets({ reference, heading, rows, mean, scales, minRangeUs = 0 }: Off
             {toUs !== undefined && toUs !== us && (
               <i class={`move ${toUs < us ? 'back' : ''}`} style={between(us, toUs)} />
             )}
-            <i class={`dot ${isLeftOut || toUs !== undefined ? 'hollow' : ''}`} style={at(us)} />
-            {toUs !== undefined && <i class="dot" style={at(toUs)} />}
+            <i class={`dot ${isLeftOut || (toUs !== undefined && !isUnderWay) ? 'hollow' : ''}`} style={at(us)} />
+            {toUs !== undefined && !isUnderWay && <i class="dot" style={at(toUs)} />}
             <span style={labelAt(us)}>{text}</span>
           </p>
         </div>
       ))}
-      {scales && mean ? (
-        scales.map(({ label, atZero, atMean }) => (
-          <div key={label} class="offset-scale soft">
-            <span>{label}</span>
-            <p class="track">
-              <span style={{ ...labelAt(mean.us / 2), '--apart': `${Math.abs(percentOf(mean.us) - percentOf(0))}cqw` }}>
-                {mean.us < 0 && <span>{atMean}</span>}
-                <span>{atZero}</span>
-                {mean.us > 0 && <span>{atMean}</span>}
-              </span>
-            </p>
-          </div>
-        ))
+      {scale && mean ? (
+        <div class="offset-scale soft">
+          <span>{scale.label}</span>
+          <p class="track">
+            <span style={{ ...labelAt(mean.us / 2), '--apart': `${Math.abs(percentOf(mean.us) - percentOf(0))}cqw` }}>
+              {mean.us < 0 && <span>{scale.atMean}</span>}
+              <span>{scale.atZero}</span>
+              {mean.us > 0 && <span>{scale.atMean}</span>}
+            </span>
+          </p>
+        </div>
       ) : (
         <p class="track soft">
           <span style={labelAt(0)}>0: {reference}</span>

@@ -82,14 +82,14 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
     );
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
   const lines = rows > maxAdjustmentLines ? working.slice(0, 1) : working;
-  const hasScales = picture.kind === 'offsets' && picture.scales !== undefined;
+  const hasScale = picture.kind === 'offsets' && picture.scale !== undefined;
   const title = correction === undefined ? outcome : `${subject}: ${outcome}`;
   return (
     <Picture
       name="round"
       title={title}
       ageUs={correction && atUs - correction.event.trueUs}
-      sentence={correction && !hasScales && describeContext(correction, state, apartUs, isAtRest)}
+      sentence={correction && !hasScale && describeContext(correction, state, apartUs, isAtRest)}
       button={
         <div class="buttons">
           {button}

@@ -222,21 +222,29 @@ export function leaderErrorAt(
 /** An adjustment arrives within this time, unless its link is very slow. */
 const maxAdjustDelayUs = 2_000_000;
 
+/** What a clock did with its adjustment. It is `none` if it has recorded nothing yet. */
+export type Move = 'step' | 'slew' | 'none';
+
 /**
- * The peers of a round that have recorded no answer to its adjustment by `atUs`. Of an old round the page has only the
- * large adjustments, so there it cannot tell, and the list is empty.
+ * The recorded move of each clock of a round, as it is known at `atUs`. Of an old round the page has only the large
+ * adjustments, so the other clocks are then missing.
  */
-export function listUnadjusted(
-  { events }: Pick<Store, 'events'>,
+export function findMoves(
+  { events, rare }: Pick<Store, 'events' | 'rare'>,
   { event, clocks, refusing }: Round,
   atUs: number,
-): readonly number[] {
+): ReadonlyMap<number, Move> {
   const hasStart = events
     .between(event.trueUs - recentUs, event.trueUs)
     .some((e) => e.kind === 'berkeley.round-started' && e.node === event.node && e.round === event.round);
-  const later = events.between(event.trueUs, Math.min(atUs, event.trueUs + maxAdjustDelayUs));
-  const hasAdjusted = (id: number): boolean =>
-    later.some((e) => e.kind === 'berkeley.adjusted' && e.node === id && e.round === event.round);
-  const peers = clocks.map(({ id }) => id).filter((id) => id !== event.node && !refusing.includes(id));
-  return hasStart ? peers.filter((id) => !hasAdjusted(id)) : [];
+  const untilUs = Math.min(atUs, event.trueUs + maxAdjustDelayUs);
+  const adjustments = [...events.between(event.trueUs, untilUs), ...rare.corrections.events]
+    .filter((e) => e.kind === 'berkeley.adjusted')
+    .filter(({ round, trueUs }) => round === event.round && trueUs >= event.trueUs && trueUs <= untilUs);
+  return new Map(
+    clocks.flatMap(({ id }): readonly (readonly [number, Move])[] => {
+      const move = adjustments.find(({ node }) => node === id)?.how ?? (hasStart ? 'none' : undefined);
+      return move === undefined || refusing.includes(id) ? [] : [[id, move]];
+    }),
+  );
 }

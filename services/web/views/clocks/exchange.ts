@@ -81,7 +81,7 @@ export function explainExchange(
     working: [
       `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
       `new time = Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(newTimeUs)}`,
-      `textbook’s adjustment = new time − T1 = ${number(newTimeUs)} − ${number(t1)} = ${signed(textbookUs)}`,
+      `adjustment from this exchange = new time − T1 = ${number(newTimeUs)} − ${number(t1)} = ${signed(textbookUs)}`,
       ...(slewUs === 0 ? [] : [slewLine]),
       `${client.name} ${isCombined ? 'also used its other exchanges, and ' : ''}adjusted by ${signed(event.by)}`,
     ],

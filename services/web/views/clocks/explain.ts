@@ -65,8 +65,8 @@ function explainRound(
     voteUs !== 0
       ? `${leader.name} counted the group’s time, ${signed(voteUs)}, in place of its own 0.`
       : unread.length > 0 && `No reading of ${listMembers(unread.map(({ name }) => name))}.`;
-  const scaleOf = (origin: string, leaderUs: number): OffsetScale => ({
-    label: `from ${origin}`,
+  const scaleOf = (leaderUs: number): OffsetScale => ({
+    label: 'from true time:',
     atZero: signed(leaderUs),
     atMean: signed(leaderUs + averageUs),
   });
@@ -87,14 +87,11 @@ function explainRound(
     outcome: describeOutcome(),
     picture: {
       kind: 'offsets',
-      reference: `the clock of ${leader.name}`,
+      reference: `${leader.name}’s clock`,
       heading: `from ${leader.name}:`,
       minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
-      scales:
-        leaderErrorUs === undefined || !isLarge(correction)
-          ? undefined
-          : [scaleOf(leader.name, 0), scaleOf('true time', round(leaderErrorUs))],
+      scale: leaderErrorUs === undefined || !isLarge(correction) ? undefined : scaleOf(round(leaderErrorUs)),
       rows: read.map(({ clock, us, isLeftOut }) => ({
         ...rowOf(clock, us, `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : ''}`),
         ...(!refuses(clock) && !isFrozen(clock) && { toUs: averageUs }),
@@ -134,7 +131,7 @@ function explainSelection(
     outcome: `${client.name} followed ${rows.filter(({ isLeftOut }) => !isLeftOut).length} of ${rows.length} servers, and adjusted its clock by ${signed(byUs)}`,
     picture: {
       kind: 'offsets',
-      reference: `the clock of ${client.name}`,
+      reference: `${client.name}’s clock`,
       rows,
       mean: { us: byUs, text: signed(byUs) },
     },

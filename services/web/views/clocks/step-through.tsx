@@ -1,8 +1,11 @@
+import { useEffect } from 'preact/hooks';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
+import type { Story } from '../../lessons/story.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
-import { type Correction, listUnadjusted } from './corrections.ts';
+import { type Correction, findMoves } from './corrections.ts';
 import type { Clock } from './explanation.ts';
+import { tellProgram } from './program-story.ts';
 import { hasStory, tellCorrection } from './story.ts';
 
 export const clocksOf = (state: KnownState): readonly Clock[] =>
@@ -15,14 +18,16 @@ interface Props {
 
 /** The button that steps through a correction. */
 export function StepThroughCorrection({ state, correction }: Props) {
+  const ofProgram = correction?.event.kind === 'program.adjusted' ? correction.event : undefined;
+  useEffect(() => {
+    if (ofProgram !== undefined) store.wantsMessages.value = true;
+  }, [ofProgram === undefined]);
+  if (ofProgram !== undefined) return <StepThroughButton tell={() => tellProgram(store, ofProgram, clocksOf(state))} />;
   if (!hasStory(correction)) return null;
-  const tell = () => {
+  const tell = (): Story | undefined => {
     const atUs = store.playback.at(performance.now());
-    return tellCorrection(
-      correction,
-      clocksOf(state),
-      correction.kind === 'round' ? listUnadjusted(store, correction, atUs) : [],
-    );
+    const moves = correction.kind === 'round' ? findMoves(store, correction, atUs) : new Map();
+    return tellCorrection(correction, clocksOf(state), moves);
   };
   return <StepThroughButton tell={tell} />;
 }

@@ -4,9 +4,17 @@ import type { Arrow } from '../../../../shared/simulation/diagram/types.ts';
 import { type DiagramPicture, diagramOf, type Layer, markAt, type OffsetPicture } from '../../lessons/pictures.ts';
 import type { Story, StoryStep } from '../../lessons/story.ts';
 import { averageNameOf } from '../../text/arithmetic.ts';
-import type { Correction, Round } from './corrections.ts';
+import type { Correction, Move, Round } from './corrections.ts';
 import { explainCorrection, formatterOf } from './explain.ts';
 import type { Clock, Explanation } from './explanation.ts';
+
+const maxNames = 5;
+
+function predicateOf(move: Move, isOne: boolean, goal: string): string {
+  if (move === 'step') return `${isOne ? 'jumps' : 'jump'} to ${goal} at once (a step)`;
+  if (move === 'slew') return `${isOne ? 'moves' : 'move'} towards ${goal} gradually (a slew)`;
+  return `${isOne ? 'has' : 'have'} not adjusted yet`;
+}
 
 /**
  * A reading shows that a POLL and its REPORT arrived, and the leader sends ADJUST to every peer that it has read. So
@@ -18,7 +26,7 @@ function tellRound(
   { subject, outcome, working, exception }: Explanation,
   { heading: _heading, ...offsets }: OffsetPicture,
   clocks: readonly Clock[],
-  unadjusted: readonly number[],
+  moves: ReadonlyMap<number, Move>,
 ): Story {
   const { signed } = formatterOf(round);
   const rule = averageNameOf(round.event.rule);
@@ -43,8 +51,8 @@ function tellRound(
   const polls = { arrows: peers.map(({ id }) => arrow(leaderId, id, 0, 'POLL')) };
   const reports = { arrows: peers.map(({ id }) => arrow(id, leaderId, 1, id === peers[0]?.id ? 'REPORT' : '')) };
   const adjustments = {
-    arrows: peers.map(({ id }) => arrow(leaderId, id, 3, 'ADJUST', unadjusted.includes(id) ? 'late' : 'received')),
-    marks: read.map(({ id, us }) => markAt(id, 4, `by ${signed(averageUs - us)}`)),
+    arrows: peers.map(({ id }) => arrow(leaderId, id, 3, 'ADJUST', moves.get(id) === 'none' ? 'late' : 'received')),
+    marks: read.map(({ id, us }) => markAt(id, 4, signed(averageUs - us))),
   };
   const measured = read.map((row) => ({ ...row, label: `${row.name} ${signed(row.us)}` }));
   /** The later messages are hidden, so that the earlier ones keep their place. */
@@ -53,13 +61,24 @@ function tellRound(
     return { ...diagramOf(current === polls ? read : measured, ...others, current), untilUs };
   };
   const leftOut = read.filter(({ isLeftOut }) => isLeftOut).map(({ name }) => name);
-  const missing = read.filter(({ id }) => unadjusted.includes(id)).map(({ name }) => name);
   const before = read.map(({ toUs: _, ...row }) => row);
-  const after = read.map(({ toUs, isLeftOut: _, ...row }) =>
-    toUs === undefined || unadjusted.includes(row.id)
+  const after = read.map(({ toUs, isLeftOut: _, ...row }) => {
+    const move = moves.get(row.id);
+    return toUs === undefined || move === 'none'
       ? { ...row, text: signed(row.us) }
-      : { ...row, toUs, text: `from ${signed(row.us)} to ${signed(toUs)}` },
-  );
+      : { ...row, toUs, text: signed(row.us), isUnderWay: move !== 'step' };
+  });
+  const describeMove = (move: Move): readonly string[] => {
+    const names = read.filter(({ id, toUs }) => moves.get(id) === move && toUs !== undefined);
+    if (names.length === 0) return [];
+    const subjects = names.length > maxNames ? `${names.length} clocks` : formatAll(names.map(({ name }) => name));
+    return [`${subjects} ${predicateOf(move, names.length === 1, `the ${rule}`)}.`];
+  };
+  const hasObstacle = read.some(({ toUs }) => toUs === undefined);
+  const results = [
+    ...(hasObstacle ? [`${outcome}.`] : []),
+    ...(['step', 'slew', 'none'] as const).flatMap(describeMove),
+  ];
   const messageSteps: readonly StoryStep[] = [
     {
       text: `${leader}, the leader, sends POLL to the other members.`,
@@ -77,12 +96,12 @@ function tellRound(
     working: working.slice(0, 1),
   };
   const adjust = {
-    text: `${leader} sends ADJUST to each of them: the ${rule} minus that clock’s offset. It adjusts its own clock too.`,
+    text: `${leader} sends ADJUST to each of them: the ${rule} minus that clock’s offset. The same rule gives its own adjustment.`,
     picture: drawUpTo(4, adjustments),
     working: working.slice(1),
   };
   const result = {
-    text: missing.length === 0 ? `${outcome}.` : `${formatAll(missing)} recorded no adjustment up to this point.`,
+    text: results.join(' ') || `${outcome}.`,
     picture: { ...offsets, rows: after },
   };
   return {
@@ -97,7 +116,7 @@ function tellExchange({ subject, outcome, working, key }: Explanation, triangle:
     { text: `${client} reads its clock, T0, and sends REQUEST to ${server}.`, picture: { ...triangle, untilUs: 0 } },
     { text: `${server} reads its clock, Ts, and sends that time in a REPLY.`, picture: { ...triangle, untilUs: 1 } },
     {
-      text: `The REPLY arrives when the clock of ${client} shows T1. That gives the round-trip time, RTT.`,
+      text: `The REPLY arrives when ${client}’s clock shows T1. That gives the round-trip time, RTT.`,
       picture: triangle,
       working: working.slice(0, 1),
     },
@@ -127,11 +146,11 @@ function tellSelection({ outcome, key }: Explanation, offsets: OffsetPicture): S
 export const hasStory = (correction: Correction | undefined): correction is Correction =>
   correction?.kind === 'round' || (correction?.kind === 'adjustment' && correction.samples.length > 0);
 
-/** `unadjusted` are the peers of a round that have not applied its adjustment. */
+/** `moves` are those of a round's clocks. */
 export function tellCorrection(
   correction: Correction,
   clocks: readonly Clock[],
-  unadjusted: readonly number[],
+  moves: ReadonlyMap<number, Move>,
 ): Story | undefined {
   const explanation = explainCorrection(correction, clocks);
   const picture = explanation?.picture;
@@ -139,6 +158,6 @@ export function tellCorrection(
   if (picture?.kind === 'diagram') return tellExchange(explanation, picture);
   if (picture?.kind !== 'offsets' || picture.mean === undefined) return undefined;
   return correction.kind === 'round'
-    ? tellRound(correction, explanation, picture, clocks, unadjusted)
+    ? tellRound(correction, explanation, picture, clocks, moves)
     : tellSelection(explanation, picture);
 }
