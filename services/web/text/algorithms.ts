@@ -63,3 +63,7 @@ export function describeRule(name: string | undefined, mode?: string): string {
     ? ''
     : `${titleOf(name)}${mode === 'safe' ? ', with a majority’s votes' : ''}: ${rule}`;
 }
+
+/** Whether a lock passes a token. */
+export const hasToken = (algorithm: string | undefined): boolean =>
+  Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');

@@ -198,7 +198,9 @@ export function layOutInGroups(
     ),
     bars: diagram.bars.flatMap((bar) => {
       const fromX = xAt(bar.node, bar.fromUs);
-      const toX = Math.min(shownX, bar.untilUs === undefined ? endX : xAt(bar.node, bar.untilUs));
+      const lastX = bar.untilUs === undefined ? endX : xAt(bar.node, bar.untilUs);
+      // A solid lane after the last step would say that the node runs again.
+      const toX = bar.kind === 'down' && fromX < shownX && lastX > shownX ? endX : Math.min(shownX, lastX);
       return fromX < toX ? [{ ...bar, fromX, toX, text: shownX === endX ? bar.text : '' }] : [];
     }),
     headings: runsOf(steps).flatMap((run, i) => {

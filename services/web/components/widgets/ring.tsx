@@ -21,7 +21,9 @@ export function Ring({ nodes, arrows, isUnlinked, tokenAt, queue, centre, shape,
   const { box, radiusX, radiusY, nodeRadius, fontSize } = shapes[shape];
   const [left, top, width, height] = box;
   const queueHeight = queue === undefined ? 0 : 2.6 * fontSize;
-  const viewBox = [left, top - queueHeight, width, height + queueHeight].join(' ');
+  const detailWidth = Math.max(0, ...nodes.map(({ detail = '' }) => 0.55 * fontSize * detail.length));
+  const margin = shape === 'wide' ? Math.max(0, radiusX + nodeRadius + 8 + detailWidth + left) : 0;
+  const viewBox = [left - margin, top - queueHeight, width + 2 * margin, height + queueHeight].join(' ');
   const centreOf = (node: number): readonly [x: number, y: number] => {
     const angle = (2 * Math.PI * nodes.findIndex(({ id }) => id === node)) / nodes.length;
     return [radiusX * Math.sin(angle), -radiusY * Math.cos(angle)];
@@ -36,7 +38,15 @@ export function Ring({ nodes, arrows, isUnlinked, tokenAt, queue, centre, shape,
   return (
     <svg class="node-ring" viewBox={viewBox} font-size={fontSize} role="img" aria-label={label}>
       {!isUnlinked && <polygon points={nodes.map(({ id }) => centreOf(id)).join(' ')} />}
-      {queue && <Queue {...queue} places={nodes.length} y={top - queueHeight / 2} fontSize={fontSize} />}
+      {queue && (
+        <Queue
+          {...queue}
+          places={nodes.length}
+          x={queue.owner === undefined ? 0 : centreOf(queue.owner)[0]}
+          y={top - queueHeight / 2}
+          fontSize={fontSize}
+        />
+      )}
       {arrows.map(({ from, to, label: text, shortLabel = text, outcome, isFaint }) => {
         const [x1, y1] = centreOf(from);
         const [x2, y2] = centreOf(to);
@@ -105,13 +115,14 @@ const Caption = ({ place, caption, detail }: CaptionProps) =>
 
 type QueueProps = NonNullable<RingPicture['queue']> & {
   readonly places: number;
+  readonly x: number;
   readonly y: number;
   readonly fontSize: number;
 };
 
-function Queue({ title, nodes, places, y, fontSize }: QueueProps) {
+function Queue({ title, nodes, places, x, y, fontSize }: QueueProps) {
   const size = 1.8 * fontSize;
-  const left = 4 * fontSize - (places * size) / 2;
+  const left = x + 4 * fontSize - (places * size) / 2;
   return (
     <g class="ring-queue" transform={`translate(${left} ${y})`}>
       <text x={-10} text-anchor="end">

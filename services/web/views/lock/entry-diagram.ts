@@ -11,7 +11,7 @@ import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
 import { arrivalOf, arrowsOf } from '../../lessons/pictures.ts';
 import { familyOf } from '../../styles/message-style.ts';
-import { findAlgorithm, messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
+import { hasToken, messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { type Entry, hasEnded, hasEntered, knowsRequest, type Scene } from './scene.ts';
@@ -192,6 +192,10 @@ export function entryDiagramOf(
   const absences = lanes.flatMap(({ id }) => absencesOf(source, id, fromUs, toUs));
   const marks: readonly Mark[] = [
     { node: subject.node, atUs: subject.requestUs, kind: 'step', text: knowsRequest(subject) ? 'asks' : 'enters' },
+    // Without a step of its own, a crash would seem to coincide with the recovery.
+    ...absences
+      .filter((bar) => bar.text === 'down' && bar.fromUs >= fromUs)
+      .map((bar): Mark => ({ node: bar.node, atUs: bar.fromUs, kind: 'crash', text: '' })),
     ...source.events.between(fromUs, toUs).flatMap(({ node, kind, trueUs }): readonly Mark[] => {
       const text = eventTexts[kind];
       return text === undefined ? [] : [{ node, atUs: trueUs, kind: 'step', text }];
@@ -211,6 +215,15 @@ export function entryDiagramOf(
     span: [fromUs, toUs],
   };
 }
+
+/** Names only the first message of each kind, and no bar. With many nodes, the same few words would fill the diagram. */
+export const withoutRepeatedLabels = <T extends StepDiagram>(diagram: T): T => ({
+  ...diagram,
+  arrows: diagram.arrows.map((arrow, i, all) =>
+    all.findIndex(({ label }) => label === arrow.label) === i ? arrow : { ...arrow, label: '' },
+  ),
+  bars: diagram.bars.map((bar) => (bar.kind === 'inside' ? { ...bar, text: '' } : bar)),
+});
 
 /** Repeated attempts count once, as in the diagram. */
 function describeLosses(messages: readonly Message[]): string {
@@ -235,8 +248,7 @@ export function describeEntry(
   // Some of a program's messages may serve other entries.
   const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
   // A token that is passed on at the exit counts for the next entry.
-  const hasToken = Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');
-  const took = hasToken ? 'The entry took' : 'Entry and exit took';
+  const took = hasToken(algorithm) ? 'The entry took' : 'Entry and exit took';
   return `${entered}. ${isOwn ? took : 'Until it left, it sent or received'} ${describeMessages(messages)}${describeLosses(messages)}`;
 }
 

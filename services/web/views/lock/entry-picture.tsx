@@ -6,6 +6,7 @@ import { explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { largeFontSizeFor, StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
+import { maxLabelledSize } from '../../lessons/pictures.ts';
 import type { Story } from '../../lessons/story.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { KeyItem } from '../overview/key.tsx';
@@ -18,6 +19,7 @@ import {
   entryDiagramOf,
   knowsMessagesOf,
   messagesOf,
+  withoutRepeatedLabels,
 } from './entry-diagram.ts';
 import type { KeptStory } from './kept-story.ts';
 import { type Entry, hasEnded, hasEntered, type Scene } from './scene.ts';
@@ -61,8 +63,12 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
     .filter(({ role }) => role === 'member')
     .map(({ id, name, hue }) => ({ id, name, hue, label: `${id} ${name}` }));
   const { span, ...current } = entryDiagramOf(store, scene, subject, lanes, nowUs, kept?.span);
+  const isCrowded = kept !== undefined && lanes.length > maxLabelledSize;
   // A new object would draw the diagram again, and reset its scrolling.
-  const diagram = useMemo(() => current, [JSON.stringify(current)]);
+  const diagram = useMemo(
+    () => (isCrowded ? withoutRepeatedLabels(current) : current),
+    [isCrowded, JSON.stringify(current)],
+  );
   const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
   const title = kept ? titleOfKept(kept, subject) : describeEntry(subject, nameOf(subject.node), messages, algorithm);
 
@@ -82,7 +88,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
     const waits = (kept?.isOver ?? hasEnded(subject)) ? [] : explainWaits(store.shown.peek()?.mutex ?? {});
     const ending = [`${kept ? describeEnding(kept) : title}.`, ...waits].join(' ');
     const kind = kept?.kind ?? 'entry';
-    return tellLock(store, { kind, algorithm, span, entries: scene.entries, crash, ending }, lanes, nameOf);
+    return tellLock(store, { kind, algorithm, span, entries: scene.entries, crash, ending, diagram }, lanes, nameOf);
   }
   const normalSize = lanes.length > 7 ? 12 : 14;
   const fontSize = isLecture.value ? Math.max(normalSize, largeFontSizeFor(size, lanes.length)) : normalSize;
@@ -112,11 +118,10 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
           <span>some messages are not known</span>
         )}
         {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waits" />}
+        {isCrowded && <KeyItem sample="inside" text="inside" />}
         {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="for another entry" />}
         {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
-        {diagram.isIncomplete && (
-          <span>{kept ? 'only some messages are drawn' : 'other entries are drawn in part'}</span>
-        )}
+        {diagram.isIncomplete && <span>some messages are hidden</span>}
       </p>
     </Picture>
   );

@@ -19,24 +19,20 @@ import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import { RestartButton } from '../part-view/restart-button.tsx';
-import { steadyUs } from '../part-view/steady.ts';
-import { useSteady } from '../part-view/use-steady.ts';
 import { CrashPicture, findCrash } from './crash.tsx';
-import { knowsMessagesOf, messagesOf } from './entry-diagram.ts';
 import { EntryPicture } from './entry-picture.tsx';
 import { Queue } from './queue.tsx';
+import { entriesUpTo } from './scene.ts';
 import {
-  type Entry,
-  entriesUpTo,
-  hasEnded,
-  hasEntered,
-  isStalled,
-  isWorthInterrupting,
-  presentScene,
-  recentScene,
-} from './scene.ts';
-import { describeKnownHolders, describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
-import { isDismissed, keepCrowd, useKeptStory } from './use-kept-story.ts';
+  describeEarlierOverlap,
+  describeKnownHolders,
+  describeQueueAtCrash,
+  describeScene,
+  hasCoordinator,
+  lockProblemOf,
+} from './sentences.ts';
+import { isDismissed, keepCrowd } from './use-kept-story.ts';
+import { isCoordinator, type ShownScene, useScene } from './use-scene.ts';
 import './lock.css';
 
 export function Lock() {
@@ -44,18 +40,24 @@ export function Lock() {
     store.wantsMessages.value = true;
   }, []);
   const state = store.shown.value;
-  const nowUs = useInstant();
-  const partial = store.partial.value;
-  const known = state ?? partial;
-  const algorithm = state ? (state.mutex?.algorithm ?? null) : partial?.setup?.mutex;
+  const algorithm = state ? (state.mutex?.algorithm ?? null) : store.partial.value?.setup?.mutex;
   if (algorithm === null)
     return (
       <p class="waiting">
         This cluster runs no lock. <AlgorithmChoice part="mutex" />
       </p>
     );
+  return <RunningLock algorithm={algorithm} />;
+}
+
+function RunningLock({ algorithm }: { readonly algorithm: string | undefined }) {
+  const state = store.shown.value;
+  const nowUs = useInstant();
+  const partial = store.partial.value;
+  const known = state ?? partial;
   const entries = known ? entriesUpTo(store, known, nowUs) : [];
   const crash = state && findCrash(state, nowUs);
+  const shown = useScene(algorithm, entries, crash, nowUs);
   const details = (
     <>
       <SpaceTimeDiagram />
@@ -73,7 +75,7 @@ export function Lock() {
   return (
     <PartView
       part="lock"
-      problem={state && lockProblemOf(state, entries, nowUs, nameOf)}
+      problem={state && (lockProblemOf(state, entries, nowUs, nameOf) ?? describeEarlierOverlap(shown.scene, nowUs))}
       summary="all entries to scale, the ledger, messages and events"
       details={details}
     >
@@ -82,7 +84,7 @@ export function Lock() {
           state={known}
           algorithm={algorithm}
           isComplete={partial === undefined || partial.lockSinceUs !== undefined}
-          entries={entries}
+          shown={shown}
           crash={crash}
           nowUs={nowUs}
         />
@@ -97,63 +99,37 @@ export function Lock() {
 interface LockProps {
   readonly state: KnownState;
   readonly algorithm: string | undefined;
-  /** Whether `entries` has every node that waits or is inside. */
+  /** Whether the scene has every node that waits or is inside. */
   readonly isComplete: boolean;
-  readonly entries: readonly Entry[];
+  readonly shown: ShownScene;
   readonly crash: CrashView | undefined;
   readonly nowUs: number;
 }
 
-function LockPictures({ state, algorithm, isComplete, entries: allEntries, crash, nowUs }: LockProps) {
-  // Only a lock that serves requests by their timestamps has this invariant.
-  const checked = store.stateToActOn();
-  const isByTimestamp =
-    checked !== undefined &&
-    checked.mutex?.algorithm === algorithm &&
-    checked.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
+function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: LockProps) {
+  const { scene, kept, isByTimestamp } = shown;
   const switchUs = store.setups.lastUs('mutex', nowUs);
-  const entries = allEntries.filter(({ endUs }) => endUs > switchUs);
-  // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
-  const changeUs = Math.max(switchUs, store.highlights.changes.at(nowUs)?.fromUs ?? 0);
-  const isCoordinator = (id: number, atUs: number): boolean =>
-    hasCoordinator(algorithm) && store.lanes.at(id, 'leads', atUs) !== undefined;
-  // When the view has just opened, the messages have not reached the page yet.
-  const hasMessages = (entry: Entry | undefined): boolean =>
-    entry !== undefined &&
-    entry.requestUs > switchUs &&
-    !isCoordinator(entry.node, entry.enterUs) &&
-    (!knowsMessagesOf(store, entry) || messagesOf(store, entry, { entries }, nowUs).length > 0);
   const lock = store.shown.value?.mutex ?? undefined;
-  // While a node is missing, some locks still let the others enter, too fast to follow.
-  const isHeldUp = absentNodesOf(lock?.obstacle).length > 0 && nowUs - lastExitUs(entries) > calmUs;
-  const kept = useKeptStory(crash, nowUs, isByTimestamp);
-  const recent = useSteady(
-    nowUs,
-    (isExact) =>
-      (isExact || isHeldUp || isStalled(entries, nowUs)
-        ? undefined
-        : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
-      presentScene(entries, nowUs, isByTimestamp),
-    (next, shown) =>
-      shown.atUs < changeUs ||
-      isWorthInterrupting(next, shown) ||
-      (shown.inside.length < 2 && !hasMessages(shown.subject) && hasMessages(next.subject)),
-  );
-  // A lock that is still held up is its own story.
-  const scene = kept === undefined || (kept.kind === 'crash' && !kept.isOver) ? recent : kept.scene;
   const subject = kept?.scene.subject ?? scene.subject;
   const members = state.nodes.filter(({ role }) => role === 'member');
   const running = members.filter(({ up }) => up);
   const canAim = meansHolder(state.nodes, holderWord);
-  const coordinators = members.map(({ id }) => id).filter((id) => isCoordinator(id, scene.atUs));
-  const [grantee] = hasCoordinator(algorithm) ? absentNodesOf(lock?.obstacle) : [];
-  const title = isComplete ? describeScene(scene, nameOf, grantee) : describeKnownHolders(scene, nameOf);
+  const coordinators = members.map(({ id }) => id).filter((id) => isCoordinator(algorithm, id, scene.atUs));
+  // If the lock needs an absent node, the picture of the crash has the waits.
+  const absent = absentNodesOf(lock?.obstacle);
+  const [grantee] = hasCoordinator(algorithm) ? absent : [];
+  // The picture of the crash names the holder, and has the age.
+  const isAtCrash = kept?.kind === 'crash' && scene === kept.scene;
+  function describeQueue(): string {
+    if (isAtCrash) return describeQueueAtCrash(scene, nameOf);
+    return isComplete ? describeScene(scene, nameOf, grantee) : describeKnownHolders(scene, nameOf);
+  }
   return (
     <>
       <Picture
         name="queue"
-        title={title}
-        ageUs={scene.isPresent ? undefined : Math.max(1e6, nowUs - scene.atUs)}
+        title={describeQueue()}
+        ageUs={scene.isPresent || isAtCrash ? undefined : Math.max(1e6, nowUs - scene.atUs)}
         sentence={describeRule(algorithm)}
         button={
           <div class="buttons">
@@ -181,7 +157,7 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, crash
           isComplete={isComplete}
           isByTimestamp={isByTimestamp}
           coordinators={coordinators}
-          lock={lock}
+          lock={absent.length === 0 ? lock : undefined}
         />
       </Picture>
       {subject === undefined && store.partial.value !== undefined ? (
@@ -213,14 +189,6 @@ function LockPictures({ state, algorithm, isComplete, entries: allEntries, crash
     </>
   );
 }
-
-/** Without an exit for this long, the present changes slowly enough to read. */
-const calmUs = 500_000;
-const lastExitUs = (entries: readonly Entry[]): number =>
-  Math.max(
-    0,
-    ...entries.filter((one) => hasEntered(one) && hasEnded(one) && !one.isCutShort).map(({ endUs }) => endUs),
-  );
 
 /** A switch is mentioned for this long. */
 const maxNewsAgeUs = 60_000_000;

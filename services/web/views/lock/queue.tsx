@@ -34,6 +34,7 @@ export function Queue({
   lock,
 }: Props) {
   const members = clocks.value.filter(({ role }) => role === 'member');
+  const isCrowded = members.length > 7;
   const isUp = (id: number): boolean => store.lanes.at(id, 'up', atUs) !== undefined;
 
   function absence(id: number): string | false {
@@ -56,8 +57,8 @@ export function Queue({
       </li>
     );
   }
-  const timestampOf = ({ timestamp }: Entry): string | false =>
-    isByTimestamp && timestamp !== undefined && `timestamp ${timestamp}`;
+  const timestampOf = ({ timestamp, node }: Entry): string | false =>
+    isByTimestamp && timestamp !== undefined && (isCrowded ? `(${timestamp}, ${node})` : `timestamp ${timestamp}`);
   /** The waits are those of the last snapshot, so they are shown only in the present, and not for a node that has entered since. */
   function needsOf(id: number, name: string): readonly string[] {
     if (!isPresent || !isUp(id)) return [];
@@ -74,7 +75,7 @@ export function Queue({
   const emptyText = isComplete ? 'nobody' : 'not known';
   const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
   return (
-    <div class={`drawing queue ${members.length > 7 ? 'many' : ''}`}>
+    <div class={`drawing queue ${isCrowded ? 'many' : ''}`}>
       <div class={`inside ${inside.length > 1 ? 'bad' : ''}`}>
         <h3>
           <Padlock /> {isPresent ? 'Inside' : 'Was inside'}
@@ -88,6 +89,7 @@ export function Queue({
         <h3>
           {isPresent ? 'Waiting' : 'Waited'}
           {waiting.length > 1 && <span class="soft">, {orders[order]}</span>}
+          {waiting.length > 0 && isCrowded && isByTimestamp && <span class="soft">, with (timestamp, id)</span>}
         </h3>
         <ol>
           {waiting.map((entry, i) => member(entry.node, [timestampOf(entry)], isComplete ? i + 1 : undefined))}

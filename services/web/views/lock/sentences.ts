@@ -3,7 +3,7 @@ import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { describeObstacle } from '../../../../shared/monitor/frames/waits.ts';
+import { absentNodesOf, describeObstacle } from '../../../../shared/monitor/frames/waits.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
 import { unknownHolderText } from '../../text/states.ts';
@@ -34,6 +34,15 @@ export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: Nam
   return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
 }
 
+export function describeQueueAtCrash({ inside, waiting }: Scene, nameOf: NameOf): string {
+  const verb = waiting.length > 1 ? 'were' : 'was';
+  return `When ${namesOf(inside, nameOf)} crashed, ${namesOf(waiting, nameOf) || 'nobody'} ${verb} waiting`;
+}
+
+/** The status line must not be green above a picture of two holders. */
+export const describeEarlierOverlap = ({ inside, atUs }: Scene, nowUs: number): string | undefined =>
+  inside.length > 1 ? `Mutual exclusion was violated ${describeAge(Math.max(1e6, nowUs - atUs))} ago` : undefined;
+
 /** The title for an instant of which the page may lack entries. */
 export function describeKnownHolders({ inside }: Scene, nameOf: NameOf): string {
   if (inside.length === 0) return unknownHolderText;
@@ -61,8 +70,10 @@ export function lockProblemOf(
   if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
     return `${namesOf(inside, nameOf)} has not left the critical section`;
   const { obstacle, waits = [] } = state.mutex ?? {};
+  // The picture of the crash then says who waits for what.
+  const isExplained = absentNodesOf(obstacle).length > 0;
   if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message')
-    return describeObstacle(obstacle, waits);
+    return isExplained ? 'The lock is held up' : describeObstacle(obstacle, waits);
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
     const deadlock = findDeadlock(state);

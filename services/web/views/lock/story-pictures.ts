@@ -1,16 +1,6 @@
-/**
- * The pictures of a lock's story: the coordinator's queue, the token on its ring, the deferred replies, and for any other
- * lock a space-time diagram.
- */
+/** The textbook's pictures of a lock: the coordinator's queue, the token on its ring, and the deferred replies. */
 import type { Entry as Algorithm } from '../../../../shared/runtime/node/catalogue.ts';
-import type { Bar } from '../../../../shared/simulation/diagram/types.ts';
-import {
-  type GroupPicture,
-  type LessonNode,
-  maxLabelledSize,
-  type RingPicture,
-  startingWith,
-} from '../../lessons/pictures.ts';
+import { type LessonNode, maxLabelledSize, type RingPicture, startingWith } from '../../lessons/pictures.ts';
 import { purposeOf } from '../../text/algorithms.ts';
 import { lockMessagesBetween } from './entry-diagram.ts';
 import type { Entry } from './scene.ts';
@@ -96,7 +86,7 @@ const deferredBy = (moment: Moment, own: Entry): readonly number[] =>
     .sort((a, b) => a - b);
 
 /** Where the token is after some groups. Before its first move, it is at the node that then uses it. */
-function findToken({ groups, entries, span }: Timeline, count: number): number | undefined {
+export function findToken({ groups, entries, span }: Timeline, count: number): number | undefined {
   const moves = groups.map(({ arrows, marks }) => ({
     pass: arrows.findLast(({ message }) => purposeOf(message.kind) === 'token'),
     creator: marks.find((mark) => mark.what === 'recovery' && mark.createsToken)?.node,
@@ -125,6 +115,7 @@ export function drawLock(
   const coordinator = leaders.length === 1 ? leaders[0] : undefined;
   const token = kind === 'token-on-ring' ? findToken(timeline, count) : undefined;
   const tokenAt = token === undefined || absences.get(token) === 'down' ? undefined : token;
+  const arrows = timeline.groups[count - 1]?.arrows ?? [];
   const nodes = members.map((member): RingPicture['nodes'][number] => {
     const { id, name } = member;
     const entry = [...inside, ...waiting].find(({ node }) => node === id);
@@ -135,8 +126,8 @@ export function drawLock(
     const states = [activity, absence].filter(Boolean).join(', ');
     const details = [
       leaders.includes(member) && 'coordinator',
-      id === tokenAt && 'has the TOKEN',
-      deferred.length > 0 && `defers ${deferred.join(', ')}`,
+      id === tokenAt && `${arrows.some(({ to }) => to === id) ? 'gets' : 'has'} the TOKEN`,
+      deferred.length > 0 && `defers REPLY to ${deferred.join(', ')}`,
     ];
     return {
       ...member,
@@ -148,7 +139,6 @@ export function drawLock(
   });
   // The first coordinator stands at the top, below its queue.
   const first = kind === 'queue' ? members.find(({ id }) => source.lanes.at(id, 'leads', timeline.span[0])) : undefined;
-  const arrows = timeline.groups[count - 1]?.arrows ?? [];
   const queued = coordinator ? queueAt(moment, coordinator.id).flatMap((id) => members.filter((m) => m.id === id)) : [];
   const queueTitle = coordinator ? `queue at ${coordinator.name}` : 'no single coordinator';
   return {
@@ -162,27 +152,6 @@ export function drawLock(
     })),
     isUnlinked: kind !== 'token-on-ring',
     tokenAt,
-    queue: kind === 'queue' ? { title: queueTitle, nodes: queued } : undefined,
+    queue: kind === 'queue' ? { title: queueTitle, owner: coordinator?.id, nodes: queued } : undefined,
   };
-}
-
-/** With more groups at once, the labels of a diagram would be too small for a projector. */
-const groupsPerPage = 10;
-
-/** The page of the space-time diagram that has the last of the first `count` groups. */
-export function drawPage({ diagram, groups }: Timeline, count: number): GroupPicture {
-  const start = groupsPerPage * Math.floor(Math.max(0, count - 1) / groupsPerPage);
-  const end = start + groupsPerPage;
-  const indexOf = (node: number, us: number | undefined): number =>
-    groups.findIndex(({ marks }) =>
-      marks.some((mark) => mark.node === node && Math.floor(mark.atUs) === us && mark.what !== 'ask'),
-    );
-  const bars = diagram.bars.flatMap((bar): readonly Bar[] => {
-    const first = indexOf(bar.node, bar.fromUs);
-    const last = indexOf(bar.node, bar.untilUs);
-    if (first >= end || (last !== -1 && last < start)) return [];
-    const fromUs = first < start ? Number.NEGATIVE_INFINITY : bar.fromUs;
-    return [{ ...bar, fromUs, untilUs: last >= end ? undefined : bar.untilUs }];
-  });
-  return { kind: 'groups', diagram: { ...diagram, bars }, groups: groups.slice(start, end), count: count - start };
 }

@@ -1,15 +1,17 @@
 /** The story of what the Lock view draws: one entry, the entries of all members, or a crash of the holder. */
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
+import type { StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
+import { pageOf } from '../../lessons/pages.ts';
 import type { LessonNode, Picture } from '../../lessons/pictures.ts';
 import { type Story, type StoryStep, sumMessages } from '../../lessons/story.ts';
-import { findAlgorithm, titleOf } from '../../text/algorithms.ts';
+import { describeRule, findAlgorithm, hasToken, titleOf } from '../../text/algorithms.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { describeStep } from '../overview/election-diagram.ts';
 import { maxRingSize } from '../overview/ring-steps.ts';
 import type { Span } from './entry-diagram.ts';
 import type { Entry } from './scene.ts';
-import { drawLock, drawPage } from './story-pictures.ts';
+import { drawLock, findToken } from './story-pictures.ts';
 import { type LockGroup, type Source, type Timeline, timelineOf } from './timeline.ts';
 
 export interface LockSubject {
@@ -22,11 +24,13 @@ export interface LockSubject {
   readonly crash: CrashView | undefined;
   /** The sentence of the last step. */
   readonly ending: string;
+  /** The view's diagram, in which the messages of other entries are faint. */
+  readonly diagram?: StepDiagram;
 }
 
 type NameOf = (id: unknown) => string;
 
-const titles = { entry: 'an entry', crowd: 'all ask at once', crash: 'the holder crashes' } as const;
+const titles = { entry: 'an entry', crowd: 'competing requests', crash: 'the holder crashes' } as const;
 /** An idle token that circles for seconds would make a story that nobody reads. */
 const maxGroups = 150;
 
@@ -43,19 +47,20 @@ const isOneStep = ({ marks }: LockGroup, next: LockGroup | undefined): boolean =
   marks.every(({ what }) => what === 'ask' || what === 'leave') &&
   sendersOf(next).every((sender) => marks.some(({ node }) => node === sender));
 
-function describeStart({ entries, span: [fromUs] }: Timeline, nameOf: NameOf): string {
+function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | undefined, nameOf: NameOf): string {
   const namesOf = (some: readonly Entry[]): string => formatAll(some.map(({ node }) => nameOf(node)));
   const inside = entries.filter(({ enterUs }) => enterUs < fromUs);
   const waiting = entries.filter(({ requestUs, enterUs }) => requestUs < fromUs && enterUs >= fromUs);
   const clauses = [
     ...(inside.length === 0 ? [] : [`${namesOf(inside)} ${inside.length > 1 ? 'are' : 'is'} inside`]),
-    ...(waiting.length === 0 ? [] : [`${namesOf(waiting)} ${waiting.length > 1 ? 'wait' : 'waits'}`]),
+    ...(waiting.length === 0 ? [] : [`${namesOf(waiting)} ${waiting.length > 1 ? 'are' : 'is'} waiting`]),
   ];
-  return `At first, ${clauses.join(', and ') || 'nobody is inside, and nobody waits'}.`;
+  const token = tokenAt === undefined ? '' : ` ${nameOf(tokenAt)} has the TOKEN.`;
+  return `At first, ${clauses.join(', and ') || 'nobody holds the lock or is waiting for it'}.${token}`;
 }
 
 export function tellLock(source: Source, subject: LockSubject, members: readonly LessonNode[], nameOf: NameOf): Story {
-  const { kind, algorithm, span, entries, crash, ending } = subject;
+  const { kind, algorithm, span, entries, crash, ending, diagram } = subject;
   const whole = timelineOf(source, span, entries, crash, members, nameOf);
   const timeline = { ...whole, groups: whole.groups.slice(0, maxGroups) };
   const { groups } = timeline;
@@ -63,7 +68,7 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   // The textbook's pictures follow from the messages.
   const style = lacksMessages || members.length > maxRingSize ? undefined : findAlgorithm(algorithm)?.picture;
   const draw = (count: number): Picture =>
-    style === undefined ? drawPage(timeline, count) : drawLock(style, source, timeline, members, count);
+    style === undefined ? pageOf(timeline, count) : drawLock(style, source, timeline, members, count);
   const drawAtRest = (count: number): Picture => {
     const picture = draw(count);
     return picture.kind === 'ring' ? { ...picture, arrows: [] } : picture;
@@ -79,28 +84,32 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   const steps = groups.flatMap((group, i): readonly StoryStep[] => {
     if (isOneStep(group, groups[i + 1])) return [];
     const before = groups[i - 1];
-    const told = before !== undefined && isOneStep(before, group) ? [before, group] : [group];
-    const step = { text: told.map((one) => describeGroup(one, nameOf)).join(' '), picture: draw(i + 1) };
+    const cause = before !== undefined && isOneStep(before, group) ? `${describeGroup(before, nameOf)} ` : '';
+    const step = { text: cause + describeGroup(group, nameOf), picture: draw(i + 1) };
     if (i !== waitIndex) return [step];
     return [{ text: `For ${waitOf(group)} after the crash, nobody enters.`, picture: drawAtRest(i) }, step];
   });
   const delivered = whole.groups.flatMap(({ arrows }) => arrows).filter(({ outcome }) => outcome === 'received');
-  const last = {
+  // The ending of one entry counts that entry's messages alone, and the view's diagram tells them apart.
+  const overview = kind === 'entry' && style === undefined ? diagram : undefined;
+  const last: StoryStep = {
     text: groups.length < whole.groups.length ? `The later steps are left out. ${ending}` : ending,
-    picture: drawAtRest(groups.length),
+    picture: overview ? { ...overview, kind: 'diagram' } : drawAtRest(groups.length),
+    note: overview?.arrows.some(({ isFaint }) => isFaint) ? 'The grey messages belong to other entries.' : '',
     working:
       kind === 'crowd' && !lacksMessages ? [`in these steps: ${sumMessages(delivered.map((a) => a.label))}`] : [],
   };
-  const legend =
-    style === 'timestamps'
-      ? 'A request is (timestamp, id). “defers 4” means that the reply to node 4 is sent later.'
-      : '';
-  const note = lacksMessages ? 'Some messages are not known.' : legend;
+  const first: StoryStep = {
+    text: describeStart(timeline, lacksMessages || !hasToken(algorithm) ? undefined : findToken(timeline, 0), nameOf),
+    picture: draw(0),
+    note: describeRule(algorithm),
+  };
+  const legend = style === 'timestamps' ? 'A request is (timestamp, id). The lowest goes first.' : '';
   return {
     title: `${titleOf(algorithm)}: ${titles[kind]}`,
-    steps: [{ text: describeStart(timeline, nameOf), picture: draw(0) }, ...steps, last].map((step) => ({
+    steps: [first, ...steps, last].map((step) => ({
       ...step,
-      note,
+      note: lacksMessages ? 'Some messages are not known.' : step.note || legend,
     })),
   };
 }

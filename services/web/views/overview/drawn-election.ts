@@ -18,11 +18,12 @@ export function drawElection(
   nameOf: (id: number) => string,
   width: number,
   fontSize: number,
+  isLarge = false,
 ): DrawnElection {
   const freeWidth = width - namesWidthOf(lanes, fontSize);
   const plotWidth = Math.max(minGroupsWidth, freeWidth);
   const draw = (shown: ElectionSteps, messages: readonly ElectionMessage[]): GroupPicture => {
-    const diagram = electionDiagramOf(shown, lanes, nameOf, messages);
+    const diagram = electionDiagramOf(shown, lanes, nameOf, messages, isLarge || undefined);
     return { kind: 'groups', diagram, groups: stepsFor(diagram, plotWidth, fontSize) };
   };
   const widthOf = ({ diagram, groups }: GroupPicture): number =>

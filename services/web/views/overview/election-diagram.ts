@@ -151,6 +151,7 @@ export function electionDiagramOf(
   lanes: readonly Lane[],
   nameOf: NameOf,
   shown = election.messages,
+  hasShortLabels = lanes.length > maxNamedLists,
 ): StepDiagram {
   const { messages, starts, absences } = election;
   const late = election.late.map((arrival): Mark => ({ ...arrival, kind: 'step', ...lateMessage }));
@@ -177,8 +178,8 @@ export function electionDiagramOf(
     lanes.length > maxWholeLists && ids.length > 2 && ids.length < longest ? `[…,${ids.at(-1)}]` : `[${ids.join()}]`;
   const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
     const ids = hasOneList && purposeOf(kind) === 'request' ? list : undefined;
-    // A large ring has space for the name only beside the first list.
-    const isShort = ids !== undefined && ids.length > 1 && lanes.length > maxNamedLists;
+    // A large ring, or large type, leaves space for the name only beside the first list.
+    const isShort = ids !== undefined && ids.length > 1 && hasShortLabels;
     return {
       from,
       to,
@@ -234,7 +235,7 @@ export function selectMessages(
   if (initiator !== undefined && initiators.size > 1)
     return {
       messages: messages.filter(({ list }) => list?.[0] === initiator),
-      note: `${initiators.size} nodes sent a list each. Only that of ${nameOf(initiator)} is drawn.`,
+      note: `${initiators.size} nodes each sent a list. Showing ${nameOf(initiator)}’s.`,
     };
   const entry = findAlgorithm(algorithm);
   // A forwarded message makes no sense without its other hops, and a user's program may forward too.

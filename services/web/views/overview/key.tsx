@@ -12,6 +12,7 @@ const samples = {
   thick: <path d="M0 6H26" stroke-width={3} />,
   thin: <path d="M0 6H26" opacity={0.6} />,
   wait: <path d="M0 6H26" stroke-width={9} opacity={0.25} />,
+  inside: <path d="M0 6H26" stroke-width={9} />,
   overlap: <path d="M0 6H26" stroke-width={9} stroke="var(--orange)" />,
 } as const;
 

@@ -84,13 +84,14 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   const [box, size] = useSize<HTMLDivElement>();
   const members = clocks.value.filter(({ role }) => role === 'member');
   const normalSize = members.length > 7 ? 12 : 13;
+  const isLarge = isLecture.value && view.value !== 'home';
   const drawn = useMemo(() => {
     const lanes = members.map(({ id, name, hue }) => ({ id, label: `${id} ${name}`, hue }));
-    return drawElection(election, atUs, lanes, nameOf, size.width, normalSize);
-  }, [election, Math.min(atUs, election.toUs), size.width, clocks.value]);
+    return drawElection(election, atUs, lanes, nameOf, size.width, normalSize, isLarge);
+  }, [election, isLarge, Math.min(atUs, election.toUs), size.width, clocks.value]);
   const { picture, note, scrolls } = drawn;
   const { diagram, groups } = picture;
-  const maxSize = isLecture.value && view.value !== 'home' ? largeFontSizeFor(size, members.length) : normalSize;
+  const maxSize = isLarge ? largeFontSizeFor(size, members.length) : normalSize;
   const fontSize = useMemo(() => fitFontSize(picture, size.width, normalSize, maxSize), [picture, maxSize]);
   return (
     <Picture

@@ -112,15 +112,15 @@ export function ringStepsOf(
       text: `${nameOf(first.from)} sends ${name} with the id ${winner} round the ring.${isBack ? '' : way + describeFailure(last)}`,
       picture: draw(
         last.sentUs + last.delayUs,
-        lap.map((message) => arrowOf(message, hasLabels && message === first ? `${name} ${winner}` : '')),
-        hasLabels ? undefined : `${name} ${winner}`,
+        lap.map((message) => arrowOf(message)),
+        `${name} ${winner}`,
       ),
     };
     const returned = before.at(-1);
     if (returned === undefined || returned.to !== first.from) return [announcement];
     const decision = {
       atUs: first.sentUs,
-      text: `The list is back at ${nameOf(first.from)}, which started it. The highest id in it is that of ${nameOf(winner)}.`,
+      text: `The list is back at ${nameOf(first.from)}, which started it. ${nameOf(winner)} has the highest id in it.`,
       picture: drawList(before, returned, first.sentUs),
       working: [`max(${first.list?.join(', ')}) = ${winner}`],
     };

@@ -5,7 +5,8 @@ import { CommandButton } from '../overview/picture.tsx';
 
 export function RestartButton({ state }: { readonly state: StateView }) {
   const absent = state.nodes.filter((node) => node.role === 'member' && !node.up && node.state !== 'starting');
-  const [first, second] = absent.filter((node) => hostRestartOf(state, node) === undefined);
+  const restartable = absent.filter((node) => hostRestartOf(state, node) === undefined);
+  const [first, second] = restartable;
   if (first === undefined) {
     const [command] = absent.map((node) => hostRestartOf(state, node));
     return command === undefined ? null : (
@@ -15,7 +16,7 @@ export function RestartButton({ state }: { readonly state: StateView }) {
     );
   }
   return (
-    <CommandButton commands={absent.filter((node) => hostRestartOf(state, node) === undefined).map(revive)}>
+    <CommandButton commands={restartable.map(revive)}>
       {second === undefined ? `${first.state === 'paused' ? 'Resume' : 'Restart'} ${first.name}` : 'Restart all'}
     </CommandButton>
   );

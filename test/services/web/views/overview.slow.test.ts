@@ -259,7 +259,7 @@ describe('the last election', () => {
       ...senders.map(() => 'COORDINATOR'),
     ]);
     expect(marks.filter(({ kind }) => kind === 'step').map(({ node }) => node)).toEqual([senders[0]]);
-    expect(note).toMatch(/^\d nodes sent a list each/);
+    expect(note).toMatch(/^\d nodes each sent a list/);
   });
 
   it('of ten members has only the messages of the winner', () => {

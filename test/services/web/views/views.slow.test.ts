@@ -1,4 +1,5 @@
 /** What the Clocks and Lock views show of simulated runs. */
+
 import { describe, expect, it } from 'vitest';
 import { formatStatus, plain as unpainted } from '../../../../services/lab/terminal/table.ts';
 import { findClockProblem } from '../../../../services/web/data/analysis/conditions.ts';
@@ -15,9 +16,10 @@ import {
   messagesOf,
 } from '../../../../services/web/views/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene, recentScene } from '../../../../services/web/views/lock/scene.ts';
-import { describeScene, lockProblemOf } from '../../../../services/web/views/lock/sentences.ts';
+import { describeEarlierOverlap, describeScene, lockProblemOf } from '../../../../services/web/views/lock/sentences.ts';
 import { lockLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults, partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
+import { explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
@@ -174,8 +176,8 @@ describe('the Clocks view', () => {
     const correction = findCorrection(store, state, 'berkeley', 16e6);
     const { outcome, picture } = explainCorrection(correction, state.nodes, leaderErrorAt(store, correction.event));
     expect(outcome).toBe('master adjusted the clocks to the mean of 5 members');
-    expect(picture.scales.map(({ label }) => label)).toEqual(['from master', 'from true time']);
-    const meetingMs = evaluate(plain(picture.scales[1].atMean));
+    expect([picture.heading, picture.scale.label]).toEqual(['from master:', 'from true time:']);
+    const meetingMs = evaluate(plain(picture.scale.atMean));
     expect(Math.abs(meetingMs - state.nodes[0].clock.errorUs / 1_000)).toBeLessThan(3);
     const next = findCorrection(store, state, 'berkeley', correction.event.trueUs + 3e6, { isLast: true });
     expect(leaderErrorAt(store, next.event)).toBeUndefined();
@@ -315,7 +317,10 @@ describe('the Lock view', () => {
   it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
-    expect(problem).toBe('kmc, mit, tapmi and sols wait for REPLY from master');
+    expect(problem).toBe('The lock is held up');
+    expect(explainWaits(run.state.mutex)[0]).toBe(
+      'kmc, mit, tapmi and sols wait for REPLY from master, which is down.',
+    );
     const scene = presentScene(entries, run.nowUs, true);
     const timestamps = scene.waiting.map(({ timestamp }) => timestamp);
     expect(timestamps).toHaveLength(4);
@@ -348,6 +353,7 @@ describe('the Lock view', () => {
     expect(problem).toBe('mit and master each grant the lock, so two nodes can be inside at once');
     expect(describeFaults(run.state)).toBe('The network is split: kmc, mit | tapmi, sols, master.');
     expect(describeScene(scene, run.nameOf)).toMatch(/^\w+ and \w+ held the lock at the same time$/);
+    expect(plain(describeEarlierOverlap(scene, scene.atUs + 8e6))).toBe('Mutual exclusion was violated 8 s ago');
     const { bars } = layOutInOrder(diagram, 1200, 14);
     const [a, b] = scene.inside.map(({ node }) => bars.findLast((bar) => bar.kind === 'inside' && bar.node === node));
     expect(Math.min(a.toX, b.toX)).toBeGreaterThan(Math.max(a.fromX, b.fromX));

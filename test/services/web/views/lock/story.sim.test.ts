@@ -102,7 +102,7 @@ it('a node that enters has the timestamp that it sent, and defers exactly the la
     const later = entered.slice(place + 1).sort();
     expect(picture.nodes[id - 1]).toMatchObject({
       caption: expect.stringContaining(`(${time}, ${id})`),
-      detail: later.length === 0 ? '' : `defers ${later.join(', ')}`,
+      detail: later.length === 0 ? '' : `defers REPLY to ${later.join(', ')}`,
     });
   }
 });
