@@ -20,10 +20,10 @@ export async function startFirefox(): Promise<Driver> {
     goto: (url) => page.goto(url),
     evaluate: (expression) => page.evaluate(expression),
     click: async (expression) => ((await page.evaluateHandle(expression)) as ElementHandle).click(),
-    async pressWithControl(letter) {
-      await page.keyboard.down('Control');
-      await page.keyboard.press(letter as KeyInput);
-      await page.keyboard.up('Control');
+    async press(key, modifier) {
+      if (modifier) await page.keyboard.down(modifier);
+      await page.keyboard.press(key as KeyInput);
+      if (modifier) await page.keyboard.up(modifier);
     },
     screenshot: () => page.screenshot({ encoding: 'base64' }),
     close: () => browser.close(),

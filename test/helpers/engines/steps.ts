@@ -10,7 +10,7 @@ export async function pasteClipboard(page: BrowserWindow): Promise<string> {
     document.body.append(field);
   });
   await page.click('#pasted');
-  await page.pressWithControl('v');
+  await page.press('v', 'Control');
   return (await page.textOf('#pasted', 'pasted ')).slice('pasted '.length);
 }
 
@@ -27,7 +27,7 @@ export async function openEditor(page: BrowserWindow, url: string, language: 'ja
 /** Replaces the text in the editor, presses Check, and returns the result's text. */
 export async function checkProgram(page: BrowserWindow, text: string): Promise<string> {
   await page.click('.text-editor');
-  await page.pressWithControl('a');
+  await page.press('a', 'Control');
   await page.run((pasted) => {
     const event = new Event('paste', { bubbles: true, cancelable: true });
     const content = document.querySelector('.text-editor').shadowRoot.querySelector('.cm-content');

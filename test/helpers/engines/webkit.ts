@@ -7,6 +7,18 @@ import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { findProgram, programs } from './programs.ts';
 import { type Driver, viewport } from './window.ts';
 
+const keys = {
+  Control: Key.CONTROL,
+  Shift: Key.SHIFT,
+  Tab: Key.TAB,
+  Enter: Key.RETURN,
+  Escape: Key.ESCAPE,
+  ArrowLeft: Key.ARROW_LEFT,
+  ArrowRight: Key.ARROW_RIGHT,
+  PageUp: Key.PAGE_UP,
+  PageDown: Key.PAGE_DOWN,
+};
+
 export async function startWebKit(): Promise<Driver> {
   const screenOptions = ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1600x1000x24'];
   const screen = spawn(findProgram(programs.xvfb), screenOptions, { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -38,8 +50,12 @@ export async function startWebKit(): Promise<Driver> {
       goto: (url) => browser.get(url),
       evaluate: (expression) => browser.executeScript(`return ${expression}`),
       click: async (expression) => (await browser.executeScript(`return ${expression}`)).click(),
-      pressWithControl: (letter) =>
-        browser.actions().keyDown(Key.CONTROL).sendKeys(letter).keyUp(Key.CONTROL).perform(),
+      press(key, modifier) {
+        const code = keys[key] ?? key;
+        const actions = browser.actions();
+        if (modifier === undefined) return actions.sendKeys(code).perform();
+        return actions.keyDown(keys[modifier]).sendKeys(code).keyUp(keys[modifier]).perform();
+      },
       screenshot: () => browser.takeScreenshot(),
       close: () => browser.quit().finally(stopServers),
     };

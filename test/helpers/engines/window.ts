@@ -12,7 +12,8 @@ export interface Driver {
   evaluate(expression: string): Promise<unknown>;
   /** Clicks the element that an expression gives, with the mouse. */
   click(expression: string): Promise<void>;
-  pressWithControl(letter: string): Promise<void>;
+  /** `key` is a letter, or a name such as `PageDown`. */
+  press(key: string, modifier?: 'Control' | 'Shift'): Promise<void>;
   /** Returns a PNG file in base64. */
   screenshot(): Promise<string>;
   close(): Promise<void>;

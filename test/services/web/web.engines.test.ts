@@ -60,6 +60,38 @@ describe.each([
     await expect.poll(() => page.run(() => document.activeElement.textContent)).toBe('Step through');
   });
 
+  it.each([
+    ['elections', 'Kill the leader', 'The last election: sols won'],
+    ['clocks', 'Scramble the clocks', 'Round'],
+    ['lock', 'Kill the holder', 'Show the present'],
+  ])('steps through %s by keyboard alone', async (view, action, result) => {
+    const readFocus = () => page.run(() => document.activeElement.textContent);
+    async function pressButton(name) {
+      await page.textOf('button:not([aria-disabled="true"])', name);
+      for (let tabs = 0; (await readFocus()) !== name; tabs += 1) {
+        expect(tabs, `Tab reaches ${name}`).toBeLessThan(80);
+        // A headless Firefox never gets the focus back once Tab has left the page.
+        const isBefore = await page.run((text) => {
+          const button = [...document.querySelectorAll('button')].find(({ textContent }) => textContent === text);
+          return button.compareDocumentPosition(document.activeElement) === Node.DOCUMENT_POSITION_FOLLOWING;
+        }, name);
+        await page.press('Tab', isBefore ? 'Shift' : undefined);
+      }
+      await page.press('Enter');
+    }
+    await page.goto(`${site.url}#view=${view}&at=12000000`);
+    await pressButton(action);
+    await page.textOf('h2, button', result);
+    await pressButton('Step through');
+    await page.textOf('.story h2 span', '1 of');
+    for (const [key, step] of Object.entries({ ArrowRight: 2, PageDown: 3, Enter: 4, PageUp: 3, ArrowLeft: 2 })) {
+      await page.press(key);
+      await page.textOf('.story h2 span', `${step} of`);
+    }
+    await page.press('Escape');
+    await expect.poll(readFocus).toBe('Step through');
+  });
+
   it('shows the Overview of a live cluster', async () => {
     await page.goto(lab.url);
     await page.textOf('h2', 'master is the leader');
