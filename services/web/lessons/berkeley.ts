@@ -130,8 +130,8 @@ function describeRound(context: Context, round: Round): readonly Step[] {
       picture: diagramOf(lanes, { arrows: arrowsOf(polls) }),
     },
     {
-      rule: 'Each node answers with a REPORT of its clock. The master works out each offset: that clock minus its own.',
-      text: 'The master allows for the travel time of the REPORT, which it takes as half of the round trip. A positive offset means “ahead”.',
+      rule: 'Each node replies with a REPORT of its time. The master works out each offset: that clock minus its own.',
+      text: 'The master allows for the REPORT’s travel time, which it estimates as half the round trip. A positive offset means “ahead”.',
       picture: diagramOf(
         lanes,
 
@@ -149,7 +149,7 @@ function describeRound(context: Context, round: Round): readonly Step[] {
     },
     {
       rule: 'The master sends each node an ADJUST message. The adjustment is the mean minus that node’s offset.',
-      text: 'It sends a difference and not a time, because a time would be old when it arrives.',
+      text: 'It sends a difference, not a time, because a time would be out of date on arrival.',
       picture: diagramOf(lanes, {
         arrows: arrowsOf(adjusts, () => ''),
         marks: adjusts.map(({ to, sentUs, delayUs }) =>
@@ -159,8 +159,8 @@ function describeRound(context: Context, round: Round): readonly Step[] {
       working: peers.map(({ name, us }) => `${name}: ${adjustmentOf(us)}`),
     },
     {
-      rule: 'Every node, and the master too, moves its clock by its adjustment.',
-      text: `All ${clocks.length} clocks end at the mean. They are in sync.`,
+      rule: 'Every node, including the master, moves its clock by its adjustment.',
+      text: `All ${clocks.length} clocks end up at the mean. They are in sync.`,
       picture: {
         ...meanPicture(round),
         rows: clocks.map((clock) => ({
@@ -177,7 +177,7 @@ const offsetIn = ({ clocks }: Round, { id }: LessonNode): number => clocks.find(
 const hasMoved = ({ meanUs }: Round): boolean => Math.abs(meanUs) > maxSpreadUs;
 
 const outlierRule =
-  'If a majority of the clocks agree, the master takes the mean of only those. A clock that is far from them is left out.';
+  'If a majority of the clocks agree, the master averages only those. A clock that is far from them is left out.';
 
 /** Explains what a round does with one faulty clock. */
 const outlierStep = (round: Round, { name }: LessonNode): Step => ({
@@ -228,12 +228,12 @@ export const jumpLesson: Lesson = {
     roundPart(6, (context, round) => [
       ...describeRound(context, round),
       {
-        text: `Suppose that the clock of ${context.lowest.name} now jumps ahead by ${jumpMs} ms. How far do the other clocks move towards it?`,
+        text: `Suppose that ${context.lowest.name}’s clock now jumps ahead by ${jumpMs} ms. How far do the other clocks move towards it?`,
         options: ['not at all', 'part of the way'],
       },
     ]),
     {
-      preview: ({ lowest }) => `The clock of ${lowest.name} jumps, and the master starts another round.`,
+      preview: ({ lowest }) => `${lowest.name}’s clock jumps, and the master starts another round.`,
       commands: ({ lowest }) => [stepCommand(lowest.name, jumpMs)],
       stepCount: 2,
       explain(context) {
@@ -242,7 +242,7 @@ export const jumpLesson: Lesson = {
         const steps = [
           { ...outlierStep(round, context.lowest), answer: hasMoved(round) ? 'part of the way' : 'not at all' },
           {
-            rule: `A clock must not go backwards. A clock that is ahead slews: it loses ${slewMs} ms in each second until it is correct.`,
+            rule: `A clock must not go backwards. A clock that is ahead slews: it loses ${slewMs} ms per second until it is correct.`,
             text: `${context.lowest.name} gets its adjustment ${delaySOf(context, round)} s after the jump of ${jumpMs} ms. How far apart are the clocks five seconds after the jump?`,
             options: ['at most 20 ms', '20 to 400 ms', 'more than 400 ms'],
           },
@@ -251,7 +251,7 @@ export const jumpLesson: Lesson = {
       },
     },
     {
-      preview: ({ lowest }) => `The clock of ${lowest.name} returns to the others.`,
+      preview: ({ lowest }) => `${lowest.name}’s clock rejoins the others.`,
       stepCount: 1,
       explain(context) {
         const { lowest } = context;
@@ -286,18 +286,18 @@ export const frozenClockLesson: Lesson = {
   parts: [
     roundPart(2, ({ lowest }, round) => [
       {
-        rule: 'In Berkeley’s algorithm, the master measures the offset of every clock from its own, and moves all clocks to the mean.',
+        rule: 'In Berkeley’s algorithm, the master measures each clock’s offset from its own and moves all clocks to the mean.',
         text: `The master repeats this round at regular intervals. A positive offset means “ahead”. ${outlierFact}`,
         picture: meanPicture(round),
         working: [workingOf(round)],
       },
       {
-        text: `Suppose that the clock of ${lowest.name} stops, but the node keeps answering. What do the other clocks do?`,
+        text: `Suppose that ${lowest.name}’s clock stops, but the node keeps answering. What do the other clocks do?`,
         options: ['they slow down', 'they keep their pace'],
       },
     ]),
     {
-      preview: ({ lowest }) => `The clock of ${lowest.name} freezes, and the master starts another round.`,
+      preview: ({ lowest }) => `${lowest.name}’s clock freezes, and the master starts another round.`,
       commands: ({ lowest }) => [freezeCommand(lowest.name)],
       stepCount: 2,
       explain(context) {
@@ -308,7 +308,7 @@ export const frozenClockLesson: Lesson = {
         const steps = [
           { ...outlierStep(round, lowest), answer: hasMoved(round) ? 'they slow down' : 'they keep their pace' },
           {
-            rule: 'The master remembers a faulty clock, and excludes it from the later rounds too.',
+            rule: 'The master remembers a faulty clock and excludes it from later rounds too.',
             text: `A frozen clock loses one second every second. The master excludes ${lowest.name} at an offset of ${formatOffset(excluded.offset)}, but still sends it adjustments.`,
           },
         ];
@@ -316,7 +316,7 @@ export const frozenClockLesson: Lesson = {
       },
     },
     {
-      preview: ({ lowest }) => `The clock of ${lowest.name} runs again. This takes several rounds.`,
+      preview: ({ lowest }) => `${lowest.name}’s clock runs again. This takes several rounds.`,
       commands: ({ lowest }) => [thawCommand(lowest.name)],
       stepCount: 1,
       explain(context) {
@@ -329,8 +329,8 @@ export const frozenClockLesson: Lesson = {
           label: `${lowest.name} in round ${round.finished.round}`,
         }));
         const step = {
-          rule: 'An excluded clock counts again after it has agreed with the others for five rounds.',
-          text: `The clock of ${lowest.name} runs again. It reports the time that it is moving to, so it soon agrees. It counts after round ${rounds.at(-1)?.finished.round}.`,
+          rule: 'An excluded clock is readmitted after it has agreed with the others for five rounds.',
+          text: `${lowest.name}’s clock runs again. It reports the time that it is moving to, so it soon agrees. It is readmitted after round ${rounds.at(-1)?.finished.round}.`,
           picture: offsetsOf(rows),
         };
         return { atUs: readmitted.trueUs, steps: [step] };

@@ -74,7 +74,7 @@ function findElection(context: Context): Election | undefined {
   const earlyNote =
     early.length === 0
       ? ''
-      : ` ${early.length === followers.length ? 'They' : labelsOf(early)} had noticed the crash too, and started earlier.`;
+      : ` ${early.length === followers.length ? 'They' : labelsOf(early)} had noticed the crash too and started earlier.`;
   const waitedUs = win.trueUs - (findEvent(context, 'election.started', winner)?.trueUs ?? win.trueUs);
   const without = (all: readonly Message[], some: readonly Message[]) =>
     arrowsOf(all.filter((message) => !some.includes(message)));
@@ -104,7 +104,7 @@ function findElection(context: Context): Election | undefined {
       text:
         answers.length === 0
           ? `No higher node is running, so ${starter.label} gets no OK.`
-          : `${starter.label} gets OK from ${labelsOf(nodesOf(answers.map(({ from }) => from)))}. OK means “I am running, and I take over”.`,
+          : `${starter.label} gets OK from ${labelsOf(nodesOf(answers.map(({ from }) => from)))}. OK means “I am running, and I will take over”.`,
       working: higherIds(answers, 'from'),
     },
     {
@@ -115,15 +115,13 @@ function findElection(context: Context): Election | undefined {
     },
     {
       rule: 'A node that gets no OK before its timeout has won. It sends COORDINATOR to all other nodes.',
-      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. ${nodesOf(coordinators.filter(isDelivered).map(({ to }) => to)).length} nodes receive its COORDINATOR, and follow it.`,
+      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. ${nodesOf(coordinators.filter(isDelivered).map(({ to }) => to)).length} nodes receive its COORDINATOR and follow it.`,
       answer: winner.label,
     },
     {
       rule: 'A node that gets an OK waits for COORDINATOR. If none arrives in time, it starts again.',
       text:
-        losers.length === 0
-          ? 'In this run, no node got an OK.'
-          : `${labelsOf(losers)} got an OK, and so could not win.`,
+        losers.length === 0 ? 'In this run, no node got an OK.' : `${labelsOf(losers)} got an OK and could not win.`,
     },
   ];
   const pictureOf = (step: number) =>
@@ -145,7 +143,7 @@ const returnPart: Part = {
     const deposedUs = findEvent(context, 'election.stepped-down', successor)?.trueUs;
     const step = {
       rule: 'A node that comes back holds an election. If it has the highest id, it wins at once.',
-      text: `${leader.label} has no higher node to ask. It sends COORDINATOR, and takes over from ${successor.label}.`,
+      text: `${leader.label} has no higher node to ask. It sends COORDINATOR and takes over from ${successor.label}.`,
       picture: diagramOf(members, {
         arrows: arrowsOf(coordinators),
         // The restart and the win may have the same time.
@@ -180,7 +178,7 @@ export const leaderCrashLesson: Lesson = {
         const suspicion = suspicionOf(context, election?.starter) ?? suspicionOf(context);
         if (suspicion === undefined || election === undefined) return undefined;
         const step = {
-          text: `${context.leader.label} crashes without a warning, and its heartbeats stop. ${suspicion.text}`,
+          text: `${context.leader.label} crashes without warning, and its heartbeats stop. ${suspicion.text}`,
           picture: diagramOf(context.members, crashOf(context), suspicion.layer),
         };
         return { atUs: election.atUs, steps: [step, ...election.steps] };
@@ -193,7 +191,7 @@ export const leaderCrashLesson: Lesson = {
 export const bullyLesson: Lesson = {
   ...electionLesson,
   ...nameLesson('bully'),
-  summary: 'The exercise of the lab sheet, with ten nodes.',
+  summary: 'The lab sheet’s exercise, with ten nodes.',
   assignment: 'bully',
   experiment: textbookCluster(10, 'bully'),
   startUs: 500_000,
@@ -209,7 +207,7 @@ export const bullyLesson: Lesson = {
         if (election === undefined) return undefined;
         const delivered = messagesOf(context, 'bully').filter(isDelivered);
         const count = {
-          text: 'The election is over. These messages were delivered. The lower the node that starts, the more messages are needed.',
+          text: 'The election is over. These messages were delivered. The lower the initiator’s id, the more messages are needed.',
           picture: diagramOf(context.members, {
             bars: election.layers.flatMap(({ bars = [] }) => bars),
             arrows: arrowsOf(delivered),

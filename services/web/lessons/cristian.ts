@@ -101,7 +101,7 @@ function boundStep(context: Context, exchange: Exchange): Step {
   const { roundTrip, bound } = exchange;
   return {
     rule: 'The client’s error is at most RTT / 2. This is its error bound.',
-    text: `The REPLY took between 0 and ${formatMs(roundTrip)}, and the client assumed the middle. So the server’s clock lies within the band.`,
+    text: `The REPLY took between 0 and ${formatMs(roundTrip)}, and the client assumed the midpoint. So the server’s clock lies within the band.`,
     picture: offsetsOf({
       label: 'client',
       hue: context.node('mobile').hue,
@@ -131,7 +131,7 @@ const extraDelayMs = 20;
 export const asymmetryLesson: Lesson = {
   ...cristianLesson,
   ...nameLesson('asymmetry'),
-  summary: 'Set a clock from a time server, and bound its error.',
+  summary: 'Set a clock from a time server and bound its error.',
   experiment: cristianCluster(0, 0, 7),
   needs: () => 'a device with a slow path back from its server',
   parts: [
@@ -141,13 +141,13 @@ export const asymmetryLesson: Lesson = {
       const [asks, replies, arrives] = layersOf(exchange);
       return [
         {
-          rule: 'In Cristian’s algorithm, a client sends a REQUEST to a time server, and notes the time T0 on its own clock.',
-          text: `The client’s clock is wrong, and shows ${formatMs(t0)}. Time runs from left to right.`,
+          rule: 'In Cristian’s algorithm, a client sends a REQUEST to a time server and notes the time T0 on its own clock.',
+          text: `The client’s clock is wrong and shows ${formatMs(t0)}. Time runs from left to right.`,
           picture: diagramOf(lanes, asks),
         },
         {
           rule: 'The server sends a REPLY with the time Ts on its clock.',
-          text: `The server’s clock shows ${formatMs(t)}. That time is already old when the REPLY arrives.`,
+          text: `The server’s clock shows ${formatMs(t)}. That time is already out of date when the REPLY arrives.`,
           picture: diagramOf(lanes, asks, replies),
         },
         {
@@ -161,7 +161,7 @@ export const asymmetryLesson: Lesson = {
           working: [`RTT = T1 − T0 = ${inMs(t1)} − ${inMs(t0)} = ${formatMs(roundTrip)}`],
         },
         {
-          rule: 'The client sets its clock to Ts + RTT / 2. It assumes that the REPLY took half of the round trip.',
+          rule: 'The client sets its clock to Ts + RTT / 2. It assumes that the REPLY took half the round trip.',
           text: `The client’s clock moves from ${formatMs(t1)} to ${formatMs(t1 + by)}. The server’s clock now shows ${formatMs(t + reply.delayUs)}.`,
           picture: diagramOf(lanes, asks, {
             ...replies,
@@ -200,7 +200,7 @@ export const asymmetryLesson: Lesson = {
             working: [formula(exchange)],
           },
           {
-            rule: 'If one direction is slower, the clock is wrong by half of the difference.',
+            rule: 'If one direction is slower, the clock is off by half the difference.',
             text: `The client shows ${formatMs(t1 + by)} when the server shows ${formatMs(t + reply.delayUs)}. More requests do not help, but the error is within the bound.`,
             picture: offsetsOf({
               label: 'client',
@@ -231,7 +231,7 @@ export const holdoverLesson: Lesson = {
   parts: [
     exchangePart(3, (context, exchange) => [
       {
-        rule: 'In Cristian’s algorithm, a client asks a server for its time Ts, and sets its own clock to Ts\u00a0+\u00a0RTT\u00a0/\u00a02.',
+        rule: 'In Cristian’s algorithm, a client asks a server for its time Ts and sets its own clock to Ts\u00a0+\u00a0RTT\u00a0/\u00a02.',
         text: `RTT is the round-trip time, which the client measures on its own clock: T1 − T0 = ${formatMs(exchange.roundTrip)}.`,
         picture: diagramOf(lanesOf(context), mergeLayers(layersOf(exchange))),
         working: [formula(exchange)],
@@ -271,7 +271,7 @@ export const holdoverLesson: Lesson = {
           },
           {
             rule: 'The client assumes the worst drift, ρ, for both clocks. So its bound grows by 2 × ρ × time.',
-            text: `Here ρ is ${rhoPpm} ppm, which is ${formatMs(rhoPpm)} in each second. The server’s clock stays within the band.`,
+            text: `Here ρ is ${rhoPpm} ppm, which is ${formatMs(rhoPpm)} per second. The server’s clock stays within the band.`,
             picture: offsetsOf(...bounds.slice(0, -1)),
             working: [
               `${inMs(Number(first.boundUs))} + 2 × ${inMs(rhoPpm)} × 60 = ${formatMs(Number(minute.boundUs))}`,
@@ -280,7 +280,7 @@ export const holdoverLesson: Lesson = {
           },
           {
             rule: 'If its last correction is too old, the client withdraws its bound.',
-            text: 'In this lesson the limit is about a minute. The clock still runs, but it promises nothing.',
+            text: 'In this lesson the limit is about a minute. The clock still runs, but with no guarantee.',
             picture: offsetsOf(...bounds),
           },
         ];

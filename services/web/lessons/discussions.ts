@@ -30,12 +30,12 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       ],
       [
         'What would be wrong with a bound that does not grow?',
-        'The true error grows anyway, and sooner or later it leaves the bound. `npx lockstep run no-widening` shows such a client: it violates `clock.bound`.',
+        'The true error grows anyway, and sooner or later it exceeds the bound. `npx lockstep run no-widening` shows such a client: it violates `clock.bound`.',
       ],
     ],
   },
   jump: {
-    mistake: '"Part of the way": true for the plain mean of the textbooks.',
+    mistake: '"Part of the way": true for the plain textbook mean.',
     questions: [
       [
         'How many clocks must agree before another one is left out of the average?',
@@ -95,7 +95,7 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       ],
       [
         'Would a longer timeout solve the problem?',
-        'No. Some pause is longer still, and every real crash would be noticed later. A program must stay safe with a wrong suspicion: see the lesson “A write after the lease”.',
+        'No. A pause can always be longer, and every real crash would be noticed later. A program must stay safe despite a false suspicion: see the lesson “A write after the lease”.',
       ],
     ],
   },
@@ -121,7 +121,7 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       ],
       [
         'What happens if two nodes notice at the same time?',
-        'Two lists go round. Both collect the same ids, so both name the same leader. With `p2` and `p5` as initiators, 20 messages are delivered.',
+        'Two lists circulate. Both collect the same ids, so both name the same leader. With `p2` and `p5` as initiators, 20 messages are delivered.',
       ],
     ],
   },
@@ -160,12 +160,12 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       ],
       [
         'What happens if three of the five members crash?',
-        'The leader steps down, and no node can win. Safe mode gives up having a leader in order never to have two.',
+        'The leader steps down, and no node can win. Safe mode would rather have no leader than two.',
       ],
     ],
   },
   crowd: {
-    mistake: '"As long as the longest stay": true only without a lock.',
+    mistake: '"The longest hold time": true only without a lock.',
     questions: [
       [
         'Why does an entry take 2.4 messages on average?',
@@ -173,7 +173,7 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       ],
       [
         'What happens if the coordinator crashes?',
-        'The members elect another one. It waits until every lease must have expired, and then grants the lock again. `npx lockstep run coordinator-killed` shows this.',
+        'The members elect another one. It waits until every lease must have expired, then grants the lock again. `npx lockstep run coordinator-killed` shows this.',
       ],
     ],
   },
@@ -186,16 +186,16 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       ],
       [
         'What happens if the node with the token is only cut off by a partition?',
-        'The leader on the other side cannot tell that from a crash, and creates a second token. Two nodes can then be inside at once.',
+        'The leader on the other side cannot tell that from a crash and creates a second token. Two nodes can then be inside at once.',
       ],
     ],
   },
   permission: {
-    mistake: '"4": the replies count too. "kmc": the id decides only a tie.',
+    mistake: '"4": the replies count too. "kmc": the id only breaks ties.',
     questions: [
       [
         'Which of the nine locks needs the fewest messages at light load, and which at heavy load?',
-        'At light load, the two central locks: about 2.4 messages an entry with five members. `raymond` is close, with about 2.8. At heavy load, `token-ring`: one message an entry. At light load it is the most expensive lock, because its token keeps travelling.',
+        'At light load, the two central locks: about 2.4 messages per entry with five members. `raymond` is close, with about 2.8. At heavy load, `token-ring`: one message per entry. At light load it is the most expensive lock, because its token keeps travelling.',
       ],
       [
         'Which locks survive the crash of any one node?',
@@ -207,12 +207,12 @@ export const discussions: Readonly<Record<string, Discussion>> = {
     mistake: '"It is accepted": true without fencing tokens.',
     questions: [
       [
-        "Could the node check its lease before it writes, and be safe without the ledger's check?",
+        "Could the node check its lease before it writes and be safe without the ledger's check?",
         'No. The pause can fall between the check and the write, or the network can delay the write. Only the resource can check at the moment of the write. `npx lockstep run holder-paused-unfenced` shows the lost update.',
       ],
       [
-        'Where does a program of your own write without a fencing token?',
-        'Answers differ. Look for a lock with a timeout that protects a file, a database row or a call to another service. The resource needs a condition on the write, such as a version number.',
+        'Where does one of your own programs write without a fencing token?',
+        'Answers will vary. Look for a lock with a timeout that protects a file, a database row or a call to another service. The resource needs a condition on the write, such as a version number.',
       ],
     ],
   },

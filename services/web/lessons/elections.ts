@@ -8,7 +8,7 @@ import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
-import { describeRule, findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { describeRule, findAlgorithm, purposeOf, titleOf } from '../text/algorithms.ts';
 import { formatTermNumber, formatTimeSpan } from '../text/format.ts';
 import { electionCluster } from './clusters.ts';
 import {
@@ -76,7 +76,7 @@ export function suspicionOf(
   const { node, trueUs, why, silent } = suspected;
   const reason = why === 'missed' ? `no heartbeat for ${formatWait(silent)}` : 'no connection';
   return {
-    text: `${context.node(node).label} suspects it, because there is ${reason}.`,
+    text: `${context.node(node).label} suspects it because there is ${reason}.`,
     layer: { marks: [markAt(node, trueUs, reason, 'wait'), markAt(node, trueUs, 'suspects')] },
   };
 }
@@ -103,8 +103,8 @@ const announcementsOf = (context: Context, { trueUs }: ConsoleEvent): readonly M
   );
 
 const termStep = (context: Context): Step => ({
-  rule: 'Each leader has a term. A new leader takes a higher term number than any that it has heard of.',
-  text: `All ${context.members.length} nodes follow ${context.leader.label}. ${findAlgorithm(context.setup.election)?.anyLeads ? 'Any node can win an election, so you can only guess the winner.' : 'Of the nodes in an election, the highest id wins.'} Each line is one node, and time runs from left to right.`,
+  rule: 'Each leader has a term. A new leader takes a higher term number than any it has seen.',
+  text: `All ${context.members.length} nodes follow ${context.leader.label}. ${findAlgorithm(context.setup.election)?.anyLeads ? 'Any node can win an election, so you can only guess the winner.' : 'The participant with the highest id wins.'} Each line is one node, and time runs from left to right.`,
   picture: diagramOf(context.members, { bars: leadersUntil(context, 0) }),
 });
 
@@ -146,7 +146,7 @@ function findReunion(
   const loserLabel = node(loser.node).label;
   const isTie = winner.term === loser.term;
   const election = isTie
-    ? `${winnerLabel} has not heard of the other term ${loser.term}, so it takes the same number.`
+    ? `${winnerLabel} has not seen the other term ${loser.term}, so it takes the same number.`
     : `${winnerLabel} holds a new election, in term ${winner.term}.`;
   const step = {
     rule,
@@ -157,7 +157,7 @@ function findReunion(
       arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${winner.term})`),
     }),
     working: [
-      `term ${winner.term} of ${node(winner.node).name} is newer than term ${loser.term} of ${node(loser.node).name}${isTie ? `, because id ${winner.node} > id ${loser.node}` : ''}`,
+      `${node(winner.node).name}’s term ${winner.term} is newer than ${node(loser.node).name}’s term ${loser.term}${isTie ? `, because id ${winner.node} > id ${loser.node}` : ''}`,
     ],
   };
   return { atUs: settled.atUs, step };
@@ -173,7 +173,7 @@ export const leaderPauseLesson: Lesson = {
       termStep(context),
       {
         ...successorQuestion(context, 'is paused for five seconds, which is longer than the timeout'),
-        rule: 'A node suspects the leader if its heartbeats stop, and starts an election. A timeout cannot tell a pause from a crash.',
+        rule: 'If the leader’s heartbeats stop, a node suspects it and starts an election. A timeout cannot tell a pause from a crash.',
       },
     ]),
     {
@@ -189,12 +189,12 @@ export const leaderPauseLesson: Lesson = {
         const announcements = announcementsOf(context, win).filter(({ to }) => to !== leader.id);
         const steps = [
           {
-            text: `${leader.label} is alive, but sends nothing. ${suspicion.text}`,
+            text: `${leader.label} is alive but sends nothing. ${suspicion.text}`,
             picture: diagramOf(members, paused, suspicion.layer),
           },
           {
             rule: 'The other nodes elect a new leader, with a higher term.',
-            text: `${node(win.node).label} wins. ${leader.label} is still paused, and knows nothing of this.`,
+            text: `${node(win.node).label} wins. ${leader.label} is still paused and does not know this.`,
             picture: diagramOf(members, paused, {
               bars: leadersUntil(context, win.trueUs).slice(-1),
               arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${win.term.number})`),
@@ -215,7 +215,7 @@ export const leaderPauseLesson: Lesson = {
         if (resumed === undefined || reunion === undefined) return undefined;
         const pause = formatTimeSpan(resumed.gap);
         const step = {
-          rule: 'A leader that finds that it was paused steps down, because it may have been replaced.',
+          rule: 'A leader that finds it was paused steps down, because it may have been replaced.',
           text: `${leader.label} resumes. Its own timer is late, which shows that it has missed ${pause}.`,
           picture: diagramOf(members, {
             bars: [
@@ -265,7 +265,7 @@ export const worstCaseLesson: Lesson = {
     immediately(1, (context) => [
       {
         rule: describeRule(context.setup.election),
-        text: `Suppose that ${describeStart(context)}: the worst case of ${context.setup.election} with ${context.members.length} nodes. ${context.setup.election === 'bully' ? 'Each node that gets ELECTION answers OK, and starts one election of its own.' : `With n nodes, it needs at most ${findAlgorithm(context.setup.election)?.worst?.form} messages.`} How many messages are delivered?`,
+        text: `Suppose that ${describeStart(context)}: the worst case for ${titleOf(context.setup.election)} with ${context.members.length} nodes. ${context.setup.election === 'bully' ? 'Each node that gets ELECTION answers OK, and starts one election of its own.' : `With n nodes, it needs at most ${findAlgorithm(context.setup.election)?.worst?.form} messages.`} How many messages are delivered?`,
         options: messageRanges.map(([, label]) => label),
         picture: diagramOf(context.members, { bars: [barOf('leads', context.leader.id, 'leader', 0)] }),
       },
@@ -293,13 +293,13 @@ export const worstCaseLesson: Lesson = {
         }[calls];
         const steps = [
           {
-            rule: `The cost of an election is its number of messages. ${algorithm.title} costs most if ${starters}.`,
-            text: `Here ${describeStart(context)}. The sum counts the messages with which each node asks others, from the lowest id to the highest.`,
+            rule: `The cost of an election is its number of messages. ${algorithm.title} costs the most when ${starters}.`,
+            text: `Here ${describeStart(context)}. The sum counts the requests that each node sends, from the lowest id to the highest.`,
             picture: diagramOf(members, { arrows: arrowsOf(requests) }),
             working: [`${counts.join(' + ')} = ${requests.length} messages`],
           },
           {
-            text: 'The answers and the announcement of the winner count too.',
+            text: 'The replies and the winner’s announcement count too.',
             picture: diagramOf(members, withoutNames({ arrows: arrowsOf(requests) }), { arrows: arrowsOf(rest) }),
             working: [countMessages(rest)],
           },
@@ -374,7 +374,7 @@ const healPart = (rule?: string): Part => ({
 export const splitBrainLesson: Lesson = {
   ...electionLesson,
   ...nameLesson('split'),
-  summary: 'An election in a network that is cut in two.',
+  summary: 'An election in a network that is split in two.',
   assignment: 'bully',
   needs: ({ setup }) => (setup?.mode === 'safe' ? 'classic mode' : undefined),
   parts: [
@@ -382,7 +382,7 @@ export const splitBrainLesson: Lesson = {
       termStep(context),
       {
         ...partitionQuestion(context),
-        rule: 'A node suspects the leader if its heartbeats stop, and starts an election among the nodes that it can reach. A timeout cannot tell a partition from a crash.',
+        rule: 'If the leader’s heartbeats stop, a node suspects it and starts an election among the nodes it can reach. A timeout cannot tell a partition from a crash.',
       },
     ]),
     partitionPart(2, (context, win, answer) => {
@@ -400,7 +400,7 @@ export const splitBrainLesson: Lesson = {
           },
           {
             rule: 'An election without a majority vote counts only the nodes that answer. So each side has its own leader: a split brain.',
-            text: `${winner.label} hears nothing from the other side, and wins. ${leader.label} still leads its own side.`,
+            text: `${winner.label} hears nothing from the other side and wins. ${leader.label} still leads its own side.`,
             picture: sidesDiagram(context, {
               bars: leadersUntil(context, win.trueUs),
               arrows: arrowsOf([...requests, ...announcementsOf(context, win)]),
@@ -436,13 +436,13 @@ function countVotes(context: Context, win: Win | undefined): readonly string[] {
   const accepts = votesFor(context, win).filter(
     (m) => m.to === win?.node && isDelivered(m) && arrivalOf(m) <= win.trueUs,
   ).length;
-  return win === undefined ? [] : [`1 own vote + ${accepts} ACCEPT ≥ ${majorityOf(context)} votes`];
+  return win === undefined ? [] : [`its own vote + ${accepts} ACCEPT ≥ ${majorityOf(context)} votes`];
 }
 
 export const majorityLesson: Lesson = {
   ...electionLesson,
   ...nameLesson('majority'),
-  summary: 'The same cut, if a leader needs votes.',
+  summary: 'The same split, with majority voting.',
   minutes: 5,
   assignment: 'majority-election',
   needs: ({ setup }) => (findAlgorithm(setup?.election)?.safe ? undefined : 'an election algorithm with a safe mode'),

@@ -94,12 +94,12 @@ function queuePicture(
   };
 }
 
-const durations = ['as long as the longest stay', 'at least the sum of all stays'] as const;
+const durations = ['the longest hold time', 'at least the total hold time'] as const;
 
 export const contentionLesson: Lesson = {
   ...lockLesson,
   ...nameLesson('crowd'),
-  summary: 'All nodes ask at once, and wait in a queue.',
+  summary: 'All nodes ask at once and wait in a queue.',
   minutes: 2,
   needs: ({ setup }) => (findAlgorithm(setup?.mutex)?.picture === 'queue' ? undefined : 'a central lock'),
   parts: [
@@ -110,7 +110,7 @@ export const contentionLesson: Lesson = {
         picture: diagramOf(members, { marks: members.map(({ id }) => markAt(id, 0, 'wants the lock')) }),
       },
       {
-        text: 'Suppose that all nodes request the lock at once, and each stays inside for a while. How long does it take until the last one has left?',
+        text: 'Suppose that all nodes request the lock at once, and each holds it for a while. How long does it take until the last one has left?',
         options: durations,
       },
     ]),
@@ -149,12 +149,12 @@ export const contentionLesson: Lesson = {
         const steps = [
           {
             rule: 'A node that wants the lock sends REQUEST to the coordinator, which is the leader.',
-            text: `${served.length} nodes want the lock. A node sends no message to itself.`,
+            text: `${served.length} nodes want the lock. A node does not send messages to itself.`,
             picture: diagramOf(members, requests),
           },
           {
-            rule: 'The coordinator gives the lock to the first request. It puts the others in a queue, in order of arrival.',
-            text: `${node(first.node).label} enters first. ${labelsOf(queuedBehind(first).map((entry) => node(entry.node)))} wait.`,
+            rule: 'The coordinator grants the first request. It queues the others in order of arrival.',
+            text: `${node(first.node).label} enters first. ${labelsOf(queuedBehind(first).map((entry) => node(entry.node)))} must wait.`,
             picture: queuePicture(context, first, queuedBehind(first), grants),
           },
           {
@@ -163,15 +163,15 @@ export const contentionLesson: Lesson = {
             picture: queuePicture(context, next, queuedBehind(next), handOver),
           },
           {
-            rule: 'Every request is served in the end.',
+            rule: 'Every request is eventually granted.',
             text: 'The bars do not overlap: no two nodes were in the critical section at once.',
             picture: diagramOf(members, {
               marks: served.map((entry, i) => markAt(entry.node, entry.enteredUs, `entry ${i + 1}`)),
               bars: served.map((entry) => ({ ...insideBar(entry, entry.exitedUs), text: '' })),
             }),
             working: [
-              `stays: ${staysMs.join(' + ')} = ${formatMs(sumMs * 1_000)}`,
-              `in all: ${formatMs(totalMs * 1_000)}`,
+              `hold times: ${staysMs.join(' + ')} = ${formatMs(sumMs * 1_000)}`,
+              `elapsed: ${formatMs(totalMs * 1_000)}`,
             ],
             answer: durations[totalMs >= sumMs ? 1 : 0],
           },
@@ -244,28 +244,28 @@ export const leaseLesson: Lesson = {
             picture: diagramOf(lanes, acquires(entered)),
           },
           {
-            rule: 'Every WRITE carries the writer’s fencing token. The ledger remembers the highest that it has seen.',
+            rule: 'Every WRITE carries the writer’s fencing token. The ledger remembers the highest it has seen.',
             text: 'The ledger is the shared resource that the lock protects.',
             picture: diagramOf(lanes, acquires(entered), firstWrite),
           },
           {
             rule: 'If a lease is not renewed in time, the coordinator grants the lock to the next node.',
-            text: `kmc is paused, so it cannot renew. mit gets the lock with token ${newToken}, while kmc still believes that it holds it.`,
+            text: `kmc is paused, so it cannot renew. mit gets the lock with token ${newToken}, while kmc still believes it is the holder.`,
             picture: diagramOf(lanes, pause(), firstWrite, expiry),
           },
           {
             rule: 'The ledger accepts a WRITE only if its fencing token is at least the highest so far.',
-            text: 'The write of mit is accepted.',
+            text: 'mit’s write is accepted.',
             picture: diagramOf(lanes, pause(), firstWrite, expiry, nextWrite),
             working: [`token ${newToken} ≥ highest ${oldToken}`],
           },
           {
-            text: 'Suppose that kmc resumes after five seconds, and writes to the ledger again. What happens to that write?',
+            text: 'Suppose that kmc resumes after five seconds and writes to the ledger again. What happens to that write?',
             options: ['it is accepted', 'it is rejected'],
           },
           {
             rule: 'The ledger rejects a WRITE with a lower fencing token.',
-            text: 'kmc resumes and writes, although its lease has ended. Without this check, it would overwrite the update of mit.',
+            text: 'kmc resumes and writes, although its lease has ended. Without this check, it would overwrite mit’s update.',
             picture: diagramOf(
               lanes,
               pause(resumed.trueUs),

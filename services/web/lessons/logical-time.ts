@@ -84,24 +84,24 @@ function describeRun(context: Context, events: readonly StampedEvent[]): readonl
       working: [chain.map(name).join(' → ')],
     },
     {
-      text: `The nodes’ clocks are not in sync. ${nodeOf(first.send)} sends a message when its clock shows ${physical(first.send)}. Can the clock of ${nodeOf(first.receipt)} show an earlier time when the message arrives?`,
+      text: `The nodes’ clocks are not in sync. ${nodeOf(first.send)} sends a message when its clock shows ${physical(first.send)}. Can ${nodeOf(first.receipt)}’s clock show an earlier time when the message arrives?`,
       options: ['yes', 'no'],
       picture: draw(firstPair, physical, [first.send]),
     },
     {
-      text: `The message takes ${formatWait(first.send.message.delayUs)}, but the clock of ${nodeOf(first.receipt)} is ${formatWait(errorOf(first.send) - errorOf(first.receipt))} behind. So physical clocks can put a receipt before its send. A logical clock counts events instead.`,
+      text: `The message takes ${formatWait(first.send.message.delayUs)}, but ${nodeOf(first.receipt)}’s clock is ${formatWait(errorOf(first.send) - errorOf(first.receipt))} behind. So physical clocks can show a message arriving before it was sent. A logical clock counts events instead.`,
       picture: draw(firstPair, physical, firstPair),
       answer: readingOf(first.receipt) < readingOf(first.send) ? 'yes' : 'no',
     },
     {
       rule: 'A Lamport clock is a counter. A node adds 1 to it at each event. The result is the event’s timestamp, L.',
-      text: 'Each node has its own counter, which starts at 0. A message carries the timestamp of its send.',
+      text: 'Each node has its own counter, which starts at 0. A message carries its sender’s timestamp.',
       picture: draw(opening, lamport, opening),
       working: opening.map((event) => `${L(event)} = ${lamportSum(event)}`),
     },
     {
-      rule: 'At a receipt, a node takes the maximum of its counter and the message’s timestamp. Then it adds 1.',
-      text: `The counter of ${nodeOf(first.receipt)} is ${first.receipt.previous.lamport}, and the message carries ${first.send.lamport}. So the receipt gets a larger timestamp than the send.`,
+      rule: 'On receiving a message, a node takes the maximum of its counter and the message’s timestamp. Then it adds 1.',
+      text: `${nodeOf(first.receipt)}’s counter is ${first.receipt.previous.lamport}, and the message carries ${first.send.lamport}. So the receive event gets the larger timestamp.`,
       picture: draw(firstPair, lamport, [...opening, first.receipt]),
       working: [`${L(first.receipt)} = ${lamportSum(first.receipt)}`],
     },
@@ -111,7 +111,7 @@ function describeRun(context: Context, events: readonly StampedEvent[]): readonl
       picture: draw(lastPair, lamport, before(last.receipt)),
     },
     {
-      text: `The counter of ${nodeOf(last.receipt)} is ${last.receipt.previous.lamport}, and the message carries only ${last.send.lamport}. A counter never goes back. So the timestamps grow along every path.`,
+      text: `${nodeOf(last.receipt)}’s counter is ${last.receipt.previous.lamport}, and the message carries only ${last.send.lamport}. A counter never decreases, so the timestamps grow along every path.`,
       picture: draw(lastPair, lamport),
       working: [`${L(last.receipt)} = ${lamportSum(last.receipt)}`],
       answer: `${last.receipt.lamport}`,
@@ -128,11 +128,11 @@ function describeRun(context: Context, events: readonly StampedEvent[]): readonl
     },
     {
       rule: 'A vector clock has one entry for each node. A node adds 1 to its own entry at each event.',
-      text: `The entries are in the order (${context.members.map((node) => node.name).join(', ')}), and start at 0. A message carries the whole vector, V.`,
+      text: `The entries are in the order (${context.members.map((node) => node.name).join(', ')}) and start at 0. A message carries the whole vector, V.`,
       picture: draw(opening, vector, opening),
     },
     {
-      rule: 'At a receipt, a node takes the maximum of the two vectors, entry by entry. Then it adds 1 to its own entry.',
+      rule: 'On receiving a message, a node takes the maximum of the two vectors, entry by entry. Then it adds 1 to its own entry.',
       text: `At ${name(last.receipt)}, ${nodeOf(last.receipt)} has ${entries(last.receipt.previous.vector)}, and the message carries ${vector(last.send)}.`,
       picture: draw(lastPair, vector),
       working: [

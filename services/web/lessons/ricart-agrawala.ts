@@ -4,6 +4,7 @@ import type { ConsoleEventOf } from '../../../shared/monitor/frames/live-frames.
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { enterCommand, killCommand, restartCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
+import { titleOf } from '../text/algorithms.ts';
 import {
   type Context,
   findEvent,
@@ -69,7 +70,7 @@ function describeEntry(context: Context, entry: Entry): readonly Step[] {
     },
     {
       rule: 'A node enters the critical section when it has a REPLY from every other node.',
-      text: `${label} has ${replies.length} of ${requests.length} replies, and enters. With n nodes, an entry takes 2 × (n − 1) messages.`,
+      text: `${label} has ${replies.length} of ${requests.length} replies and enters. With n nodes, an entry takes 2 × (n − 1) messages.`,
       picture: diagramOf(members, withoutNames(asks), { ...answers, bars: [insideBar(entry)] }),
       working: [`${requests.length} REQUEST + ${replies.length} REPLY = ${requests.length + replies.length} messages`],
       answer: `${requests.length + replies.length}`,
@@ -111,7 +112,7 @@ function describeConflict(context: Context, first: Entry, next: Entry): readonly
   return [
     {
       rule: 'A node that also wants to enter sends REPLY at once if the other request is earlier: it has the smaller timestamp or, on a tie, the smaller id.',
-      text: `${labelsOf(lanes)} both want to enter. The other nodes reply at once, and are not drawn. Which of the two enters first?`,
+      text: `${labelsOf(lanes)} both want to enter. The other nodes reply at once and are not shown. Which of the two enters first?`,
       options: lanes.map(({ label }) => label),
       picture: diagramOf(lanes, asks),
     },
@@ -126,13 +127,13 @@ function describeConflict(context: Context, first: Entry, next: Entry): readonly
     },
     {
       rule: 'A node defers its REPLY if its own request is earlier, or if it is in the critical section.',
-      text: `${winner.label} keeps the request ${stampOf(next)} in a queue, and enters. ${loser.label} lacks one REPLY, so it waits.`,
+      text: `${winner.label} keeps the request ${stampOf(next)} in a queue and enters. ${loser.label} is missing one REPLY, so it waits.`,
       picture: diagramOf(lanes, asks, yields, { ...defers, bars: [insideBar(first)] }),
       working,
     },
     {
       rule: 'A node that leaves the critical section sends every REPLY that it has deferred.',
-      text: `${winner.label} leaves. ${loser.label} gets the missing REPLY, and can enter.`,
+      text: `${winner.label} leaves. ${loser.label} gets the missing REPLY and can enter.`,
       picture: diagramOf(lanes, asks, yields, defers, {
         arrows: arrowsOf([deferred], () => 'deferred REPLY'),
         bars: [{ ...insideBar(first, first.exitedUs), text: 'leaves' }, insideBar(next)],
@@ -154,20 +155,20 @@ export const permissionLesson: Lesson = {
       const n = members.length;
       return [
         {
-          rule: 'In Ricart and Agrawala’s algorithm, a node needs the permission of all other nodes to enter the critical section.',
+          rule: 'In Ricart and Agrawala’s algorithm, a node needs permission from all other nodes to enter the critical section.',
           text: 'There is no coordinator and no token. Each line is one node, and time runs from left to right.',
           picture: diagramOf(members, {
             marks: members.map(({ id }) => markAt(id, 0, id === lowest.id ? 'wants to enter' : 'must agree')),
           }),
         },
         {
-          text: `There are ${n} nodes. Asking a node takes one message, and so does its permission. Leaving takes no other message. How many messages does one entry of ${lowest.label} take?`,
+          text: `There are ${n} nodes. Asking a node takes one message, and so does its permission. Leaving takes no extra messages. How many messages does one entry by ${lowest.label} take?`,
           options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
         },
       ];
     }),
     {
-      preview: () => 'The lock switches to the algorithm of Ricart and Agrawala.',
+      preview: () => 'The lock switches to Ricart and Agrawala’s algorithm.',
       commands: (roles) => [switchCommand({ mutex: algorithm }, roles)],
       stepCount: 0,
       explain(context) {
@@ -222,7 +223,7 @@ export const permissionLesson: Lesson = {
               markAt(
                 request.node,
                 Math.max(blocked.trueUs, ...replies.map(arrivalOf)) + 1,
-                `waits for ${lowest.name}`,
+                `waiting for ${lowest.name}`,
                 'wait',
               ),
             ],
@@ -242,7 +243,7 @@ export const permissionLesson: Lesson = {
       },
     },
     {
-      preview: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
+      preview: ({ setup }) => `The lock switches back to ${titleOf(setup.mutex ?? 'off')}.`,
       commands: (roles) => [switchCommand({ mutex: roles.setup.mutex ?? 'off' }, roles)],
       stepCount: 0,
       explain(context) {

@@ -28,7 +28,7 @@ const ringOf = (
 export const ringLesson: Lesson = {
   ...electionLesson,
   ...nameLesson('ring'),
-  summary: 'A list of ids goes round the ring.',
+  summary: 'A list of ids goes around the ring.',
   assignment: 'ring',
   experiment: textbookCluster(8, 'ring'),
   startUs: 500_000,
@@ -42,7 +42,7 @@ export const ringLesson: Lesson = {
       return [
         {
           rule: 'In the Ring algorithm, the nodes form a ring. Each node sends only to the next one, its successor.',
-          text: `The nodes p1 to p${members.length} have the ids 1 to ${members.length}. The running node with the highest id must lead: here ${leader.label}.`,
+          text: `The nodes p1 to p${members.length} have ids 1 to ${members.length}. The running node with the highest id must lead: here ${leader.label}.`,
           picture: ringOf(roles, [], leader, links),
         },
         {
@@ -89,7 +89,7 @@ export const ringLesson: Lesson = {
             picture: ringOf(context, crashed, undefined, lists(elections.slice(0, 1))),
           },
           {
-            rule: 'Each node adds its own id to the list, and passes ELECTION on.',
+            rule: 'Each node adds its own id to the list and passes ELECTION on.',
             text: `The list grows by one id at each node. It reaches ${node(overGap.from).label} as [${listIn(beforeGap.at(-1) ?? first)}].`,
             picture: ringOf(context, crashed, undefined, [...faint(lists([first])), ...lists(beforeGap.slice(1))]),
           },
@@ -104,18 +104,18 @@ export const ringLesson: Lesson = {
           },
           {
             rule: 'When ELECTION returns to the node that started it, the highest id in the list wins.',
-            text: `${starter.label} finds its own id in the list, so the list has every running node. The winner need not be the node that started.`,
+            text: `${starter.label} finds its own id in the list, so the list has every running node. The winner need not be the initiator.`,
             picture: ringOf(context, crashed, winner, [...faint(lists(lap.slice(0, -1))), ...lists(lap.slice(-1))]),
             working: [`max(${list}) = ${winner.id}`],
             answer: winner.label,
           },
           {
-            rule: 'The node that started sends COORDINATOR, with the winner’s id, once round the ring.',
+            rule: 'The initiator sends COORDINATOR, with the winner’s id, once around the ring.',
             text: 'How many messages are delivered in the whole election?',
             options: ['5', '9', '10', '16'],
           },
           {
-            text: `Each node notes that ${winner.label} is the leader, and passes the message on. It stops when it is back at ${node(last.to).label}.`,
+            text: `Each node notes that ${winner.label} is the leader and passes the message on. It stops when it is back at ${node(last.to).label}.`,
             picture: ringOf(
               context,
               crashed,

@@ -25,7 +25,7 @@ const ringOf = (
 export const tokenRingLesson: Lesson = {
   ...lockLesson,
   ...nameLesson('token'),
-  summary: 'One message goes round, and its holder may enter.',
+  summary: 'One token circulates; its holder may enter.',
   minutes: 3,
   assignment: 'token-ring',
   experiment: tokenRingCluster,
@@ -33,7 +33,7 @@ export const tokenRingLesson: Lesson = {
   needs: () => 'a token ring with a slow token',
   parts: [
     {
-      preview: () => 'The token starts to travel.',
+      preview: () => 'The token starts circulating.',
       stepCount: 2,
       explain(context) {
         const pass = passesIn(context).find(({ to }) => to === context.lowest.id);
@@ -47,7 +47,7 @@ export const tokenRingLesson: Lesson = {
           },
           {
             rule: 'A node that does not want to enter passes the token to its successor.',
-            text: `${from} passes it to ${to}. The token keeps travelling, even if no node wants it.`,
+            text: `${from} passes it to ${to}. The token keeps circulating even if no node wants it.`,
             picture: ringOf(context, arrowsOf([pass]), { [to]: 'token' }),
           },
         ];
@@ -81,12 +81,12 @@ export const tokenRingLesson: Lesson = {
           },
           {
             rule: 'A node that wants to enter keeps the token, enters once, and passes the token on when it leaves.',
-            text: `No node sends a request. The token reaches ${winner} first, so the order of the ring decides.`,
+            text: `No node sends a request. The token reaches ${winner} first, so the ring order decides.`,
             picture: ringOf(context, arrowsOf(passes.slice(0, count)), { [winner]: 'inside', [next]: 'waits' }),
             answer: winner,
           },
           {
-            text: `${winner} leaves, and the token travels on. Now ${next} enters.`,
+            text: `${winner} leaves, and the token moves on. Now ${next} enters.`,
             picture: ringOf(context, arrowsOf(passes.slice(count)), { [next]: 'inside' }),
           },
           {
@@ -99,12 +99,12 @@ export const tokenRingLesson: Lesson = {
       },
     },
     {
-      preview: () => `The token travels on to ${victim}.`,
+      preview: () => `The token moves on to ${victim}.`,
       stepCount: 1,
       explain(context) {
         const pass = passesIn(context).find(({ to }) => to === context.node(victim).id);
         const step = {
-          text: `Suppose that ${victim} crashes while it has the token, and that ${late} wants to enter again. Can it enter by the rules so far?`,
+          text: `Suppose that ${victim} crashes while it has the token, and that ${late} wants to enter again. Can it enter under the rules so far?`,
           options: ['yes', 'no'],
           picture: ringOf(context, [], { [victim]: 'token', [late]: 'waits' }),
         };

@@ -44,7 +44,7 @@ it('opens the URL of a story for a viewer without the token on a simulated clust
 it('says if a lesson is unknown, or needs another cluster', async () => {
   await page.goto('about:blank');
   await page.goto(`${lab.url}&lesson=cellar`);
-  await said('There is no lesson with the name “cellar”');
+  await said('There is no lesson named “cellar”');
   await goTo('lesson=bully');
   await said('This lesson needs ten nodes');
   expect(await page.locator('.lesson .said a').getAttribute('href')).toBe('?simulated#lesson=bully');
@@ -109,7 +109,7 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
   });
   await page.goto('about:blank');
   await page.goto(`${lab.url.replace(/#.*/, '')}#run=${run}&view=room&story=worst`);
-  await said('the worst case of chang-roberts');
+  await said('the worst case for Chang and Roberts');
   await button('13 to 24').focus();
   await page.keyboard.press('Enter');
   await said('Rule 2.');

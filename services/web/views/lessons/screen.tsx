@@ -31,7 +31,7 @@ export function LessonScreen() {
     <Frame title={lesson?.title ?? 'Lessons'} nextLabel="Choose a lesson">
       <div class="said" role="status">
         {lesson === undefined ? (
-          <p class="main">There is no lesson with the name “{lessonName.value}”.</p>
+          <p class="main">There is no lesson named “{lessonName.value}”.</p>
         ) : (
           <Obstacle lesson={lesson} />
         )}
@@ -206,7 +206,7 @@ const Summary = ({ lesson, lesson: { assignment }, steps }: LessonProgress) => (
       <button type="button" onClick={() => void saveSheet(lesson, steps)}>
         Save the sheet
       </button>{' '}
-      It has the questions to print, and their answers on a second page.
+      Printable questions, with the answers on a second page.
     </p>
   </>
 );

@@ -24,7 +24,7 @@ const answers = {
   worst: ['13 to 24'],
   split: ['two'],
   majority: ['one'],
-  crowd: ['at least the sum of all stays'],
+  crowd: ['at least the total hold time'],
   token: ['p3', 'no'],
   permission: ['8', 'sols (id 4)'],
   lease: ['it is rejected'],
@@ -137,8 +137,8 @@ describe('the steps show what the nodes really sent and computed', () => {
 
   it('pause: why two terms have one number, and which is newer', async () => {
     const { steps, working } = await run('pause');
-    expect(steps.at(-1).text).toContain('has not heard of the other term 2');
-    expect(working).toEqual(['term 2 of master is newer than term 2 of sols, because id 5 > id 4']);
+    expect(steps.at(-1).text).toContain('has not seen the other term 2');
+    expect(working).toEqual(['master’s term 2 is newer than sols’s term 2, because id 5 > id 4']);
   });
 
   it('crowd: the queue is the order of the next entries, and another lock cannot take its place', async () => {
@@ -189,13 +189,13 @@ describe('the steps show what the nodes really sent and computed', () => {
 
   it.each([
     ['jump', 0, 'is left out'],
-    ['jump', 1, '50 ms in each second'],
+    ['jump', 1, '50 ms per second'],
     ['frozen', 0, 'is left out'],
     ['pause', 0, 'cannot tell a pause from a crash'],
     ['ring', 0, 'highest id'],
-    ['ring', 1, 'once round the ring'],
+    ['ring', 1, 'once around the ring'],
     ['worst', 0, 'COORDINATOR'],
-    ['split', 0, 'nodes that it can reach'],
+    ['split', 0, 'nodes it can reach'],
     ['majority', 0, 'steps down unless'],
     ['permission', 1, 'smaller timestamp'],
     ['lease', 0, 'at least the highest'],
