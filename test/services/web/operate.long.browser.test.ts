@@ -104,9 +104,9 @@ it('n and e act on the selected node, and a line across the topology opens the p
   await expect.poll(showsCurrentTerm).toBe(true);
   await page.keyboard.press('1');
   await page.keyboard.press('n');
-  await toast('kmc requests the lock').waitFor();
+  await toast('kmc requested the lock').waitFor();
   await page.keyboard.press('e');
-  await toast('kmc starts an election').waitFor();
+  await toast('kmc is starting an election').waitFor();
   const topology = await page.locator('.stage').boundingBox();
   if (topology === null) throw new Error('the topology is not visible');
   await page.mouse.move(topology.x + topology.width * 0.36, topology.y + 8);

@@ -6,9 +6,11 @@
  */
 
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
+import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
+import { titleOf } from '../../text/algorithms.ts';
 import { describeFault } from '../../text/faults.ts';
 
 export interface OperatorCommand {
@@ -75,13 +77,13 @@ export const pauseCommand = (node: string, duration: string, resumable: boolean)
 export const electCommand = (node: string): OperatorCommand => ({
   verb: 'elect',
   args: [node],
-  summary: `${node} starts an election`,
+  summary: `${node} is starting an election`,
   guarded: 'always',
 });
 export const enterCommand = (node: string): OperatorCommand => ({
   verb: 'enter',
   args: [node],
-  summary: `${node} requests the lock`,
+  summary: `${node} requested the lock`,
 });
 
 export const partitionCommand = (
@@ -115,14 +117,14 @@ export const stepCommand = (node: string, ms: number, state?: StateView): Operat
   verb: 'step',
   args: [node, `${ms}ms`],
   summary: [
-    `The clock of ${node} jumped by ${ms < 0 ? '-' : ''}${describeDuration(1_000 * ms, 1)}`,
+    `${node}’s clock jumped by ${ms < 0 ? '-' : ''}${describeDuration(1_000 * ms, 1)}`,
     state && describeRepair(state, node, 1_000 * ms),
   ]
     .filter(Boolean)
     .join('. '),
   undo: {
     label: 'Undo',
-    command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The clock of ${node} jumped back` },
+    command: { verb: 'step', args: [node, `${-ms}ms`], summary: `${node}’s clock jumped back` },
   },
 });
 
@@ -135,7 +137,7 @@ export const scrambleCommand: OperatorCommand = {
 export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCommand => ({
   verb: 'drift',
   args: [name, `${ppm}ppm`],
-  summary: `The clock of ${name} now drifts by ${ppm} ppm`,
+  summary: `${name}’s clock now drifts by ${ppm} ppm`,
   undo:
     clock.driftPpm === null
       ? undefined
@@ -152,21 +154,33 @@ export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCo
 export const thawCommand = (node: string): OperatorCommand => ({
   verb: 'thaw',
   args: [node],
-  summary: `The clock of ${node} runs again`,
+  summary: `${node}’s clock is running again`,
 });
 
 export const steadyCommand = (node: string): OperatorCommand => ({
   verb: 'steady',
   args: [node],
-  summary: `The clock of ${node} runs steadily again`,
+  summary: `${node}’s clock is steady again`,
 });
 
 export const freezeCommand = (node: string): OperatorCommand => ({
   verb: 'freeze',
   args: [node],
-  summary: `The clock of ${node} is frozen`,
+  summary: `${node}’s clock is frozen`,
   undo: { label: 'Thaw', command: thawCommand(node) },
 });
+
+/** `the election algorithm to Ring and the lock to Maekawa`, for `election=ring` and `mutex=maekawa`. */
+function describeSettings(args: readonly string[], to: 'to' | 'back to'): string {
+  const changes = args.map((arg) => {
+    const [setting, name = ''] = arg.split('=');
+    if (setting === 'mode') return `the mode ${to} ${name}`;
+    if (setting === 'discipline') return `the clock discipline ${to} “${name}”`;
+    if (setting === 'mutex') return name === 'off' ? 'the lock off' : `the lock ${to} ${titleOf(name)}`;
+    return `the ${setting} algorithm ${to} ${titleOf(name)}`;
+  });
+  return formatAll(changes);
+}
 
 /** `choice` maps each setting to its new value, such as `{ election: 'ring', mutex: 'off' }`. */
 export function switchCommand(
@@ -179,8 +193,11 @@ export function switchCommand(
   const undo: OperatorCommand['undo'] =
     setup === null
       ? undefined
-      : { label: 'Undo', command: { verb: 'switch', args: before, summary: `Switched back to ${before.join(', ')}` } };
-  return { verb: 'switch', args, summary: `Switched to ${args.join(', ')}`, guarded: 'always', undo };
+      : {
+          label: 'Undo',
+          command: { verb: 'switch', args: before, summary: `Switched ${describeSettings(before, 'back to')}` },
+        };
+  return { verb: 'switch', args, summary: `Switched ${describeSettings(args, 'to')}`, guarded: 'always', undo };
 }
 
 /** The fault of a node that is paused or stalled stays listed, and ends when that node runs again. */

@@ -83,6 +83,6 @@ async function post(command: CommandRequest & { readonly id: string }): Promise<
     });
     return (await answer.json()) as CommandResponse;
   } catch {
-    return { ok: false, error: 'Lockstep does not answer' };
+    return { ok: false, error: 'Lockstep is not responding' };
   }
 }

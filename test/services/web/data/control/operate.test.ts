@@ -104,3 +104,11 @@ it('reports a large step in minutes', () =>
     args: ['kmc', '600000ms'],
     summary: expect.stringContaining('10 min'),
   }));
+
+it('names the settings of a switch in words', () => {
+  const { summary, undo } = commands.switchCommand({ mode: 'safe', mutex: 'program' }, state);
+  expect([summary, undo?.command.summary]).toEqual([
+    'Switched the mode to safe and the lock to your program',
+    'Switched the mode back to classic and the lock off',
+  ]);
+});
