@@ -145,7 +145,7 @@ async function calm(lab: Lab): Promise<void> {
 async function cone(): Promise<void> {
   await press('.', '+', '+');
   const toggled = async (): Promise<string | null> => {
-    await button('Drawn messages only').click();
+    await button('Visible messages only').click();
     return page.locator('.caused').textContent();
   };
   for (let at = 0.7; at > 0; at -= 0.004) {
@@ -154,7 +154,7 @@ async function cone(): Promise<void> {
     await page.mouse.down();
     await page.mouse.up();
     // The button is off while the cone crosses a restart.
-    if (await button('Drawn messages only').isDisabled()) continue;
+    if (await button('Visible messages only').isDisabled()) continue;
     const drawnOnly = await toggled();
     if ((await toggled()) !== drawnOnly) break;
   }
@@ -211,7 +211,7 @@ async function crowd(lab: Lab): Promise<void> {
   await lab.command('switch', 'mutex=maekawa');
   await show('Lock');
   await page
-    .getByText(/which is a deadlock/)
+    .getByText(/each other: a deadlock/)
     .first()
     .waitFor();
   await screenshot('wait-circle');

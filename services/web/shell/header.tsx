@@ -24,7 +24,7 @@ const OperateSwitch = () =>
       role="switch"
       aria-checked={isOperating.value}
       onClick={() => setOperating(!isOperating.value)}
-      title="While this is on, these keys act on the cluster: k, e, n, p, b"
+      title="Enables the keys that control the cluster: k, e, n, p, b"
     >
       Operate
     </button>

@@ -20,7 +20,7 @@ const shortcuts = [
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],
   [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step'],
-  ['w', 'open the lesson on the worst case'],
+  ['w', 'open the worst-case lesson'],
   ['q', 'choose a lesson'],
   ['l', 'lecture mode (a larger picture)'],
   ['? Esc', 'this help; close'],
@@ -35,7 +35,7 @@ const signs = [
   [statusIcons.bad, `${stateWords.paused}, bug, two leaders or lock holders`],
   [statusIcons.plain, `${stateWords.unknown}, inconclusive`],
   [statusIcons.gone, stateWords.down],
-  [() => <NodeId id={5} />, 'the id of a member'],
+  [() => <NodeId id={5} />, 'a member’s id'],
   [Crown, 'leader'],
   [Padlock, stateWords.held],
 ] as const;
@@ -47,7 +47,7 @@ export const Legend = () => (
       page knows the true time; the nodes do not.
     </p>
     <p>
-      The Overview draws one line for each clock: the further a line is from 0, the larger is that clock’s error. The
+      The Overview draws one line for each clock: the further a line is from 0, the larger that clock’s error. The
       leader is the large node with the crown, and a line joins it to each node that follows it. The other views, and{' '}
       <em>More</em>, have the details and all faults.
     </p>

@@ -61,7 +61,7 @@ export function describeRule(name: string | undefined, mode?: string): string {
   const rule = findAlgorithm(name)?.rule;
   return name === undefined || rule === undefined
     ? ''
-    : `${titleOf(name)}${mode === 'safe' ? ', with a majority’s votes' : ''}: ${rule}`;
+    : `${titleOf(name)}${mode === 'safe' ? ' with majority voting' : ''}: ${rule}`;
 }
 
 /** Whether a lock passes a token. */

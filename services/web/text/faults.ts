@@ -11,7 +11,7 @@ export function describeFault({ verb, args }: Pick<FaultView, 'verb' | 'args'>, 
   const [first = '', ...rest] = args.map(String);
   if (verb === 'kill') return `${first} down`;
   if (verb === 'pause') return `${first} paused`;
-  if (verb === 'freeze') return `clock of ${first} frozen`;
+  if (verb === 'freeze') return `${first}’s clock frozen`;
   if (verb !== 'partition') return [verb, first, ...rest.map(shortenDurations)].join(' ');
   const sides = first.split(/[/:]/).map((side) => side.split(','));
   const hasLeader = (side: readonly string[]): number => Number(side.includes(`${leader}`));

@@ -14,7 +14,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'clock.steady': {
     statement:
-      'Accuracy at steady rates: a node may report a second error bound, at most as wide as that of clock.bound. It holds while the oscillators of the node and its leader keep their rates.',
+      'Accuracy at steady rates: a node may report a second error bound, no wider than the one in clock.bound. It holds while the oscillators of the node and its leader keep their rates.',
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': {
@@ -29,7 +29,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'clock.convergence': {
     statement:
-      'Convergence: the clocks come together. A clock that is further from the leader’s than delays and drift explain comes closer within a few rounds.',
+      'Convergence: the clocks converge. A clock that is further from the leader’s than delays and drift explain moves closer within a few rounds.',
     source: 'after Gusella and Zatti 1989',
   },
   'berkeley.average': {
@@ -43,7 +43,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Chandra and Toueg 1996',
   },
   'election.one-leader': {
-    statement: 'Unique leader: two nodes never both believe that they lead for longer than an election takes.',
+    statement: 'Unique leader: two nodes never both claim to be the leader for longer than an election takes.',
     source: 'Garcia-Molina 1982',
   },
   'election.one-lease': {
@@ -61,7 +61,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'election.no-stale-command': {
     statement:
-      'Stale leader rejection: a node never executes a command from a term older than the newest one that it has accepted.',
+      'Stale leader rejection: a node never executes a command from a term older than the newest one it has accepted.',
     source: 'Ongaro and Ousterhout 2014',
   },
   'election.agreement': {
@@ -78,10 +78,10 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     statement: 'Unique winner: a ring election has one winner, the participant with the highest id.',
     source: 'Chang and Roberts 1979',
   },
-  'ring.hops': { statement: 'Termination: no message goes round the ring for ever.', source: 'Chang and Roberts 1979' },
+  'ring.hops': { statement: 'Termination: no message circles the ring forever.', source: 'Chang and Roberts 1979' },
   'switch.agreement': {
     statement:
-      'Agreement on the algorithms: after a switch, members that can hear each other end with the same algorithms.',
+      'Agreement on the algorithms: after a switch, members that can reach each other end up with the same algorithms.',
     source: 'Lockstep',
   },
   'mutex.exclusion': {

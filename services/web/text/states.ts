@@ -28,5 +28,5 @@ export const clockStateOf = (
 
 /** Cluster and Verdicts say this at an instant for which the page has no snapshot. */
 export const partlyKnownText = 'This page has no full record of this time. It shows only what is known.';
-export const unknownVerdictsText = 'The verdicts of this time are not known.';
-export const unknownHolderText = 'Who holds the lock at this time is not known';
+export const unknownVerdictsText = 'The verdicts at this time are unknown.';
+export const unknownHolderText = 'The lock holder at this time is unknown';

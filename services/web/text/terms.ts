@@ -6,7 +6,7 @@
 export const definitions = {
   id: 'A number that identifies a node. In most elections, the running member with the highest id wins.',
   leader: 'The member that won the last election. The other nodes synchronise their clocks with it.',
-  term: 'One period of leadership. A new leader takes a higher number than any that it has heard of. With equal numbers, the higher id has the newer term.',
+  term: 'One period of leadership. A new leader takes a higher number than any it has seen. With equal numbers, the higher id has the newer term.',
   member: 'A node that takes part in elections, clock synchronisation and mutual exclusion.',
   device: 'A node that only reads the time from members.',
   ledger:
@@ -15,7 +15,7 @@ export const definitions = {
   error: 'A clock minus true time. Positive: this clock is ahead.',
   offset: 'This clock minus the leader’s clock. Positive: this clock is ahead. The node itself can only estimate it.',
   'true offset': 'The actual value of the offset. No node knows it. Positive: this clock is ahead.',
-  'error bound': 'The bound is the most by which the estimated offset may differ from the true offset.',
+  'error bound': 'The maximum difference allowed between the estimated offset and the true offset.',
   spread: 'The largest difference between two members’ clocks.',
   drift: 'The rate error of the uncorrected clock, in ppm (microseconds per second). Positive: it runs fast.',
   slew: 'To correct a clock gradually, by making it run slightly faster or slower.',
@@ -25,7 +25,7 @@ export const definitions = {
   lease: 'A permission that expires unless it is renewed.',
   quorum: 'The nodes whose votes a node needs before it enters the critical section.',
   'safe mode': 'The variant of an election in which a leader needs the votes of a majority.',
-  invariant: 'A property that an algorithm promises. A checker tests it all the time.',
+  invariant: 'A property that an algorithm promises. A checker tests it continuously.',
 } as const;
 
 export type TermName = keyof typeof definitions;

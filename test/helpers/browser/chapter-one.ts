@@ -14,8 +14,7 @@ const countInvariants = (page: Page) =>
     return {
       all: sumOf('#verdicts-title'),
       stated:
-        sumOf('.invariants > summary') +
-        textsOf('[aria-label="Earlier violations, after these faults"] summary code').length,
+        sumOf('.invariants > summary') + textsOf('[aria-label="Earlier violations, by fault"] summary code').length,
       listed: new Set(textsOf('summary code')).size,
     };
   });
@@ -82,13 +81,13 @@ export async function followChapterOne(url: string, name: string): Promise<void>
     .poll(() => countInvariants(page))
     .toSatisfy(({ all, stated, listed }) => all === stated && all === listed);
   const over = await page
-    .getByRole('region', { name: 'Earlier violations, after these faults' })
+    .getByRole('region', { name: 'Earlier violations, by fault' })
     .locator('code')
     .allTextContents();
   expect(over).toEqual(expect.arrayContaining(['election.one-leader', 'mutex.exclusion']));
   expect(await page.locator('.verdicts-view').textContent()).not.toContain('never violated');
   await photograph('undone');
   await showView(page, 'Elections');
-  await heading(/^master is the leader, in term/);
+  await heading(/^master is the leader \(term/);
   expect(errors).toEqual([]);
 }

@@ -14,7 +14,7 @@ async function visitClocks(overrides) {
 it.each([
   ['berkeley', 'round', /^Round 1: /],
   ['cristian', 'adjustment', /seemed \d{3}.* (ahead of|behind) master/],
-])('with %s, shows the drift, the last large %s after one click, and a fault at once', async (clock, name, title) => {
+])('with %s, shows the drift, the last major %s after one click, and a fault at once', async (clock, _, title) => {
   const page = await visitClocks({ clock });
   expect(await page.getByRole('row', { name: 'sols' }).textContent()).toMatch(
     /^sols [+−]?0[.\d]*\sms loses 5\.7\sms a\sminute −95\sppm\+[5-7]\.\d\sms/,
@@ -23,7 +23,7 @@ it.each([
     'tapmi kmc mobile master mit laptop sols'.split(' '),
   );
   expect(await seriousViolationsOn(page)).toEqual([]);
-  await press(page, `Show the last large ${name}`);
+  await press(page, 'Show the last major correction');
   await heading(page, title);
   await page.getByText(/kmc was \+480.ms/).waitFor();
   await press(page, 'Show the drift');

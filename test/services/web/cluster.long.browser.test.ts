@@ -139,8 +139,8 @@ it('shows the causal past and future of a clicked message, or that they are unav
       )?.[1],
     );
   const withHeartbeats = await concurrent();
-  await page.getByRole('button', { name: 'Drawn messages only', pressed: false }).click();
-  await page.getByRole('button', { name: 'Drawn messages only', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'Visible messages only', pressed: false }).click();
+  await page.getByRole('button', { name: 'Visible messages only', pressed: true }).waitFor();
   expect(await concurrent()).toBeGreaterThanOrEqual(withHeartbeats);
   await page.keyboard.press('Escape');
   await page.route('**/api/history?*', (route) => route.fulfill({ json: { events: [], next: 0 } }));

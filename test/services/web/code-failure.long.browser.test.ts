@@ -79,7 +79,7 @@ it.each([
 it('shows the steps of the hint on the first screen, and leads to their rows and to the usual mistakes', async () => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await code.check();
-  const steps = await page.getByRole('table', { name: 'Steps with a letter' }).boundingBox();
+  const steps = await page.getByRole('table', { name: 'Key steps' }).boundingBox();
   const pane = await code.result.boundingBox();
   expect(steps.y).toBeGreaterThan(pane.y);
   expect(steps.y + steps.height).toBeLessThan(pane.y + pane.height);

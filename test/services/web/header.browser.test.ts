@@ -54,7 +54,7 @@ it('is one row with the same tabs in every view', async () => {
 it('reports a lost connection to the console, and still fits', async () => {
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
-  await page.locator('.now .sentence', { hasText: 'Lockstep does not answer' }).waitFor();
+  await page.locator('.now .sentence', { hasText: 'Lockstep is not responding' }).waitFor();
   await page.locator('.instant', { hasText: /connection lost \d.* ago/ }).waitFor();
   for (const width of widths) expect(await overflowAt(width), `${width}`).toBeLessThanOrEqual(0);
 });

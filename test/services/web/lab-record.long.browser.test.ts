@@ -109,7 +109,7 @@ it('works without storage, and without its cluster it saves the work but no reco
 
   await lab.stop();
   await press(page, 'Lab record');
-  await page.getByText(/could not be loaded. Lockstep does not answer/).waitFor();
+  await page.getByText(/could not be loaded. Lockstep is not responding/).waitFor();
   expect(await page.getByRole('button', { name: 'Save without a name' }).isDisabled()).toBe(true);
   await press(page, 'Close');
   const { name, bytes } = await saveFile(page, 'Save my work');
@@ -314,7 +314,7 @@ it('does not blame the site or the program if one download of Python fails', asy
   await press(page, 'Report');
   await page
     .getByRole('dialog')
-    .getByText(/Python could not be downloaded.*The server answers now/)
+    .getByText(/Python could not be downloaded.*The server is back/)
     .waitFor();
   expect(await page.getByRole('button', { name: 'Save without a name' }).isDisabled()).toBe(true);
 });

@@ -44,16 +44,16 @@ it('draws only what is known of a time before it was opened, and names what is m
     Overview: { '.curve[d*=L]': 7, '.member': 5, '.member.is-leader': 1, '.summary-lines :text("holds the lock")': 1 },
     Clocks: { '.curve[d*=L]': 7, '.picture-round h2:has-text("Round")': 1 },
     Elections: { '.ribbon': 1 },
-    Lock: { '.queue b': 5, '.queue :text("not known")': 0, '.picture-entry .step-diagram': 1 },
+    Lock: { '.queue b': 5, '.queue :text("unknown")': 0, '.picture-entry .step-diagram': 1 },
     Verdicts: {},
     Cluster: {},
   };
   for (const [view, counts] of Object.entries(drawn)) {
     await show(view);
-    await page.getByText(/no full record|verdicts of this time are not known/).waitFor();
+    await page.getByText(/no full record|verdicts at this time are unknown/).waitFor();
     for (const [selector, count] of Object.entries(counts))
       await expect.poll(() => page.locator(selector).count(), { message: `${view}: ${selector}` }).toBe(count);
-    expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|runs no lock|in term/);
+    expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|has no lock|in term|leader \(term/);
     expect(await page.locator('li.present').count(), view).toBe(0);
   }
   await page.locator('.to-live').click();
@@ -76,5 +76,5 @@ it('shows a node as down after a click on its crash, although the messages of th
   await page.locator('.member.is-down', { hasText: 'master' }).waitFor();
   await show('Lock');
   await page.locator('.queue .gone', { hasText: 'master' }).waitFor();
-  await page.locator('.queue .inside', { hasText: 'not known' }).waitFor();
+  await page.locator('.queue .inside', { hasText: 'unknown' }).waitFor();
 });

@@ -10,7 +10,7 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
   const { page } = await visit();
   await heading(page, /^The clocks agree within/);
   await heading(page, 'master is the leader');
-  await page.getByText('Kill the leader, and the election is drawn here').waitFor();
+  await page.getByText('Kill the leader to see an election here').waitFor();
   await expectOneScreen(page);
   await page.evaluate(
     `new MutationObserver(() => (globalThis.rings_ ||= document.querySelector('.timeout') !== null)).observe(document.body, { childList: true, subtree: true })`,
@@ -77,7 +77,7 @@ it('shows a restart as working until it is refused, or the node runs', async () 
 
 it('goes on with the run of a simulated first page when a button is pressed at its end', async () => {
   const { page } = await visit({}, 1, (url) => url.replace(/#.*/, '?simulated#view=home&at=120000000'));
-  await page.getByText('The simulation waits for you.').waitFor();
+  await page.getByText('The simulation is waiting for you.').waitFor();
   await press(page, 'Kill the leader');
   await heading(page, /sols won/);
   await page.getByText('This cluster is simulated in your browser.').waitFor();

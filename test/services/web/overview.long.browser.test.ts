@@ -10,7 +10,7 @@ it('shows the start and the election to a viewer who comes eleven minutes late, 
     665,
     (url) => url.replace(/#.*/, ''),
   );
-  await heading(page, /^The last election: sols won/);
+  await heading(page, /^Last election: sols won/);
   await page
     .locator('.picture-election')
     .getByText(/^11.min ago$/)
@@ -29,12 +29,12 @@ it('shows the start and the election to a viewer who comes eleven minutes late, 
   ]);
   expect(
     await page
-      .getByRole('table', { name: /Offsets now, from sols/ })
+      .getByRole('table', { name: /Current offsets from sols/ })
       .getByRole('row', { name: 'kmc' })
       .textContent(),
   ).toMatch(/^kmc[+−]?0[.\d]*\sms$/);
   expect(await page.locator('main').textContent()).not.toMatch(/npx|docker|click it/);
-  await page.getByText(/The buttons are off, because this page has no token/).waitFor();
+  await page.getByText(/The buttons are disabled because this page has no token/).waitFor();
   expect(await page.locator('.command').evaluateAll((all) => all.map((one) => one.ariaDisabled))).toEqual([
     'true',
     'true',
@@ -77,7 +77,7 @@ it('says that a restarted member held no election, and links its rows of History
     { at: 8e6, verb: 'restart', node: 'mit' },
   ];
   const { page } = await visit({ timeline }, 15);
-  const rejoin = 'mit found a higher leader, master, and held no election';
+  const rejoin = 'mit found a higher leader, master, so no election was needed';
   await page.getByText(rejoin).waitFor();
   await expectOneScreen(page);
   await showView(page, 'History');

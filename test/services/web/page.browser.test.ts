@@ -71,7 +71,7 @@ describe('the web UI', () => {
     page = await open();
     // On a slow machine, the clocks come to rest during these tests.
     await page.addLocatorHandler(page.locator('.picture-drift'), (picture) =>
-      picture.getByRole('button', { name: 'Show the last large round' }).click(),
+      picture.getByRole('button', { name: 'Show the last major correction' }).click(),
     );
   });
   afterAll(() => page.close());
@@ -84,7 +84,7 @@ describe('the web UI', () => {
       .toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
     await clocksAgree(page);
-    await page.getByText('No problem with the clocks.').waitFor();
+    await page.getByText('No problems with the clocks.').waitFor();
   });
 
   it('shows the initial convergence in a page that is opened later', async () => {
@@ -92,7 +92,7 @@ describe('the web UI', () => {
     const synchronized = await at();
     await expect.poll(async () => (await at()) - synchronized, longTimeout).toBeGreaterThan(5_000_000);
     const late = await openForTest({}, undefined, 'home');
-    const label = await late.getByRole('img', { name: /^Errors of the clocks at the/ }).getAttribute('aria-label');
+    const label = await late.getByRole('img', { name: /^Clock errors at the/ }).getAttribute('aria-label');
     expect(label).toMatch(/−[345]\d\d\sms/);
     expect(label).toMatch(/\+[345]\d\d\sms/);
     await clocksAgree(late);
@@ -144,9 +144,9 @@ describe('the web UI', () => {
       'message',
       'sent',
       'delivered',
-      'theory',
+      'expected',
     ]);
-    await page.getByRole('heading', { name: /^master is the leader, in term \d+$/ }).waitFor();
+    await page.getByRole('heading', { name: /^master is the leader \(term \d+\)$/ }).waitFor();
     const coordinator = page.locator('.messages tbody tr', {
       has: page.getByRole('rowheader', { name: 'COORDINATOR', exact: true }),
     });
@@ -160,8 +160,8 @@ describe('the web UI', () => {
     await showView(page, 'Lock');
     await page.getByText(/^Central lock with leases: /).waitFor();
     await page.getByRole('button', { name: 'Let all ask at once' }).click();
-    await page.locator('.queue', { hasText: /(?:Was inside|Inside)\d.*1st: .*2nd: / }).waitFor();
-    await page.getByRole('heading', { name: /^The entries of the \d nodes that asked$/ }).waitFor();
+    await page.locator('.queue', { hasText: /Holder\d.*1st: .*2nd: / }).waitFor();
+    await page.getByRole('heading', { name: /^\d nodes competed for the lock$/ }).waitFor();
     await page.getByRole('button', { name: 'Show the present' }).click();
     await page.getByRole('heading', { name: /Entry and exit took 3 messages: REQUEST, GRANT and RELEASE$/ }).waitFor();
     await openDetails(page);

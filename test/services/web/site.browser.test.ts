@@ -208,7 +208,7 @@ describe('the site', () => {
     await page.goto(`${site.url}#run=${run}&view=verdicts&at=10000000`);
     await page.getByRole('button', { name: 'Resume', exact: true }).click();
     await page.getByRole('toolbar', { name: 'Playback' }).waitFor({ state: 'detached' });
-    const earlier = page.getByRole('region', { name: 'Earlier violations, after these faults' });
+    const earlier = page.getByRole('region', { name: 'Earlier violations, by fault' });
     await earlier
       .locator('> details', { hasText: 'More than one leader' })
       .getByText(/^The network was partitioned/)
@@ -386,7 +386,7 @@ describe('the site', () => {
     expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
     expect(await page.locator('.instant').textContent()).not.toContain('live');
     await page
-      .getByText(/lead at the same time/)
+      .getByText(/are leaders at the same time/)
       .first()
       .waitFor();
     await file.setInputFiles(notes);

@@ -24,7 +24,7 @@ afterAll(() => visit?.end());
 
 it('names both leaders and the algorithms', async () => {
   await page
-    .locator('.now .sentence', { hasText: /(tapmi and master|master and tapmi) lead at the same time/ })
+    .locator('.now .sentence', { hasText: /(tapmi and master|master and tapmi) are leaders at the same time/ })
     .waitFor();
   expect(await page.locator('.running').textContent()).toBe(
     'clocks: Berkeley · election: Bully · lock: Central lock with leases',
@@ -52,9 +52,9 @@ it('shows both leaders in the Clocks view', async () => {
 
 it('gives the reason if an election used more or fewer messages than theory allows', async () => {
   await show('Elections');
-  await page.locator('.part-status.bad').getByText('tapmi and master lead at the same time.').waitFor();
+  await page.locator('.part-status.bad').getByText('tapmi and master are leaders at the same time.').waitFor();
   await page
-    .getByText(/The formula does not apply, because [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
+    .getByText(/The formula does not apply because [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
     .waitFor();
 });
 

@@ -40,7 +40,7 @@ it('keeps its story for a viewer without the token, while the cluster holds anot
   const lab = await startSimulated({ timeline: [{ at: 5e6, verb: 'kill', node: 'master' }] }, 9);
   onTestFinished(() => lab.stop());
   const page = await open(lab.url.replace(/#.*/, '#view=elections'));
-  await page.getByRole('heading', { name: /^The last election: sols won/ }).waitFor();
+  await page.getByRole('heading', { name: /^Last election: sols won/ }).waitFor();
   await button(page, 'Step through').focus();
   await page.keyboard.press('Enter');
   const story = page.getByRole('dialog', { name: 'Step through' });
@@ -131,12 +131,12 @@ it.each([
   const page = await openRun('lock', 5, { nodes, spanS: 20 }, [], { mutex });
   await page.locator('.transport', { hasText: '05.000' }).waitFor();
   await button(page, 'Let all ask at once').click();
-  await page.getByRole('heading', { name: /^The entries of the/ }).waitFor();
+  await page.getByRole('heading', { name: /^\d+ nodes competed for the lock/ }).waitFor();
   await page.locator('.transport', { hasText: /00:00:(1\d|20)/ }).waitFor();
   await expectRoomInEveryStep(page);
   await page.keyboard.press('Escape');
   await button(page, 'Show the present').click();
-  await page.getByRole('heading', { name: /^The entries of the/ }).waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: /^\d+ nodes competed for the lock/ }).waitFor({ state: 'detached' });
 });
 
 it('keeps the crash of the holder with its recovery, until the holder is restarted', async () => {
@@ -146,13 +146,13 @@ it('keeps the crash of the holder with its recovery, until the holder is restart
   await button(page, 'Kill the holder').click();
   const kept = page.getByRole('heading', { name: /and what followed$/ });
   await kept.waitFor();
-  await page.getByText('was the next to enter').waitFor();
+  await page.getByText('entered next').waitFor();
   const headings = await page.locator('.pictures h2').allTextContents();
   const holder = headings[0].split(' ')[0];
   expect(headings).toEqual([
     expect.stringContaining(`${holder} held the lock`),
-    expect.stringContaining(`entry of ${holder}`),
-    expect.stringMatching(`^${holder}.* crashed while it held the lock`),
+    expect.stringContaining(`${holder}’s last entry`),
+    expect.stringMatching(`^${holder}.* crashed while holding the lock`),
   ]);
   lab.fastForward(40);
   await page.locator('.picture-crash hgroup', { hasText: /[4-9]\d.s ago|min/ }).waitFor();

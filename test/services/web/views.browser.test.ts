@@ -21,14 +21,14 @@ beforeAll(async () => {
 afterAll(() => visit?.end());
 
 it('reports a deadlock and says whom each node waits for', async () => {
-  await page.locator('.now .sentence.bad', { hasText: /wait for each other, which is a deadlock/ }).waitFor();
+  await page.locator('.now .sentence.bad', { hasText: /are waiting for each other: a deadlock/ }).waitFor();
   await show('Lock');
   await page
     .locator('.part-status.bad')
-    .getByText(/ wait for each other, which is a deadlock/)
+    .getByText(/ are waiting for each other: a deadlock/)
     .waitFor();
-  await page.getByRole('heading', { name: /still waits for the lock, which it requested$/ }).waitFor();
-  expect(await page.locator('.queue li', { hasText: 'waits for' }).count()).toBeGreaterThan(2);
+  await page.getByRole('heading', { name: /is still waiting for the lock it requested$/ }).waitFor();
+  expect(await page.locator('.queue li', { hasText: 'waiting for' }).count()).toBeGreaterThan(2);
 });
 
 it('marks the selected row, and explains its event', async () => {
@@ -49,7 +49,7 @@ it('marks the selected row, and explains its event', async () => {
 
 it('kills the leader from the view Elections', async () => {
   await show('Elections');
-  await page.getByRole('heading', { name: 'master is the leader, in term 1' }).waitFor();
+  await page.getByRole('heading', { name: 'master is the leader (term 1)' }).waitFor();
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await page.getByRole('heading', { name: /^sols is the leader/ }).waitFor();
 });

@@ -42,7 +42,7 @@ describe.each([
     await page.textOf('h2', 'master is the leader');
     await page.click('button', 'Kill the leader');
     await page.textOf('h2', 'sols is the leader');
-    await expect.poll(() => page.textOf('h2', 'The last election')).toContain('sols won');
+    await expect.poll(() => page.textOf('h2', 'Last election')).toContain('sols won');
     await page.textOf('h2', 'The clocks agree');
   });
 
@@ -50,7 +50,7 @@ describe.each([
     await page.goto(`${site.url}#view=elections`);
     await page.textOf('h2', 'master is the leader');
     await page.click('button', 'Kill the leader');
-    await page.textOf('h2', 'The last election: sols won');
+    await page.textOf('h2', 'Last election: sols won');
     await page.click('button', 'Step through');
     await page.textOf('.story h2 span', '1 of');
     await page.click('.story .onwards');
@@ -63,7 +63,7 @@ describe.each([
   it('shows the Overview of a live cluster', async () => {
     await page.goto(lab.url);
     await page.textOf('h2', 'master is the leader');
-    expect(await page.textOf('h2', 'The last election')).toContain('master won');
+    expect(await page.textOf('h2', 'Last election')).toContain('master won');
   });
 
   it('plays a lesson to its end', async () => {

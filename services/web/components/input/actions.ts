@@ -52,7 +52,7 @@ export function zoomToLastElection(): void {
   const liveUs = playback.live(now());
   const span = store.highlights.elections.at(playback.at(now())) ?? store.highlights.elections.at(liveUs);
   if (span === undefined) {
-    showNotice({ ok: false, text: 'This page has seen no election yet. Kill the leader to start one.' });
+    showNotice({ ok: false, text: 'There is no election to show yet. Kill the leader to start one.' });
     return;
   }
   // A simulated run is computed in advance, so the end of an election in progress is already known. In a live cluster,

@@ -28,7 +28,7 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
     setting === programPart || (setting === 'mode' && programPart === 'election');
   return (
     <FormDialog
-      title="Algorithms of all nodes"
+      title="Algorithms for all nodes"
       submitLabel="Switch"
       // A change of algorithms needs the user's confirmation. Submitting this dialog counts as that, so the command is
       // sent directly.
@@ -52,11 +52,11 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
       ))}
       <p class="soft">
         In safe mode, a leader needs a majority. The discipline turns readings into a correction: “offset” corrects only
-        the time, as in a textbook. The others also estimate the drift, and correct the clock’s rate.
+        the time, as in a textbook. The others also estimate the drift and correct the clock’s rate.
       </p>
       {programPart !== undefined && (
         <p class="soft">
-          Your own program is the {programPart} algorithm. To change that, start the cluster again without the program.
+          Your own program is the {programPart} algorithm. To change that, restart the cluster without the program.
         </p>
       )}
     </FormDialog>

@@ -64,6 +64,6 @@ export const NoticeLog = () => (
         <NoticeText {...notice} />
       </li>
     ))}
-    {noticeLog.value.length === 0 && <li class="soft">The results of your commands appear here.</li>}
+    {noticeLog.value.length === 0 && <li class="soft">Command results appear here.</li>}
   </ol>
 );

@@ -42,7 +42,7 @@ export function PartitionDialog({
       onClose={onClose}
     >
       <fieldset class="sides">
-        <legend>Tick the nodes of the second side</legend>
+        <legend>Select the nodes on one side</legend>
         {nodes.map(({ name }) => (
           <label key={name} class={secondSide.value.includes(name) ? 'other' : ''}>
             <input type="checkbox" checked={secondSide.value.includes(name)} onChange={() => toggle(name)} />
@@ -55,7 +55,7 @@ export function PartitionDialog({
       </Field>
       <label class="tick">
         <input type="checkbox" checked={oneWay.value} onChange={() => (oneWay.value = !oneWay.value)} />
-        One way: drop only messages to the ticked nodes
+        One way: drop only messages to the selected nodes
       </label>
     </FormDialog>
   );

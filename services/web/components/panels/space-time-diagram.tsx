@@ -106,7 +106,7 @@ export function SpaceTimeDiagram() {
       <div class="tools">
         <MessageFilter />
         {store.playback.motion.value === 'live' && (
-          <span class="soft lag-note">Each text above can be half a second behind this diagram.</span>
+          <span class="soft lag-note">The text above may lag this diagram by half a second.</span>
         )}
         <button
           type="button"
@@ -204,7 +204,7 @@ const Counts = ({ counts: { past, future, concurrent }, hiddenEntries }: Cone) =
         requestRepaint();
       }}
     >
-      Drawn messages only
+      Visible messages only
     </button>
   </>
 );

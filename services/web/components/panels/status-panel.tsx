@@ -10,7 +10,7 @@ import { replaySlowly } from '../input/actions.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 const disconnected: StatusSummary = {
-  text: 'Lockstep does not answer. This is the last known state.',
+  text: 'Lockstep is not responding. This is the last known state.',
   tone: 'warn',
 };
 

@@ -138,7 +138,7 @@ const activityWords = {
   inside: stateWords.held,
   wanting: stateWords.wanted,
   leading: 'leader',
-  'not-known': 'not known',
+  'not-known': 'unknown',
 } as const;
 
 function describeIdle(node: NodeView, state: StateView | undefined): string {

@@ -24,7 +24,7 @@ export function lazy(load: () => Promise<ComponentType>, isHidden = false): Comp
     }, []);
     const Part = content.value.part;
     if (Part !== undefined) return <Part />;
-    const failure = 'This view could not be loaded. Check that Lockstep is running, and reload the page.';
+    const failure = 'This view could not be loaded. Check that Lockstep is running, then reload the page.';
     return isHidden ? null : <p class="waiting">{content.value.hasFailed ? failure : 'Loading…'}</p>;
   };
 }

@@ -4,8 +4,8 @@ import { useEffect } from 'preact/hooks';
 
 const noAnswer =
   import.meta.env.MODE === 'site'
-    ? 'The site does not answer. When it does again, reload this page.'
-    : 'Lockstep does not answer. If it was stopped, start it again, and then reload this page.';
+    ? 'The site is not responding. Reload this page when it is back.'
+    : 'Lockstep is not responding. If it was stopped, restart it and reload this page.';
 
 /** `what` is a sentence. */
 export function LoadFailure({ what }: { readonly what: string }) {
@@ -13,7 +13,7 @@ export function LoadFailure({ what }: { readonly what: string }) {
   useEffect(() => {
     // The site's Content Security Policy forbids `fetch`, but not an image. The query bypasses the cache.
     Object.assign(new Image(), {
-      onload: () => (reason.value = 'The server answers now, so try again. If that fails, reload this page.'),
+      onload: () => (reason.value = 'The server is back, so try again. If that fails, reload this page.'),
       onerror: () => (reason.value = noAnswer),
       src: `favicon.svg?${Date.now()}`,
     });

@@ -31,7 +31,7 @@ export function findClockProblem(state: StateView): string | undefined {
 export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {
   const leaders = leadersOf(state).map(({ name }) => name);
   if (leaders.length === 1) return undefined;
-  return leaders.length === 0 ? 'There is no leader' : `${formatAll(leaders)} lead at the same time`;
+  return leaders.length === 0 ? 'There is no leader' : `${formatAll(leaders)} are leaders at the same time`;
 }
 
 /** A running node's own state is newer than the list of holders, but a silent node has none. */
@@ -57,7 +57,7 @@ export type WaitingSince = (id: number) => number | undefined;
 /** The checkers decide. Nodes that lack each other's message are not deadlocked if that message is only slow. */
 export function findDeadlock({ verdicts }: StateView): string | undefined {
   const names = verdicts.find(({ ongoing }) => ongoing?.kind === 'deadlock')?.ongoing?.nodes;
-  return names && `${formatAll(names)} wait for each other, which is a deadlock`;
+  return names && `${formatAll(names)} are waiting for each other: a deadlock`;
 }
 
 export function findLongWait({ nodes }: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {

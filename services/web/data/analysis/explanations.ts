@@ -42,14 +42,14 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'node.started': fixed('A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.'),
   'node.stopped': (e) =>
     e.how === 'left'
-      ? 'The node was asked to stop, and notified its peers.'
+      ? 'The node was asked to stop and notified its peers.'
       : 'A crashed node sends nothing. This is the time of its last known event.',
   'node.silent': fixed(
     'The node’s connection closed, or it sent nothing for 1.5 seconds. A node cannot report its own crash.',
   ),
-  'node.heard': fixed('The node reports again after a pause, a lost connection to the console, or a restart.'),
+  'node.heard': fixed('The node is reporting again after a pause, a lost connection to the console, or a restart.'),
   'node.ignored': (e) =>
-    `${e.message} belongs to an algorithm that this node does not run now. Every message carries the number of the switch that started its algorithm.`,
+    `${e.message} belongs to an algorithm that this node is not running. Every message carries the number of the switch that started its algorithm.`,
   'node.switched': fixed(
     'The leader asked all nodes to switch algorithms. If there are two switches, the later one replaces the earlier one completely.',
   ),
@@ -77,7 +77,7 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'program.adjusted': fixed('Your program asked to adjust the clock, which is applied in one step.'),
   'message.sent': null,
   'message.received': null,
-  'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link loses a fraction of its messages.'),
+  'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link drops some of its messages.'),
   'message.unanswered': (e, nameOf) => `${nameOf(e.to)} has no open connection: it is down or still starting.`,
   'cristian.sampled': fixed(
     'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
@@ -96,7 +96,7 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'berkeley.sampled': (e) =>
     `The round trip took ${formatTimeSpan(e.roundTrip)}. A member’s fastest reply gives the most accurate reading.`,
   'berkeley.round-finished': (e) =>
-    `${e.rule === 'gamma' ? `A majority of ${e.agreeing} clocks agree. The leader averages them` : `The leader takes the ${averageNameOf(e.rule)} of the clocks that count`} and sends each member its adjustment.`,
+    `${e.rule === 'gamma' ? `A majority of ${e.agreeing} clocks agree. The leader averages them` : `The leader takes the ${averageNameOf(e.rule)} of the included clocks`} and sends each member its adjustment.`,
   'berkeley.round-refused': withReason('The leader will read the clocks again'),
   'berkeley.adjusted': (e) =>
     e.how === 'step'
@@ -118,11 +118,11 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'heartbeat.trusted': (e, nameOf) => `A heartbeat from ${nameOf(e.peer)} arrived.`,
   'heartbeat.suspected': (e, nameOf) =>
     e.why === 'unreachable'
-      ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
+      ? `The connection to ${nameOf(e.peer)} closed and could not be reopened.`
       : `Nothing arrived from ${nameOf(e.peer)} for ${formatTimeSpan(e.silent)}, longer than its heartbeats usually take.`,
   'heartbeat.stalled': withReason('The node noticed that its timers fired late'),
   'election.started': fixed(
-    'A node starts an election when it knows no running leader, on a command, or on another node’s election message.',
+    'A node starts an election when it knows of no running leader, on a command, or on another node’s election message.',
   ),
   'election.elected': (e, nameOf) =>
     e.leader === e.node
@@ -133,9 +133,7 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'election.stale': fixed('A node ignores messages from a term older than the newest one that it has accepted.'),
   'election.skipped': (e, nameOf) =>
     `The message could not be delivered to ${nameOf(e.past)}, so it goes to the next node.`,
-  'election.orphan': fixed(
-    'The node that started this message is gone, so the message would go round the ring for ever.',
-  ),
+  'election.orphan': fixed('The node that started this message is gone, so the message would circle the ring forever.'),
   'election.granted': fixed('The node has not voted for another candidate whose lease is still valid.'),
   'election.refused': withReason('The node may not vote'),
   'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
@@ -151,11 +149,11 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'mutex.lapsed': fixed(
     'The node’s lease expired in the critical section. Now only fencing at the ledger can stop its write.',
   ),
-  'mutex.reclaimed': withReason('The coordinator does not wait for the holder any longer'),
+  'mutex.reclaimed': withReason('The coordinator stopped waiting for the holder'),
   'mutex.regenerated': (e) =>
     e.instead === null
       ? 'No node that replied knew of a token, so the leader creates the first one.'
-      : 'No node that replied had the token, so the token counts as lost.',
+      : 'No node that replied had the token, so it is considered lost.',
   'mutex.refused': (e) => `The node ignored a lock message (${withoutHyphens(e.why)}).`,
   'mutex.recovered': fixed('A node restarted or missed a message, so the message was resent.'),
   'mutex.written': fixed('The ledger accepted the write.'),
@@ -165,8 +163,8 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
   'ledger.accepted': (e) =>
     e.stale === true
       ? 'Fencing is off, so the ledger also accepts older tokens.'
-      : 'The ledger has seen no token that counts as newer. The numbers of tokens can begin again.',
-  'ledger.refused': fixed('The ledger has already seen a fencing token that counts as newer.'),
+      : 'The ledger has not seen a newer token. Token numbers can restart.',
+  'ledger.refused': fixed('The ledger has already seen a newer fencing token.'),
 };
 
 /** The papers to cite for the components that are not in the algorithm catalogue. */

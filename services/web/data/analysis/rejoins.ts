@@ -13,7 +13,7 @@ export const isRejoin = ({ rare, setups }: Pick<Store, 'rare' | 'setups'>, event
 /** Says that `nodes` accepted `leader`. */
 export function describeRejoin(nodes: readonly number[], leader: number, nameOf: NameOf): string {
   const kind = nodes.every((node) => node < leader) ? 'a higher leader' : 'a leader';
-  return `${formatAll(nodes.map(nameOf))} found ${kind}, ${nameOf(leader)}, and held no election`;
+  return `${formatAll(nodes.map(nameOf))} found ${kind}, ${nameOf(leader)}, so no election was needed`;
 }
 
 /** Returns `undefined` unless the cluster's last change was such a restart, and no election has followed. */

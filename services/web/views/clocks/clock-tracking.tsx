@@ -39,9 +39,9 @@ const minuteS = minuteUs / 1e6;
 
 const titles = {
   bound: 'Is the estimate within its bound?',
-  fit: 'The exchanges around the fitted line',
-  rates: 'The estimated rate of the leader',
-  histogram: 'How wrong was the estimate?',
+  fit: 'Exchanges and the fitted line',
+  rates: 'The leader’s estimated rate',
+  histogram: 'How far off was the estimate?',
   allan: 'How steady is the rate?',
 } as const;
 
@@ -211,7 +211,7 @@ function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined
     dots.map(([agoS, us]) => `M${x(agoS).toFixed(1)} ${y(us).toFixed(1)}h0`).join('');
   // A page that has just opened can lack the first exchanges, and so does not know their span.
   const span = above.length < used ? '' : ` over ${usedS.toFixed(0)} s`;
-  const caption = `A line fitted to ${used} exchanges${span}, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator ${describeGain(ratePpm)} against this one.`;
+  const caption = `A line fitted to ${used} exchanges${span}, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator ${describeGain(ratePpm)} relative to this one.`;
   return (
     <Figure
       title={titles.fit}
@@ -250,7 +250,7 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
     rates.breakpointsS.length === 0
       ? ''
       : ` The fit detected a rate change ${rates.breakpointsS.length === 1 ? 'once' : `${rates.breakpointsS.length} times`}.`;
-  const caption = `By the estimate, the leader’s oscillator ${describeGain(newest[1])} against this one.${truth === undefined ? '' : ` It really ${describeGain(truth)}.`}${rateChanges}`;
+  const caption = `Estimate: the leader’s oscillator ${describeGain(newest[1])} relative to this one.${truth === undefined ? '' : ` It actually ${describeGain(truth)}.`}${rateChanges}`;
   return (
     <Figure
       title={titles.rates}
@@ -297,7 +297,7 @@ function HistogramFigure({
       caption={caption}
       axes={{
         x: axisAroundZero(deviationTitle, -fromUs),
-        y: { title: 'share of the samples', ticks: ['0 %', `${(100 * max).toFixed(0)} %`] },
+        y: { title: 'share of samples', ticks: ['0 %', `${(100 * max).toFixed(0)} %`] },
       }}
     >
       {shares.map((share, i) => (
@@ -323,7 +323,7 @@ const axes = { fromPpm: 1e-3, toPpm: 1e3, fromS: 0.1, toS: 100 };
  */
 const referenceLines: readonly (readonly [name: string, ppmAt: (tauS: number) => number])[] = [
   ['the rising line is a wander of 1 ppm', (tauS) => Math.sqrt(tauS / 3)],
-  ['the falling line is a reading noise of 10 µs', (tauS) => (Math.sqrt(3) * 10) / tauS],
+  ['the falling line is reading noise of 10 µs', (tauS) => (Math.sqrt(3) * 10) / tauS],
 ];
 
 function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; readonly raw: readonly Deviation[] }) {
@@ -345,7 +345,7 @@ function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; rea
       legend={`Dashed: the oscillator alone. For comparison, ${referenceLines.map(([name]) => name).join(', and ')}.`}
       axes={{
         x: { title: 'averaging time (logarithmic)', ticks: ['0.1 s', '1 s', '10 s', '100 s'] },
-        y: { title: 'change of the rate (logarithmic)', ticks: ['0.001 ppm', '1 ppm', '1000 ppm'] },
+        y: { title: 'rate change (logarithmic)', ticks: ['0.001 ppm', '1 ppm', '1000 ppm'] },
       }}
     >
       {referenceLines.map(([name, ppmAt]) => (

@@ -29,7 +29,7 @@ function problemOf(state: StateView): string | undefined {
   const { length } = leadersOf(state);
   if (length === 1) return undefined;
   return length === 0
-    ? 'There is no leader, so nobody corrects the clocks'
+    ? 'There is no leader, so the clocks are not corrected'
     : `${length} leaders each correct their own followers, so the groups can drift apart`;
 }
 
@@ -57,7 +57,7 @@ export function Clocks() {
     <PartView
       part="clock"
       problem={state && problemOf(state)}
-      summary="each clock’s numbers and error bound, messages and events"
+      summary="clock readings, error bounds, messages and events"
       details={details}
     >
       {known && <Pictures state={known} />}
@@ -119,7 +119,7 @@ function Pictures({ state }: { readonly state: KnownState }) {
     <p class="other-pictures">
       {rest && link('drift', 'Show the drift')}
       {link('last', `Show the last ${name}`)}
-      {large && link('large', `Show the last large ${algorithm === 'berkeley' ? name : 'adjustment'}`)}
+      {large && link('large', 'Show the last major correction')}
     </p>
   );
   return (

@@ -21,10 +21,10 @@ function describeContext(correction: Correction, state: KnownState, apartUs: num
   const then = store.snapshots.at(correction.event.trueUs - 1)?.state ?? (isAtRest ? state : undefined);
   if (then === undefined) return '';
   if (then.nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2))
-    return 'A clock was still slewing, and the adjustment counts that slew as done.';
+    return 'The adjustment allows for a correction that was still in progress.';
   if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
   return haveCommonRate(then)
-    ? 'Rate corrections keep the clocks together, so there is almost nothing to adjust.'
+    ? 'Rate corrections keep the clocks in sync, so there is almost nothing to adjust.'
     : 'The clocks are in sync, so there is almost nothing to correct.';
 }
 
@@ -76,8 +76,8 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
     explainOffsets(
       '',
       isPartial
-        ? 'The corrections of this time are not known'
-        : `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`,
+        ? 'The corrections at this time are unknown'
+        : `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}recently`,
       all,
     );
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;

@@ -45,13 +45,13 @@ export function DriftPicture({ state, rest, algorithm, large, children }: Props)
             <tr>
               <th scope="col">clock</th>
               <th scope="col">
-                true offset now <small>from {offsets.leader?.name ?? 'the mean of all'}</small>
+                true offset <small>from {offsets.leader?.name ?? 'the mean'}</small>
               </th>
               <th scope="col">
-                drift <small>against true time</small>
+                drift <small>from true time</small>
               </th>
               <th scope="col">
-                rate correction <small>all the time</small>
+                rate correction <small>continuous</small>
               </th>
             </tr>
           </thead>
@@ -91,7 +91,7 @@ function Numbers({
   if (node?.clock.driftPpm == null)
     return (
       <td class="soft" colSpan={3}>
-        {node === undefined || node.up ? 'not known' : node.state} <small />
+        {node === undefined || node.up ? 'unknown' : node.state} <small />
       </td>
     );
   // Both lines of a cell must follow from the same rounded number.
@@ -106,7 +106,7 @@ function Numbers({
         {describeDrift(driftPpm)} <small>{driftPpm !== 0 && formatPpm(driftPpm)}</small>
       </td>
       <td>
-        {frequencyPpm === undefined ? 'not known' : describeRateCorrection(frequencyPpm)}{' '}
+        {frequencyPpm === undefined ? 'unknown' : describeRateCorrection(frequencyPpm)}{' '}
         <small>{frequencyPpm ? formatPpm(frequencyPpm) : ''}</small>
       </td>
     </>

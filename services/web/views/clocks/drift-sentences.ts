@@ -23,7 +23,7 @@ export function describeFastestDrift({ nodes }: Pick<KnownState, 'nodes'>): stri
       role === 'ledger' || driftPpm === null ? [] : { name, driftPpm: Math.round(driftPpm) },
     )
     .sort((a, b) => Math.abs(b.driftPpm) - Math.abs(a.driftPpm));
-  if (fastest === undefined) return 'The drift is not known';
+  if (fastest === undefined) return 'The drift is unknown';
   const { name, driftPpm } = fastest;
   if (driftPpm === 0) return 'These clocks do not drift';
   return `Without corrections, ${name} would ${driftPpm > 0 ? 'gain' : 'lose'} ${formatTimeSpan(3_600 * driftPpm)} in an hour`;
@@ -35,7 +35,7 @@ function describeReference(state: Pick<KnownState, 'nodes'>, algorithm: string):
   if (leader === undefined || rival !== undefined) return '';
   if (algorithm === 'cristian')
     return Math.round(leader.clock.frequencyPpm ?? 0) === 0
-      ? `All follow the rate of ${leader.name}.`
+      ? `All follow ${leader.name}’s rate.`
       : `When ${leader.name} became the time server, it kept the clocks’ rate.`;
   const drifts = state.nodes.flatMap(({ role, clock }) => (role === 'member' ? (clock.driftPpm ?? []) : []));
   const meanPpm = drifts.reduce((sum, ppm) => sum + ppm, 0) / drifts.length;
@@ -63,10 +63,10 @@ export function explainRest(
   const span = `In the last ${formatTimeSpan(recentUs)}`;
   const isCommon = haveCommonRate(state);
   if (recent.length === 0) {
-    if (isCommon === undefined) return [`The ${name}s of this time are not known.`];
+    if (isCommon === undefined) return [`The ${name}s at this time are unknown.`];
     const fact =
-      leadersOf(state).length === 0 ? `There is no leader, and so no ${name}.` : `${span}, there was no ${name}.`;
-    return isCommon ? [fact, 'Each clock keeps its last rate correction, so they move apart only slowly.'] : [fact];
+      leadersOf(state).length === 0 ? `There is no leader, so no ${name}s.` : `${span}, there was no ${name}.`;
+    return isCommon ? [fact, 'Each clock keeps its last rate correction, so they drift apart only slowly.'] : [fact];
   }
   const largestUs = 10 * Math.max(1, Math.ceil(Math.max(...recent.map(({ sizeUs }) => sizeUs)) / 10));
   const fact = `${span}, no ${name} moved a clock by more than ${formatTimeSpan(largestUs)}.`;
@@ -75,6 +75,6 @@ export function explainRest(
     fact,
     isCommon
       ? describeCommonRate(state, algorithm)
-      : `The clocks run at different rates. So each ${name} must undo the new drift, and the error of the last measurement.`,
+      : `The clocks run at different rates, so each ${name} must correct the new drift and the last measurement error.`,
   ];
 }

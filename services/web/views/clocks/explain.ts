@@ -19,9 +19,9 @@ const minSecondsUs = 10e6;
 
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 
-const leftOutKey = 'An outlier or a newly started clock can be left out.';
+const leftOutKey = 'An outlier or a newly started clock may be left out.';
 const signKey = 'A clock that is ahead has a positive offset.';
-const frozenKey = 'The offset of a frozen clock counts its earlier adjustments as done.';
+const frozenKey = 'A frozen clock’s offset includes its pending adjustments.';
 
 const isFrozen = ({ clock }: Clock): boolean => clock.driftPpm === frozenPpm;
 const listMembers = (names: readonly string[]): string =>
@@ -63,8 +63,8 @@ function explainRound(
   const unread = clocks.filter((clock) => clock.role === 'member' && read.every((one) => one.clock !== clock));
   const exception =
     voteUs !== 0
-      ? `${leader.name} counted the group’s time, ${signed(voteUs)}, in place of its own 0.`
-      : unread.length > 0 && `No reading of ${listMembers(unread.map(({ name }) => name))}.`;
+      ? `${leader.name} used the group’s time, ${signed(voteUs)}, instead of its own 0.`
+      : unread.length > 0 && `No reading from ${listMembers(unread.map(({ name }) => name))}.`;
   const scaleOf = (leaderUs: number): OffsetScale => ({
     label: 'from true time:',
     atZero: signed(leaderUs),
@@ -73,7 +73,7 @@ function explainRound(
   const refuses = ({ id }: Clock): boolean => correction.refusing.includes(id);
   const refusing = clocks.filter(refuses).map(({ name }) => name);
   const goal = isOwn
-    ? `${refusing.length > 0 ? `the time of ${leader.name}` : 'its own time'}`
+    ? `${refusing.length > 0 ? `${leader.name}’s time` : 'its own time'}`
     : `the ${rule} of ${sources}`;
   const frozen = read.filter(({ clock }) => isFrozen(clock)).map(({ clock }) => clock.name);
   const describeOutcome = (): string => {
@@ -128,7 +128,7 @@ function explainSelection(
   const byUs = event.by;
   return {
     subject: 'A reading',
-    outcome: `${client.name} followed ${rows.filter(({ isLeftOut }) => !isLeftOut).length} of ${rows.length} servers, and adjusted its clock by ${signed(byUs)}`,
+    outcome: `${client.name} followed ${rows.filter(({ isLeftOut }) => !isLeftOut).length} of ${rows.length} servers and adjusted its clock by ${signed(byUs)}`,
     picture: {
       kind: 'offsets',
       reference: `${client.name}’s clock`,
@@ -152,12 +152,12 @@ export function explainOffsets(subject: string, outcome: string, clocks: readonl
     outcome,
     picture: {
       kind: 'offsets',
-      reference: leadersOf({ nodes: clocks }).length > 1 ? 'the clock of each node’s own leader' : 'the leader’s clock',
+      reference: leadersOf({ nodes: clocks }).length > 1 ? 'each node’s own leader' : 'the leader’s clock',
       rows,
       minRangeUs,
     },
     working: [],
-    key: 'These are the true offsets now.',
+    key: 'These are the current true offsets.',
   };
 }
 
@@ -173,13 +173,13 @@ export function explainCorrection(
     const { event } = correction;
     return explainOffsets(
       event.kind === 'marzullo.refused' ? 'A reading' : `Round ${event.round}`,
-      `${node.name} moved no clock. Reason: ${event.reason}`,
+      `${node.name} adjusted no clocks. Reason: ${event.reason}`,
       clocks,
     );
   }
   const moved = `${node.name} moved its clock by ${formatterFor(10).signed(correction.event.by)}`;
   if (correction.kind === 'adoption')
-    return explainOffsets('A new time server', `${moved}, to the time of the other members`, clocks);
+    return explainOffsets('A new time server', `${moved} to match the other members`, clocks);
   const { event, samples, comparison } = correction;
   if (event.kind === 'marzullo.selected') return explainSelection(event, samples, node, clocks);
   const exchanges = samples.filter((sample) => sample.kind === 'cristian.sampled');

@@ -83,15 +83,15 @@ function tellRound(
     {
       text: `${leader}, the leader, sends POLL to the other members.`,
       picture: drawUpTo(0, polls),
-      note: 'A round can poll each member several times. One POLL is drawn.',
+      note: 'A round can poll each member several times. Only one is shown.',
     },
     {
-      text: `They answer with a REPORT of their clocks. ${leader} works out each offset: that clock minus its own.`,
+      text: `Each replies with a REPORT of its time. ${leader} works out each offset: that clock minus its own.`,
       picture: drawUpTo(2, reports),
     },
   ];
   const average = {
-    text: `${leader} takes the ${rule} of the offsets${leftOut.length === 0 ? '' : `, and leaves out ${formatAll(leftOut)}`}. ${exception ?? 'Its own offset is 0.'}`,
+    text: `${leader} takes the ${rule} of the offsets${leftOut.length === 0 ? '' : ` and leaves out ${formatAll(leftOut)}`}. ${exception ?? 'Its own offset is 0.'}`,
     picture: { ...offsets, rows: before },
     working: working.slice(0, 1),
   };
@@ -116,12 +116,12 @@ function tellExchange({ subject, outcome, working, key }: Explanation, triangle:
     { text: `${client} reads its clock, T0, and sends REQUEST to ${server}.`, picture: { ...triangle, untilUs: 0 } },
     { text: `${server} reads its clock, Ts, and sends that time in a REPLY.`, picture: { ...triangle, untilUs: 1 } },
     {
-      text: `The REPLY arrives when ${client}’s clock shows T1. That gives the round-trip time, RTT.`,
+      text: `The REPLY arrives when ${client}’s clock shows T1. This gives the round-trip time, RTT.`,
       picture: triangle,
       working: working.slice(0, 1),
     },
     {
-      text: `${client} assumes that the REPLY took half of the round trip. ${key}`,
+      text: `${client} assumes that the REPLY took half the round trip. ${key}`,
       picture: triangle,
       working: working.slice(1, 2),
     },
@@ -136,7 +136,7 @@ function tellSelection({ outcome, key }: Explanation, offsets: OffsetPicture): S
   return {
     title: 'A reading with Marzullo’s algorithm',
     steps: [
-      { text: `These are the offsets of the servers from ${offsets.reference}. ${key}`, picture: readings },
+      { text: `These are the servers’ offsets from ${offsets.reference}. ${key}`, picture: readings },
       { text: `${outcome}.`, picture: offsets },
     ],
   };

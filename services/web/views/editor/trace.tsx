@@ -71,7 +71,7 @@ export function LetteredSteps({ failure }: { readonly failure: Failure }) {
   return (
     <div class="trace first-steps">
       <table>
-        <caption>Steps with a letter</caption>
+        <caption>Key steps</caption>
         <Head columns={columns} />
         <tbody translate={false}>
           {lettered.map((row) => (

@@ -36,23 +36,20 @@ export function Elections() {
     <PartView
       part="election"
       problem={state && findLeaderProblem(state)}
-      summary="messages to scale, earlier elections and events"
+      summary="message timeline, earlier elections and events"
       details={details}
     >
       <LastElection />
       <Picture
         name="leaders"
-        title={state ? describeLeadership(state) : 'The leaders'}
+        title={state ? describeLeadership(state) : 'Leader history'}
         sentence={rejoin && `After the restart, ${rejoin}.`}
         button={
           state && (
             <div class="buttons">
               {!store.hello.value?.hasFixedLeader && <AlgorithmChoice part="election" />}
               <RestartButton state={state} />
-              <CommandButton
-                commands={state.leader ? [killCommand(state.leader)] : []}
-                whyOff="There is no leader now."
-              >
+              <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader.">
                 Kill the leader
               </CommandButton>
             </div>
@@ -68,7 +65,7 @@ export function Elections() {
 
 function describeLeadership(state: StateView): string {
   const leaders = leadersOf(state);
-  return `${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`;
+  return `${describeLeaders(leaders)}${leaders.length === 1 ? ` (term ${formatTermNumber(state.term)})` : ''}`;
 }
 
 /** The last election's messages, beside the formula's. */
@@ -78,7 +75,7 @@ function Counts({ state }: { readonly state: StateView }) {
   // The totals arrive only once a second, so the diagram can show a newer election.
   if (last === null || next !== null || (store.highlights.elections.at(atUs)?.fromUs ?? 0) > last.beganUs)
     return (
-      <Picture name="counts" title="No count of messages yet" sentence="They are counted when an election is over.">
+      <Picture name="counts" title="No message counts yet" sentence="Messages are counted when an election ends.">
         {null}
       </Picture>
     );
@@ -86,21 +83,21 @@ function Counts({ state }: { readonly state: StateView }) {
   const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
   const starters = last.initiators.length > 4 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
   const sentence =
-    isViolated && cause ? `The formula does not apply, because ${rewordFinding(cause)}.` : `Started by ${starters}.`;
+    isViolated && cause ? `The formula does not apply because ${rewordFinding(cause)}.` : `Started by ${starters}.`;
   // The textbook's formula is the upper limit. The lower limit matters only if the count is below it.
   const { least, most } = last.expected;
   const theory =
     most !== null && least < most && last.delivered >= least
       ? `at most ${formatCount(most)}`
       : formatLimits(last.expected);
-  const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message was' : 'messages were'} delivered`;
+  const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message' : 'messages'} delivered`;
   return (
-    <Picture name="counts" title={hasTheory ? `${delivered}; theory says ${theory}` : delivered} sentence={sentence}>
+    <Picture name="counts" title={hasTheory ? `${delivered}; expected: ${theory}` : delivered} sentence={sentence}>
       <div class="drawing messages">
         <table>
           <thead>
             <tr>
-              {['message', 'sent', 'delivered', ...(hasTheory ? ['theory'] : [])].map((heading) => (
+              {['message', 'sent', 'delivered', ...(hasTheory ? ['expected'] : [])].map((heading) => (
                 <th key={heading} scope="col">
                   {heading}
                 </th>
@@ -119,7 +116,9 @@ function Counts({ state }: { readonly state: StateView }) {
           </tbody>
         </table>
       </div>
-      {last.late > 0 && <p class="key">Not counted: {pluralise(last.late, 'late message')} of an earlier election.</p>}
+      {last.late > 0 && (
+        <p class="key">Not counted: {pluralise(last.late, 'late message')} from an earlier election.</p>
+      )}
     </Picture>
   );
 }
@@ -150,7 +149,7 @@ function RecentElections() {
               </button>
             </li>
           ))}
-        {wins.length === 0 && <li class="soft">None in the last minutes.</li>}
+        {wins.length === 0 && <li class="soft">No recent elections.</li>}
       </ul>
     </section>
   );

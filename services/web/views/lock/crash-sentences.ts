@@ -7,10 +7,10 @@ type NameOf = (id: number) => string;
 
 export function describeCrash({ node, how, phase, role, hadToken }: CrashView, nameOf: NameOf): string {
   const who = role === 'follower' ? nameOf(node) : `${nameOf(node)}, the ${role},`;
-  if (phase === 'held') return `${who} ${how} while it held the lock`;
-  if (phase === 'wanted') return `${who} ${how} while it waited for the lock`;
-  if (hadToken) return `${who} ${how} while it had the TOKEN`;
-  return role === 'follower' ? `${who} ${how} while it did not want the lock` : `${who} ${how}`;
+  if (phase === 'held') return `${who} ${how} while holding the lock`;
+  if (phase === 'wanted') return `${who} ${how} while waiting for the lock`;
+  if (hadToken) return `${who} ${how} while holding the TOKEN`;
+  return role === 'follower' ? `${who} ${how} while not using the lock` : `${who} ${how}`;
 }
 
 const reclaimReasons = {
@@ -23,11 +23,11 @@ export function describeCrashStep(step: CrashStep, nameOf: NameOf): string {
   const name = nameOf(step.node);
   switch (step.kind) {
     case 'restarted':
-      return `${name} started again.`;
+      return `${name} restarted.`;
     case 'leader':
-      return `${name} became the leader, and asked who has the TOKEN.`;
+      return `${name} became the leader and asked who has the TOKEN.`;
     case 'coordinator':
-      return `${name} was elected, and took over. A new coordinator grants nothing for ${describeDuration(step.graceUs)}, because a node may still be inside.`;
+      return `${name} was elected and took over. A new coordinator grants nothing for ${describeDuration(step.graceUs)}, because a node may still be inside.`;
     case 'undelivered':
       return `${step.message === 'TOKEN' ? 'The TOKEN' : 'A GRANT'} from ${name} went to ${nameOf(step.to)}, which was down.`;
     case 'reclaimed': {
@@ -39,14 +39,14 @@ export function describeCrashStep(step: CrashStep, nameOf: NameOf): string {
       return `${name} took the lock back from ${nameOf(from)}${when}: ${reclaimReasons[why]}.`;
     }
     case 'regenerated':
-      return `No node that answered had the TOKEN, so the leader, ${name}, created a new one.`;
+      return `No node that replied had the TOKEN, so the leader, ${name}, created a new one.`;
     case 'skipped':
       return step.isOnRing
-        ? `${name} skipped ${nameOf(step.past)}, and passed the TOKEN to the next node.`
+        ? `${name} skipped ${nameOf(step.past)} and passed the TOKEN to the next node.`
         : `${name} stopped waiting for ${nameOf(step.past)}, which it suspected.`;
     case 'waited':
       return `${describeWaits(step.waits, 'past').join('; ')}.`;
     case 'entered':
-      return `${name} was the next to enter.`;
+      return `${name} entered next.`;
   }
 }

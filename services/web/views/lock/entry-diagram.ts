@@ -104,7 +104,7 @@ export function knowsMessagesOf(source: Source, entry: Entry): boolean {
 function describeMessages(messages: readonly Message[]): string {
   const delivered = messages.filter(({ outcome }) => outcome === 'received');
   const kinds = [...Map.groupBy(delivered, ({ kind }) => messageNameOf(kind))];
-  if (delivered.length === 0) return 'no message';
+  if (delivered.length === 0) return 'no messages';
   const names = kinds.map(([name, { length }]) => (kinds.length === delivered.length ? name : `${length} ${name}`));
   return kinds.length === 1 && delivered.length > 1
     ? `${names[0]} messages`
@@ -115,7 +115,7 @@ export const eventTexts: Readonly<Partial<Record<ConsoleEvent['kind'], string>>>
   'mutex.regenerated': 'creates a token',
   'mutex.reclaimed': 'takes the lock back',
   'mutex.lapsed': 'lease expires',
-  'mutex.skipped': 'stops waiting for a suspect',
+  'mutex.skipped': 'skips a suspected node',
   'mutex.fenced': 'write refused',
 };
 
@@ -238,18 +238,18 @@ export function describeEntry(
   messages: readonly Message[] | undefined,
   algorithm?: string,
 ): string {
-  if (!hasEntered(entry)) return `${name} still waits for the lock, which it requested`;
+  if (!hasEntered(entry)) return `${name} is still waiting for the lock it requested`;
   const wait = formatTimeSpan(entry.enterUs - entry.requestUs);
   const when = entry.enterUs === entry.requestUs ? 'at once' : `after ${wait}`;
   const entered = knowsRequest(entry) ? `${name} entered ${when}` : `${name} entered`;
-  if (!hasEnded(entry)) return `${entered}, and is still inside`;
-  if (entry.isCutShort) return `${entered}, and went down while it was inside`;
+  if (!hasEnded(entry)) return `${entered} and is still inside`;
+  if (entry.isCutShort) return `${entered} and went down while inside`;
   if (messages === undefined) return entered;
   // Some of a program's messages may serve other entries.
   const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
   // A token that is passed on at the exit counts for the next entry.
   const took = hasToken(algorithm) ? 'The entry took' : 'Entry and exit took';
-  return `${entered}. ${isOwn ? took : 'Until it left, it sent or received'} ${describeMessages(messages)}${describeLosses(messages)}`;
+  return `${entered}. ${isOwn ? took : 'Before leaving, it sent or received'} ${describeMessages(messages)}${describeLosses(messages)}`;
 }
 
 /** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. */
@@ -258,8 +258,8 @@ export function describeRecovery(event: ConsoleEvent, nameOf: (id: unknown) => s
   const { brief, reason } = toWebSentence(event, nameOf) ?? {};
   if (kind !== 'mutex.regenerated') return `${brief}: ${reason}.`;
   return event.instead === null
-    ? `The lock began without a token, so ${nameOf(node)} created the first one.`
-    : `No node that answered had the token, so ${nameOf(node)} created a new one.`;
+    ? `The lock started without a token, so ${nameOf(node)} created the first one.`
+    : `No node that replied had the token, so ${nameOf(node)} created a new one.`;
 }
 
 /** Says why an entry has more requests than the textbook's, if a receiver went down before the entry. */
@@ -279,7 +279,5 @@ export function describeRepeatedRequest(
           stateAfter === 'down' && toUs < lastUs && (runs[i + 1]?.fromUs ?? lastUs) > requestUs,
       );
   const first = requests.find(({ to, sentUs }) => sentUs < lastUs - sameStepUs && wasDown(to));
-  return (
-    first && `${nameOf(node)} repeated its ${messageNameOf(first.kind)}, because ${nameOf(first.to)} had gone down.`
-  );
+  return first && `${nameOf(node)} resent its ${messageNameOf(first.kind)} because ${nameOf(first.to)} had gone down.`;
 }

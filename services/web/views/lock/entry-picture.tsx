@@ -40,8 +40,8 @@ const maxNames = 5;
 
 function titleOfKept({ kind, own }: KeptStory, subject: Entry): string {
   return kind === 'crowd'
-    ? `The entries of the ${own.length} nodes that asked`
-    : `The last entry of ${nameOf(subject.node)}, and what followed`;
+    ? `${own.length} nodes competed for the lock`
+    : `${nameOf(subject.node)}’s last entry and what followed`;
 }
 
 function describeEnding({ kind, own, span, isOver }: KeptStory): string {
@@ -51,10 +51,10 @@ function describeEnding({ kind, own, span, isOver }: KeptStory): string {
     return isOver ? `The next entry came ${wait} after the crash` : 'Nobody has entered since the crash';
   }
   const entered = own.filter(hasEntered);
-  if (entered.length < own.length) return `${entered.length} of the ${own.length} nodes that asked have entered`;
+  if (entered.length < own.length) return `${entered.length} of the ${own.length} competing nodes have entered`;
   const order =
     own.length > maxNames ? own.map(({ node }) => node).join(', ') : formatAll(own.map(({ node }) => nameOf(node)));
-  return `The order of entry was ${order}`;
+  return `The entry order was ${order}`;
 }
 
 export function EntryPicture({ algorithm, scene, subject, coordinators, kept, crash, nowUs }: Props) {
@@ -73,14 +73,14 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
   const title = kept ? titleOfKept(kept, subject) : describeEntry(subject, nameOf(subject.node), messages, algorithm);
 
   function explain(): string | false {
-    if (kept) return 'This stays until your next action.';
+    if (kept) return 'Shown until your next action.';
     const recovery = store.events
       .between(subject.requestUs, Math.min(subject.endUs, nowUs))
       .findLast(({ kind }) => kind === 'mutex.regenerated' || kind === 'mutex.reclaimed');
     if (recovery !== undefined) return describeRecovery(recovery, nameOf);
     return (
       describeRepeatedRequest(store, subject, messages ?? [], nameOf) ??
-      (coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.')
+      (coordinators.includes(subject.node) && 'The coordinator does not send messages to itself.')
     );
   }
 
@@ -115,11 +115,11 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
       <p class="key">
         <span>time → (not to scale)</span>
         {store.messages.lacks(...(kept?.span ?? ([subject.requestUs, Math.min(subject.endUs, nowUs)] as const))) && (
-          <span>some messages are not known</span>
+          <span>some messages are unknown</span>
         )}
-        {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waits" />}
+        {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waiting" />}
         {isCrowded && <KeyItem sample="inside" text="inside" />}
-        {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="for another entry" />}
+        {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="other entries" />}
         {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
         {diagram.isIncomplete && <span>some messages are hidden</span>}
       </p>

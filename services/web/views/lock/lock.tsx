@@ -44,7 +44,7 @@ export function Lock() {
   if (algorithm === null)
     return (
       <p class="waiting">
-        This cluster runs no lock. <AlgorithmChoice part="mutex" />
+        This cluster has no lock. <AlgorithmChoice part="mutex" />
       </p>
     );
   return <RunningLock algorithm={algorithm} />;
@@ -63,7 +63,7 @@ function RunningLock({ algorithm }: { readonly algorithm: string | undefined }) 
       <SpaceTimeDiagram />
       <section class="panel" aria-labelledby="sections-title">
         <h2 id="sections-title">
-          Critical sections <span class="soft">pale while a node waits, red for a violation</span>
+          Critical sections <span class="soft">pale: waiting; red: a violation</span>
         </h2>
         <BarTimeline kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
         {state && <Ledger state={state} />}
@@ -76,7 +76,7 @@ function RunningLock({ algorithm }: { readonly algorithm: string | undefined }) 
     <PartView
       part="lock"
       problem={state && (lockProblemOf(state, entries, nowUs, nameOf) ?? describeEarlierOverlap(shown.scene, nowUs))}
-      summary="all entries to scale, the ledger, messages and events"
+      summary="timeline of entries, ledger, messages and events"
       details={details}
     >
       {known && (
@@ -161,7 +161,7 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
         />
       </Picture>
       {subject === undefined && store.partial.value !== undefined ? (
-        <Picture name="entry" title="The last entry before this time is not known">
+        <Picture name="entry" title="The last entry before this time is unknown">
           {null}
         </Picture>
       ) : subject === undefined || subject.requestUs < switchUs ? (
@@ -169,11 +169,11 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
           name="entry"
           title={
             subject === undefined && nowUs - switchUs > maxNewsAgeUs
-              ? 'No node has asked for the lock lately'
-              : 'Waiting for a whole entry with the new lock'
+              ? 'No node has requested the lock recently'
+              : 'Waiting for a full entry with the new lock'
           }
         >
-          <p class="waiting">When a node asks, its messages are drawn here.</p>
+          <p class="waiting">When a node asks, its messages appear here.</p>
         </Picture>
       ) : (
         <EntryPicture

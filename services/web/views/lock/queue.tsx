@@ -6,7 +6,7 @@ import { clocks, store } from '../../data/state/model.ts';
 import type { Entry, Scene } from './scene.ts';
 
 const orders = {
-  entry: 'in the order in which they then entered',
+  entry: 'in order of entry',
   timestamp: 'lowest timestamp first',
   request: 'longest wait first',
 } as const;
@@ -40,7 +40,7 @@ export function Queue({
   function absence(id: number): string | false {
     const node = state.nodes.find((one) => one.id === id);
     if (isUp(id)) return false;
-    if (node === undefined) return 'not known';
+    if (node === undefined) return 'unknown';
     const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
     return last?.isCutShort && last.enterUs <= atUs ? 'went down while inside' : store.lanes.stateAt(node, atUs);
   }
@@ -69,16 +69,16 @@ export function Queue({
     const isInside = inside.some(({ node }) => node === id);
     return [
       ...(lock?.tokenAt === name && isInside ? ['has the TOKEN'] : []),
-      ...(isInside ? [] : waits.map((wait) => `waits for ${describeAwaited(wait)}`)),
+      ...(isInside ? [] : waits.map((wait) => `waiting for ${describeAwaited(wait)}`)),
     ];
   }
-  const emptyText = isComplete ? 'nobody' : 'not known';
+  const emptyText = isComplete ? 'nobody' : 'unknown';
   const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
   return (
     <div class={`drawing queue ${isCrowded ? 'many' : ''}`}>
       <div class={`inside ${inside.length > 1 ? 'bad' : ''}`}>
         <h3>
-          <Padlock /> {isPresent ? 'Inside' : 'Was inside'}
+          <Padlock /> {inside.length > 1 ? 'Holders' : 'Holder'}
         </h3>
         <ul>
           {inside.map((entry) => member(entry.node, [timestampOf(entry)]))}
@@ -87,14 +87,14 @@ export function Queue({
       </div>
       <div class="in-line">
         <h3>
-          {isPresent ? 'Waiting' : 'Waited'}
+          Waiting
           {waiting.length > 1 && <span class="soft">, {orders[order]}</span>}
           {waiting.length > 0 && isCrowded && isByTimestamp && <span class="soft">, with (timestamp, id)</span>}
         </h3>
         <ol>
           {waiting.map((entry, i) => member(entry.node, [timestampOf(entry)], isComplete ? i + 1 : undefined))}
           {waiting.length === 0 && <li class="soft">{emptyText}</li>}
-          {waiting.length > 0 && !isComplete && <li class="soft">perhaps more</li>}
+          {waiting.length > 0 && !isComplete && <li class="soft">possibly more</li>}
         </ol>
       </div>
       {others.length > 0 && (

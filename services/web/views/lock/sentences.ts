@@ -28,10 +28,10 @@ export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: Nam
   const verb = (count: number, one: string, several: string, past: string): string =>
     !isPresent ? past : count > 1 ? several : one;
   const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
-  const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
+  const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'is', 'are', waiting.length > 1 ? 'were' : 'was')} waiting`;
   if (isPresent && inside.length === 0 && grantee !== undefined)
     return `The lock is still granted to ${grantee}; ${queue}`;
-  return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
+  return inside.length > 1 ? `${holders} at the same time` : `${holders}; ${queue}`;
 }
 
 export function describeQueueAtCrash({ inside, waiting }: Scene, nameOf: NameOf): string {
@@ -65,7 +65,7 @@ export function lockProblemOf(
   const overlaps = (a: Entry): boolean =>
     entries.some((b) => b.node !== a.node && b.enterUs < a.enterUs && a.enterUs < b.endUs);
   if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
-    return 'Both sides of the partition enter, and two nodes have been inside at once';
+    return 'Both sides of the partition take the lock; two nodes have held it at once';
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
   if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
     return `${namesOf(inside, nameOf)} has not left the critical section`;
@@ -73,7 +73,7 @@ export function lockProblemOf(
   // The picture of the crash then says who waits for what.
   const isExplained = absentNodesOf(obstacle).length > 0;
   if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message')
-    return isExplained ? 'The lock is held up' : describeObstacle(obstacle, waits);
+    return isExplained ? 'The lock is blocked' : describeObstacle(obstacle, waits);
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
     const deadlock = findDeadlock(state);
@@ -85,7 +85,7 @@ export function lockProblemOf(
         .filter(hasEnded)
         .map(({ endUs }) => endUs),
     );
-    return `Nodes wait, but nobody has entered for ${describeAge(nowUs - lastUs)}`;
+    return `Nodes are waiting, but nobody has entered for ${describeAge(nowUs - lastUs)}`;
   }
   return findLongWait(state, sinceUs, nowUs);
 }

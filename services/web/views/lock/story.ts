@@ -93,7 +93,7 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   // The ending of one entry counts that entry's messages alone, and the view's diagram tells them apart.
   const overview = kind === 'entry' && style === undefined ? diagram : undefined;
   const last: StoryStep = {
-    text: groups.length < whole.groups.length ? `The later steps are left out. ${ending}` : ending,
+    text: groups.length < whole.groups.length ? `Later steps are not shown. ${ending}` : ending,
     picture: overview ? { ...overview, kind: 'diagram' } : drawAtRest(groups.length),
     note: overview?.arrows.some(({ isFaint }) => isFaint) ? 'The grey messages belong to other entries.' : '',
     working:
@@ -109,7 +109,7 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
     title: `${titleOf(algorithm)}: ${titles[kind]}`,
     steps: [first, ...steps, last].map((step) => ({
       ...step,
-      note: lacksMessages ? 'Some messages are not known.' : step.note || legend,
+      note: lacksMessages ? 'Some messages are unknown.' : step.note || legend,
     })),
   };
 }

@@ -75,7 +75,7 @@ function presenceOf({ node, fromUs, untilUs, text }: Bar): readonly LockMark[] {
   if (untilUs === undefined) return [stop];
   return [
     stop,
-    { what: 'return', node, atUs: untilUs, kind: 'step', text: 'runs', predicates: ['runs again', 'run again'] },
+    { what: 'return', node, atUs: untilUs, kind: 'step', text: 'back', predicates: ['comes back', 'come back'] },
   ];
 }
 

@@ -20,6 +20,7 @@ import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
+import { nameClocks } from '../../text/nodes.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples } from './clock-curves.ts';
 import { ConvergenceChart } from './convergence-chart.tsx';
 import { KeyItem } from './key.tsx';
@@ -40,8 +41,9 @@ function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: n
   const age = formatAge(atUs - fromUs);
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
-  if (isScramble(convergence)) return `They were scrambled ${age}, to ${apart}.`;
-  return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
+  if (isScramble(convergence)) return `A scramble ${age} left them ${apart}.`;
+  const names = nodes.map(nameOf);
+  return `They were ${apart} when ${cause === 'jump' ? `${nameClocks(names)} jumped` : `${formatAll(names)} came back`} ${age}.`;
 }
 
 /** The chart can show the work of an algorithm that no longer runs. */
@@ -66,7 +68,7 @@ function ClockButton({
     <CommandButton
       commands={store.shown.value?.leader && !isScrambled ? [scrambleCommand] : []}
       whyOff={
-        isScrambled ? 'Wait until the clocks agree again.' : 'There is no leader to bring the clocks together again.'
+        isScrambled ? 'Wait until the clocks agree again.' : 'There is no leader to bring the clocks back in sync.'
       }
     >
       Scramble the clocks
@@ -79,7 +81,7 @@ function OffsetList({ state }: { readonly state: KnownState }) {
   return (
     <table class="offset-list">
       <caption>
-        <strong>Offsets now,</strong> from {leader?.name ?? 'the mean'}
+        <strong>Current offsets</strong> from {leader?.name ?? 'the mean'}
       </caption>
       <tbody>
         {clocks.value.map(({ id, name, hue }) => (
@@ -134,10 +136,10 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
   function describeChart(): string {
     if (rest) return 'The thin lines show how they would drift apart in one minute.';
     if (agreement.kind === 'stuck' && isInOverview) return `${outlookOf(agreement)?.describe()}.`;
-    if (!isKnown && convergence === undefined) return 'A new page gets the clocks of only the last minute.';
+    if (!isKnown && convergence === undefined) return 'A new page has only the last minute of clock data.';
     if (convergence === undefined || curves === undefined) return '';
     const past = describePast(convergence, curves, atUs);
-    return isQuiet && haveCommonRate(state) ? `${past} Now rate corrections keep them together.` : past;
+    return isQuiet && haveCommonRate(state) ? `${past} Rate corrections now keep them in sync.` : past;
   }
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
@@ -146,7 +148,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
   return (
     <Picture
       name="clocks"
-      title={isKnown ? describeAgreement(agreement, formatTimeSpan) : 'The offsets at this time are not known'}
+      title={isKnown ? describeAgreement(agreement, formatTimeSpan) : 'The offsets at this time are unknown'}
       sentence={describeChart()}
       button={
         choice ? (

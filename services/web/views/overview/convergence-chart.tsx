@@ -104,7 +104,7 @@ export function ConvergenceChart({
   );
   // The two halves of the axis have different scales.
   const scaleText =
-    gap === undefined || gap.lengthUs < 1e6 ? 'time not to scale' : `${describeAge(gap.lengthUs)} left out`;
+    gap === undefined || gap.lengthUs < 1e6 ? 'time not to scale' : `${describeAge(gap.lengthUs)} skipped`;
   const changeText = change && describeChange(change, store.known.value?.nodes ?? []);
   const notes = [
     ...(changeText === undefined || changePosition === undefined
@@ -135,7 +135,7 @@ export function ConvergenceChart({
       width={width}
       height={height}
       role="img"
-      aria-label={`Errors of the clocks at the ${origin}: ${lines.map(({ label }) => label).join(', ')}`}
+      aria-label={`Clock errors at the ${origin}: ${lines.map(({ label }) => label).join(', ')}`}
     >
       {ticks.map((us) => (
         <g key={us} class="tick">

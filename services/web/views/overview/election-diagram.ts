@@ -99,9 +99,9 @@ const absenceWordings: Readonly<Record<ElectionSteps['absences'][number]['state'
   paused: word('paused', 'is paused', 'are paused'),
   unreachable: word('unreachable', 'becomes unreachable', 'become unreachable'),
 };
-const resumption = word('resumes', 'answers again', 'answer again');
-const startUp = word('starts up', 'is switched on', 'are switched on');
-const lateMessage = word('late message', 'gets', 'get', ' a message of an earlier election');
+const resumption = word('resumes', 'responds again', 'respond again');
+const startUp = word('starts up', 'starts up', 'start up');
+const lateMessage = word('late message', 'gets', 'get', ' a message from an earlier election');
 
 function causeOf({ reason, suspicion }: ElectionStart, nameOf: NameOf): Wording {
   if (suspicion?.why === 'missed') return word('no heartbeat', 'gets', 'get', ' no heartbeat from the leader');
@@ -109,8 +109,8 @@ function causeOf({ reason, suspicion }: ElectionStart, nameOf: NameOf): Wording 
   if (reason.kind === 'lower-leader')
     return word(`higher id than ${nameOf(reason.peer)}`, 'has', 'have', ` a higher id than ${nameOf(reason.peer)}`);
   return reason.kind === 'no-leader'
-    ? word('knows no leader', 'knows', 'know', ' no leader')
-    : word('calls election', 'begins', 'begin', ' an election');
+    ? word('has no leader', 'has', 'have', ' no leader')
+    : word('calls election', 'starts', 'start', ' an election');
 }
 
 /** A node that sends or wins without a cause at that instant has waited for a timer. */
@@ -243,9 +243,9 @@ export function selectMessages(
   if (canSelect && (messages.length > maxArrows || !fits(messages)))
     return {
       messages: messages.filter(({ from, to }) => winners.includes(from) || winners.includes(to)),
-      note: `Only the messages to and from ${formatAll(winners.map(nameOf))} are drawn.`,
+      note: `Showing only messages to and from ${formatAll(winners.map(nameOf))}.`,
     };
-  return { messages, note: messages.length < messageCount ? `The first ${messages.length} messages are drawn.` : '' };
+  return { messages, note: messages.length < messageCount ? `Showing the first ${messages.length} messages.` : '' };
 }
 
 /** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */

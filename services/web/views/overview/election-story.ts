@@ -49,7 +49,7 @@ export function tellElection(
 
   function conclude(): StoryStep {
     if (isRunning(election, atUs)) return { text: 'The election had not ended at this point.', picture: whole };
-    if (isPartial) return { text: 'Only a part of this election was recorded.', picture: whole };
+    if (isPartial) return { text: 'Only part of this election was recorded.', picture: whole };
     const isComplete = election.messages.length === messageCount && messageCount > 0;
     const working = isOnRing ? countByInitiator(election, messages) : countByKind(election);
     return { text: `${describeOutcome(election, nameOf)}.`, picture: whole, working: isComplete ? working : [] };

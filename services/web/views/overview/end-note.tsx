@@ -10,8 +10,8 @@ export function EndNote() {
     <p class="overview-note" id={watchingNoteId}>
       <span>
         {runState === 'waits'
-          ? 'The simulation waits for you. It goes on when you press one of the buttons below.'
-          : 'The simulated run has ended, so the buttons are off.'}
+          ? 'The simulation is waiting for you. Press one of the buttons below to continue.'
+          : 'The simulated run has ended, so the buttons are disabled.'}
       </span>
       {simulatorApi.canExtend?.(runProgress.uptoUs) && (
         <button type="button" onClick={() => simulatorApi.extend?.()}>

@@ -23,15 +23,15 @@ export function LastElection() {
   const election = lastHighlightAt(store.highlights.elections, atUs);
   if (election === undefined && store.partial.value !== undefined)
     return (
-      <Picture name="election" title="The steps of the last election before this time are not known">
+      <Picture name="election" title="No details of the last election before this time">
         {null}
       </Picture>
     );
   const isChecked = election !== undefined && election.fromUs !== state?.elections.last?.beganUs;
   if (state?.elections.next === 'unchecked' && !isChecked)
     return (
-      <Picture name="election" title="A new election has begun">
-        <p class="waiting">It is drawn here in a moment.</p>
+      <Picture name="election" title="A new election has started">
+        <p class="waiting">It will appear here shortly.</p>
       </Picture>
     );
   if (election !== undefined && isStartUp(election) && !showsStartUp.value) {
@@ -39,16 +39,16 @@ export function LastElection() {
     return (
       <Picture
         name="election"
-        title={winner ? `The last election, at the start: ${nameOf(winner.node)} won` : 'An election is running'}
+        title={winner ? `Last election (at start-up): ${nameOf(winner.node)} won` : 'An election is running'}
         sentence={describeAlgorithm(election)}
         button={
           <button type="button" onClick={() => (showsStartUp.value = true)}>
-            Draw this one
+            Show it
           </button>
         }
       >
         <p class="waiting">
-          <strong>Kill the leader, and the election is drawn here.</strong>
+          <strong>Kill the leader to see an election here.</strong>
         </p>
       </Picture>
     );
@@ -59,7 +59,7 @@ export function LastElection() {
       <p class="waiting">
         {store.hello.value?.hasFixedLeader
           ? 'This run has a fixed leader.'
-          : 'When the leader crashes, the election is drawn here.'}
+          : 'When the leader crashes, the election appears here.'}
       </p>
     </Picture>
   );
@@ -76,8 +76,8 @@ function describeAlgorithm({ algorithm, mode }: ElectionSteps): string {
 function headingOf(election: ElectionSteps, atUs: number): { readonly title: string; readonly ageUs?: number } {
   const { fromUs, durationUs, isPartial } = election;
   if (isRunning(election, atUs)) return { title: 'An election is running' };
-  const outcome = isPartial ? 'only a part of it was recorded' : describeOutcome(election, nameOf);
-  return { title: `The last election: ${outcome}`, ageUs: atUs - fromUs - durationUs };
+  const outcome = isPartial ? 'only partly recorded' : describeOutcome(election, nameOf);
+  return { title: `Last election: ${outcome}`, ageUs: atUs - fromUs - durationUs };
 }
 
 function Election({ election, atUs }: { readonly election: ElectionSteps; readonly atUs: number }) {
@@ -108,7 +108,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
           <GroupDiagram
             picture={picture}
             fontSize={fontSize}
-            label={groups.map((group) => describeStep(group, nameOf)).join(' ') || 'The election needed no message.'}
+            label={groups.map((group) => describeStep(group, nameOf)).join(' ') || 'The election needed no messages.'}
           />
         </div>
       </div>
@@ -131,5 +131,5 @@ function ElectionRing({ diagram }: { readonly diagram: StepDiagram }) {
   const links = new Map(
     diagram.arrows.filter(({ outcome }) => outcome === 'received').map((a) => [`${a.from} ${a.to}`, a]),
   );
-  return <Ring nodes={nodes} arrows={[...links.values()]} shape="small" label="The ring of the members" />;
+  return <Ring nodes={nodes} arrows={[...links.values()]} shape="small" label="The ring of members" />;
 }

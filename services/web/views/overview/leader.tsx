@@ -39,7 +39,7 @@ function MemberButton({
 }) {
   if (state === undefined || chosen === undefined)
     return (
-      <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
+      <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader.">
         Kill the leader
       </CommandButton>
     );
@@ -69,10 +69,10 @@ export function LeaderPicture() {
   return (
     <Picture
       name="leader"
-      title={leaders.length === 0 && unknown.length > 0 ? 'The leader is not known' : describeLeaders(leaders)}
+      title={leaders.length === 0 && unknown.length > 0 ? 'The leader is unknown' : describeLeaders(leaders)}
       sentence={
         unknown.length > 0
-          ? `The state of ${formatAll(unknown)} is not known.`
+          ? `The state of ${formatAll(unknown)} is unknown.`
           : change &&
             `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.${rejoin ? ` ${rejoin}.` : ''}`
       }
@@ -108,7 +108,7 @@ function Members({ state, width, height, chosen, choose }: MembersProps) {
   const { places, cuts, isOneRow } = layOutMembers(sides, width, height);
   const placeOf = (name: string | null): Place | undefined => places.find(({ node }) => node.name === name);
   // One number for each member, in hundredths, or -1. As a string, the list renders the picture again only while a
-  // time-out runs.
+  // timeout runs.
   const timeouts = usePlayhead(
     (atUs) =>
       places
@@ -186,7 +186,7 @@ function Members({ state, width, height, chosen, choose }: MembersProps) {
         })}
       </ul>
       {timeouts.some((left) => left >= 0) ? (
-        <p class="timeouts-note">No heartbeat: the time-outs run down.</p>
+        <p class="timeouts-note">No heartbeat: timeouts are running.</p>
       ) : (
         choose &&
         cuts.length === 0 &&

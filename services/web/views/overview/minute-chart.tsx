@@ -60,7 +60,7 @@ export function MinuteChart({ minute: { toUs, curves }, showsDrift, size: { widt
       width={width}
       height={height}
       role="img"
-      aria-label={`The clocks of the last minute: ${title}`}
+      aria-label={`Clocks over the last minute: ${title}`}
     >
       {ticks.map((us) => (
         <g key={us} class="tick">
@@ -80,7 +80,7 @@ export function MinuteChart({ minute: { toUs, curves }, showsDrift, size: { widt
       ))}
       {firstX - left > minUnknownWidth && (
         <text class="time" x={(left + firstX) / 2} y={(top + bottom) / 2 - 6}>
-          not known
+          unknown
         </text>
       )}
       {showsDrift &&

@@ -43,19 +43,19 @@ function Note() {
   if (store.connection.value.is === 'reconnecting')
     return note(
       <>
-        Lockstep does not answer, so this is the last known state.
+        Lockstep is not responding, so this is the last known state.
         {hello?.can != null && hello.orchestrator === undefined && (
           <>
             {' '}
-            If it was stopped, type <code>{hello?.world === 'docker' ? 'docker compose up' : 'npm start'}</code> again,
-            and open the URL that it prints.
+            If it was stopped, type <code>{hello?.world === 'docker' ? 'docker compose up' : 'npm start'}</code> again
+            and open the URL it prints.
           </>
         )}
       </>,
     );
   if (recording.value !== undefined)
     return note(
-      'This is a recorded run. It cannot be changed, so the buttons are off.',
+      'This is a recorded run. It cannot be changed, so the buttons are disabled.',
       motion.value === 'still' ? ['Play', resumePlayback] : undefined,
     );
   if (runState !== 'runs') return <EndNote />;
@@ -71,7 +71,7 @@ function Note() {
   if (operatorCapabilities.value !== null) return null;
   return note(
     <>
-      The buttons are off, because this page has no token. If the cluster is yours, open its URL with{' '}
+      The buttons are disabled because this page has no token. If the cluster is yours, open its URL with{' '}
       <code>#token=</code>.
     </>,
   );

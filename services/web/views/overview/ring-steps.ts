@@ -109,7 +109,7 @@ export function ringStepsOf(
     const isBack = last.outcome === 'received' && last.to === first.from;
     const announcement = {
       atUs: first.sentUs,
-      text: `${nameOf(first.from)} sends ${name} with the id ${winner} round the ring.${isBack ? '' : way + describeFailure(last)}`,
+      text: `${nameOf(first.from)} sends ${name} with id ${winner} around the ring.${isBack ? '' : way + describeFailure(last)}`,
       picture: draw(
         last.sentUs + last.delayUs,
         lap.map((message) => arrowOf(message)),
@@ -120,7 +120,7 @@ export function ringStepsOf(
     if (returned === undefined || returned.to !== first.from) return [announcement];
     const decision = {
       atUs: first.sentUs,
-      text: `The list is back at ${nameOf(first.from)}, which started it. ${nameOf(winner)} has the highest id in it.`,
+      text: `The list is back at ${nameOf(first.from)}, which started it. ${nameOf(winner)} has the highest id on it.`,
       picture: drawList(before, returned, first.sentUs),
       working: [`max(${first.list?.join(', ')}) = ${winner}`],
     };

@@ -16,7 +16,7 @@ export interface SummaryLine {
   readonly tone: Severity;
 }
 
-const noLock: SummaryLine = { text: 'This cluster runs no lock.', tone: 'plain' };
+const noLock: SummaryLine = { text: 'This cluster has no lock.', tone: 'plain' };
 
 export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>): SummaryLine {
   if (mutex === null) return noLock;
@@ -42,10 +42,10 @@ export function earlierLockLineOf(
 }
 
 function describeLock(nodes: StateView['nodes'], holders: readonly string[], waiting: number): SummaryLine {
-  const queue = waiting === 0 ? '' : `, and ${waiting === 1 ? '1 node waits' : `${waiting} nodes wait`} for it`;
+  const queue = waiting === 0 ? '' : `; ${waiting === 1 ? '1 node is' : `${waiting} nodes are`} waiting`;
   if (holders.length > 1) return { text: `${describeOverlap(holders)}${queue}.`, tone: 'bad' };
   const state = nodes.find(({ name }) => name === holders[0])?.state;
-  if (isSilent(state)) return { text: `${holders[0]} is ${state}, and still holds the lock${queue}.`, tone: 'warn' };
+  if (isSilent(state)) return { text: `${holders[0]} is ${state} but still holds the lock${queue}.`, tone: 'warn' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }
 
@@ -64,7 +64,7 @@ export function verdictLineOf(
   const past = earlier.filter(({ verdict, severity }) => verdict === earlier[0]?.verdict && severity !== 'good');
   // The invariant that the clocks meet allows several rounds, but an obstacle is known at once.
   const areClocksStuck = judgeClocks({ nodes, leader, setup }).kind === 'stuck';
-  const allHold = areClocksStuck ? 'The clocks need a repair.' : `All ${verdicts.length} invariants ${hold}.`;
+  const allHold = areClocksStuck ? 'The clocks need fixing.' : `All ${verdicts.length} invariants ${hold}.`;
   const present =
     now.length > 0
       ? describeOngoing(now, { checkDelayUs })

@@ -1,16 +1,16 @@
 /**
- * The time-outs of followers that wait for their leader's heartbeat in vain. Heartbeats are not recorded. So a time-out
+ * The timeouts of followers that wait for their leader's heartbeat in vain. Heartbeats are not recorded. So a timeout
  * is exact once the follower's suspicion is known, which in a simulation is always. Before that, it starts when the
  * leader stopped or was cut off, up to one heartbeat late.
  */
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Store } from '../../data/state/store.ts';
 
-/** The failure detector's time-out is never longer than this many times its shortest one. */
+/** The failure detector's timeout is never longer than this many times its shortest one. */
 const maxTimeouts = 4;
 
 /**
- * Returns the part of the follower's time-out that is left, from 1 down to 0, or `undefined` if its leader's heartbeats
+ * Returns the part of the follower's timeout that is left, from 1 down to 0, or `undefined` if its leader's heartbeats
  * arrive.
  */
 export function timeLeft(

@@ -25,7 +25,7 @@ export function EventLog({ part }: { readonly part: Part }) {
               <Shape />
               <span class="text">{text}</span>
               {times > 1 && (
-                <span class="times" title="Repetitions; the time is that of the last one">
+                <span class="times" title="Repeat count; the time shown is the latest">
                   ×{times}
                 </span>
               )}

@@ -42,7 +42,7 @@ export function partStatusOf(
   );
   const tone = worstOf([problem === undefined ? 'good' : 'warn', ...problems.map(({ severity }) => severity)]);
   const sentences = [
-    tone === 'good' || tone === 'plain' ? `No problem with ${name}.` : problem && `${problem}.`,
+    tone === 'good' || tone === 'plain' ? `No problems with ${name}.` : problem && `${problem}.`,
     describeOngoing(ongoing, state),
     ongoing[0]?.verdict !== 'bug' && describeUnexplained(problems),
   ];

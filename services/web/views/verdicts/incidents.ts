@@ -149,7 +149,7 @@ function describe(group: Group, nameOf: NameOf): Description {
   const { brief = '', tone = 'plain' } = toWebSentence(first, nameOf, nodes) ?? {};
   if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
   return {
-    text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`,
+    text: `The clocks on ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`,
     tone,
   };
 }
@@ -178,7 +178,7 @@ function describeLinks(
   if (hasExpired)
     return { text: verb === 'partition' ? 'The partition ended' : `The link fault ended: ${verb}`, tone: 'good' };
   if (verb !== 'partition')
-    return { text: `A fault began on the links from ${senders}: ${verb} ${how}`.trimEnd(), tone: 'bad' };
+    return { text: `A fault started on the links from ${senders}: ${verb} ${how}`.trimEnd(), tone: 'bad' };
   // In a partition, each node cuts its links to the other side.
   const side = group
     .filter((event) => event.kind === 'link.shaped' && `${event.to}` === `${to}`)

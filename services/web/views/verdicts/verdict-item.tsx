@@ -64,7 +64,7 @@ export function Violation({ problem }: { readonly problem: Problem }) {
       }
     >
       <p>{statementOf(rule)}</p>
-      {summary && <p>In all, {toSentence({ finding: summary, parts: of.summaryParts })}</p>}
+      {summary && <p>In total, {toSentence({ finding: summary, parts: of.summaryParts })}</p>}
     </Item>
   );
 }
@@ -101,7 +101,7 @@ export function Cause({ isPast, ...judgement }: Judgement & { readonly isPast?: 
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
   if (verdict !== 'inconclusive' && verdict !== 'at-risk')
     return <span class="soft">{nameCauses(judgement, rewordFinding, { when: isPast ? ' at that time' : '' })}.</span>;
-  const label = verdict === 'inconclusive' ? 'It is not known whether there is a bug, because' : 'But';
+  const label = verdict === 'inconclusive' ? 'It is unclear whether this is a bug, because' : 'But';
   return (
     <span class="soft">
       {label} {toSentence(cause)}
@@ -113,7 +113,7 @@ export function Cause({ isPast, ...judgement }: Judgement & { readonly isPast?: 
 const assumptionTexts: Readonly<Record<Assumption, string>> = {
   ...assumptions,
   'bounded-drift': 'no clock drifts faster than a known limit',
-  'steady-rates': 'the drift of a clock changes only gradually',
+  'steady-rates': 'a clock’s drift changes only gradually',
   'continuous-clocks': 'no fault makes a clock jump',
 };
 
@@ -149,7 +149,7 @@ function describeEvidence({ node, kind, trueUs }: Evidence): string {
   const text = event && toLogSentence(event, nameOf)?.text;
   return (
     text ??
-    (kind === 'clock.line' || kind === 'clock.fault' ? `The clock of ${nameOf(node)}` : `An event at ${nameOf(node)}`)
+    (kind === 'clock.line' || kind === 'clock.fault' ? `${nameOf(node)}’s clock` : `An event at ${nameOf(node)}`)
   );
 }
 
@@ -159,7 +159,7 @@ function EvidenceLine(evidence: Evidence) {
     <p>
       <button
         type="button"
-        title="Show this instant in the Cluster view"
+        title="Show this moment in the Cluster view"
         onClick={() => showInstant(evidence.trueUs, evidence.node)}
       >
         <time>{time}</time> {describeEvidence(evidence)}

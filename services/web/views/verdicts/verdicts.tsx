@@ -39,19 +39,19 @@ export function Verdicts() {
         <h2 id="verdicts-title" class={tone}>
           <Icon /> {text}
         </h2>
-        <p class="soft">An invariant is a promise that an algorithm keeps while its assumptions are true.</p>
+        <p class="soft">An invariant is a property that an algorithm guarantees while its assumptions hold.</p>
         <Violations title="Violated at the last check" problems={problems.filter(({ when }) => when === 'now')} />
         <Violations title="Violated earlier" problems={earlier.filter((problem) => !expected.includes(problem))} />
         <EarlierEffects groups={groupByCause(expected, incidents, nameOf)} />
         <Invariants
           tone="plain"
           verdicts={undecided}
-          text={`${pluralise(undecided.length, 'invariant')} cannot be decided, because ${doubts[0]}`}
+          text={`${pluralise(undecided.length, 'invariant')} cannot be decided because ${doubts[0]}`}
         />
         <Invariants
           tone="warn"
           verdicts={atRisk}
-          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${risks[0]}`}
+          text={`${pluralise(atRisk.length, 'invariant holds but is', 'invariants hold but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${risks[0]}`}
         />
         <Invariants
           tone={tone === 'good' || held.length < verdicts.length ? 'good' : 'plain'}
@@ -83,8 +83,8 @@ const Violations = ({ title, problems }: { readonly title: string; readonly prob
  */
 const EarlierEffects = ({ groups }: { readonly groups: readonly Effects[] }) =>
   groups.length === 0 ? null : (
-    <section aria-label="Earlier violations, after these faults">
-      <h3>Earlier violations, after these faults</h3>
+    <section aria-label="Earlier violations, by fault">
+      <h3>Earlier violations, by fault</h3>
       {groups.map(({ cause, atUs, problems }) => (
         <details key={`${atUs} ${cause}`} class="violation warn">
           <summary>
@@ -136,14 +136,14 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>
       {status && incidents.length === 0 && (
-        <p class="soft">No fault and no change of leader was recorded in the last ten minutes.</p>
+        <p class="soft">No faults or leader changes were recorded in the last ten minutes.</p>
       )}
       <ol>
         {incidents.map(({ atUs, text, tone, events }) => (
           <li key={`${atUs} ${text}`} class={tone === 'bad' ? 'fault' : ''}>
             <button
               type="button"
-              title="Show this instant in the Cluster view"
+              title="Show this moment in the Cluster view"
               onClick={() => showInstant(effectInstantOf(store, events))}
             >
               {ageOf(atUs)}

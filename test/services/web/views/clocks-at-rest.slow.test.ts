@@ -64,7 +64,7 @@ it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last lar
 });
 
 it.each([
-  ['mit', '2 found a higher leader, 5, and held no election'],
+  ['mit', '2 found a higher leader, 5, so no election was needed'],
   ['master', undefined],
 ])('knows after more than a minute how %s came to its leader', (node, sentence) => {
   const timeline = [
@@ -78,7 +78,7 @@ it.each([
 it.each([
   ['berkeley', -7, /is \+8.ppm to \+9.ppm\. The mean drift of the 2 members is −40.ppm/],
   ['cristian', -7, /master became the time server, it kept/],
-  ['cristian', 0, /is \+9.ppm to \+15.ppm\. All follow the rate of master/],
+  ['cristian', 0, /is \+9.ppm to \+15.ppm\. All follow master’s rate/],
 ])('under %s, gives the common rate if the leader corrects its own by %i ppm', (clock, frequencyPpm, sentence) => {
   const member = { role: 'member', up: true, state: 'running', leader: 'master' };
   const nodes = [

@@ -266,7 +266,7 @@ describe('the last election', () => {
     const { arrows, note } = selectionAfterCrash(10, 'bully');
     expect(arrows.filter(({ from, to }) => from !== 9 && to !== 9)).toEqual([]);
     expect(new Set(arrows.map(({ label }) => label))).toEqual(new Set(['ELECTION', 'OK', 'COORDINATOR']));
-    expect(note).toBe('Only the messages to and from leslie are drawn.');
+    expect(note).toBe('Showing only messages to and from leslie.');
     expect(selectionAfterCrash(5, 'bully').note).toBe('');
   });
 
@@ -373,7 +373,7 @@ describe('the leader', () => {
 
 it.each([
   [['idle', 'idle'], 'Nobody holds the lock.', 'plain'],
-  [['held', 'wanted'], 'n0 holds the lock, and 1 node waits for it.', 'plain'],
+  [['held', 'wanted'], 'n0 holds the lock; 1 node is waiting.', 'plain'],
   [['held', 'held'], 'n0 and n1 hold the lock at the same time.', 'bad'],
 ])('says of the lock states %j: %s', (states, text, tone) => {
   expect(lockLineOf({ mutex: {}, nodes: states.map((state, i) => ({ name: `n${i}`, mutex: { state } })) })).toEqual({

@@ -134,7 +134,7 @@ describe.each([
         else
           expect(
             text
-              .split(' lead at the same time')[0]
+              .split(' are leaders at the same time')[0]
               .split(/, | and /)
               .sort(),
             where,

@@ -16,10 +16,10 @@ describe.each(['bully', 'ring'])('a restart under %s', (election) => {
     expect([4, 6, 9, 13, 19, 25].map((atS) => describeLastRejoin(store, atS * 1e6, nameOf))).toEqual([
       undefined,
       undefined,
-      'mit found a higher leader, master, and held no election',
+      'mit found a higher leader, master, so no election was needed',
       undefined,
       undefined,
-      'kmc and mit found a higher leader, master, and held no election',
+      'kmc and mit found a higher leader, master, so no election was needed',
     ]);
   });
 });
@@ -79,6 +79,6 @@ it('says that a restarted time server took the time of the other members', () =>
   });
   expect(findLargeCorrection(store, 'cristian', 34e6).kind).toBe('adjustment');
   expect(explainCorrection(findLargeCorrection(other, 'cristian', 20e6), state.nodes).outcome).toMatch(
-    /^master moved its clock by \+(19|20)\d.*to the time of the other members$/,
+    /^master moved its clock by \+(19|20)\d.*to match the other members$/,
   );
 });

@@ -317,7 +317,7 @@ describe('the Lock view', () => {
   it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
-    expect(problem).toBe('The lock is held up');
+    expect(problem).toBe('The lock is blocked');
     expect(explainWaits(run.state.mutex)[0]).toBe(
       'kmc, mit, tapmi and sols wait for REPLY from master, which is down.',
     );
@@ -325,12 +325,12 @@ describe('the Lock view', () => {
     const timestamps = scene.waiting.map(({ timestamp }) => timestamp);
     expect(timestamps).toHaveLength(4);
     expect(timestamps).toEqual(timestamps.toSorted((a, b) => a - b));
-    expect(describeScene(scene, run.nameOf)).toMatch(/^Nobody holds the lock, and .* wait$/);
+    expect(describeScene(scene, run.nameOf)).toMatch(/^Nobody holds the lock; .* are waiting$/);
   });
 
   it('finds nothing wrong once a central lock has a new coordinator', () => {
     const run = runUntil(14, ['6s kill master']);
-    expect(partStatusOf(run.state, 'lock', lockOf(run).problem).text).toBe('No problem with the lock.');
+    expect(partStatusOf(run.state, 'lock', lockOf(run).problem).text).toBe('No problems with the lock.');
     expect(describeFaults(run.state)).toBe('master is down.');
   });
 

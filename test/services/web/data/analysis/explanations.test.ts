@@ -54,7 +54,7 @@ describe('an explanation', () => {
         setup,
       })?.replaceAll('\u00a0', ' '),
     ).toBe(
-      'A node starts an election when it knows no running leader, on a command, or on another node’s election message. kmc’s ELECTION had just arrived, with a delay of 3.1 ms. Garcia-Molina 1982.',
+      'A node starts an election when it knows of no running leader, on a command, or on another node’s election message. kmc’s ELECTION had just arrived, with a delay of 3.1 ms. Garcia-Molina 1982.',
     );
   });
 

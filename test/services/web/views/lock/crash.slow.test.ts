@@ -28,11 +28,11 @@ function crash(mutex, victim, untilS, ...later) {
 }
 
 it.each([
-  ['kmc', 'held the lock', /^master waited/],
-  ['mit', 'waited for the lock', /A GRANT from master went to mit, which was down/],
+  ['kmc', 'holding the lock', /^master waited/],
+  ['mit', 'waiting for the lock', /A GRANT from master went to mit, which was down/],
 ])('says that the coordinator waits for the RELEASE of %s, until its restart', (victim, phase, steps) => {
   const blocked = crash('central', victim, 9, '6s enter master', '6s enter sols');
-  expect(blocked.title).toBe(`${victim} crashed while it ${phase}`);
+  expect(blocked.title).toBe(`${victim} crashed while ${phase}`);
   expect(blocked.steps).toMatch(steps);
   expect(blocked.present).toMatch(
     new RegExp(
@@ -42,9 +42,7 @@ it.each([
   expect(blocked.state.nodes[4].mutex.waitingFor).toEqual([victim]);
 
   const after = crash('central', victim, 10, `9s restart ${victim}`);
-  expect(after.steps).toMatch(
-    /started again.\nmaster took the lock back from \w+: it had restarted.\n\w+ was the next/,
-  );
+  expect(after.steps).toMatch(/restarted.\nmaster took the lock back from \w+: it had restarted.\n\w+ entered next/);
   const reclaim = after.store.events.between(9e6, 10e6).find(({ kind }) => kind === 'mutex.reclaimed');
   expect(toLogSentence(reclaim, after.nameOf).text).toBe(`master took the lock back from ${victim}: it has restarted`);
   expect(after.present).toBe('');
@@ -53,14 +51,14 @@ it.each([
 it('says that a lease ends the wait', () => {
   expect(crash('central-lease', 'kmc', 4.9).present).toMatch(/RELEASE from kmc.*lease of kmc expires/);
   expect(crash('central-lease', 'kmc', 7).steps).toMatch(
-    /from kmc, 1.1 s after the last GRANT: its lease had expired.\n\w+ was the next to enter/,
+    /from kmc, 1.1 s after the last GRANT: its lease had expired.\n\w+ entered next/,
   );
 });
 
 it('says that a new leader took over as coordinator, and why its first GRANT waited', () => {
   const { title, steps } = crash('central', 'master', 9);
   expect(title).toMatch(/^master, the coordinator, crashed/);
-  expect(steps).toMatch(/sols was elected.* grants nothing for 1 s, because.*\n\w+ was the next to enter/);
+  expect(steps).toMatch(/sols was elected.* grants nothing for 1 s, because.*\n\w+ entered next/);
 });
 
 it('says that the token was lost, and names no successor as awaited', () => {
@@ -86,6 +84,6 @@ it('draws the time in which a restarted member was down, and says why a REQUEST 
   const { bars } = entryDiagramOf(store, scene, subject, state.nodes.slice(0, 5), nowUs);
   expect(bars.filter(({ kind }) => kind === 'down')).toMatchObject([{ node: 1, untilUs: 7e6, text: 'down' }]);
   expect(describeRepeatedRequest(store, subject, messagesOf(store, subject, scene, nowUs), nameOf)).toBe(
-    'mit repeated its REQUEST, because kmc had gone down.',
+    'mit resent its REQUEST because kmc had gone down.',
   );
 });

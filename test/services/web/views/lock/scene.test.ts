@@ -56,7 +56,7 @@ it('names lost messages beside the count, and counts no exit for a token', () =>
   const message = (kind, outcome) => ({ kind, from: 1, to: 5, outcome });
   const requests = ['unanswered', 'unanswered', 'received'].map((outcome) => message('central.request', outcome));
   expect(describeEntry(entry, 'kmc', requests, 'central')).toMatch(/exit took 1 message: REQUEST, .* 1 lost message$/);
-  expect(describeEntry(entry, 'kmc', [], 'token-ring')).toMatch(/The entry took no message$/);
+  expect(describeEntry(entry, 'kmc', [], 'token-ring')).toMatch(/The entry took no messages$/);
 });
 
 it('leaves out a request that a restarted node made before it learned of a switch', () => {

@@ -40,7 +40,7 @@ it('joins the jumps of several clocks', () =>
       2,
       [1, 2].map((node) => event(1, node, 'clock.fault', { fault: 'step', by: node })),
     ),
-  ).toEqual(['1 The clocks of a and b jumped']));
+  ).toEqual(['1 The clocks on a and b jumped']));
 
 const wins = (s, number) => event(s, 3, 'election.elected', { leader: 3, term: { number, node: 3, incarnation: 1 } });
 
