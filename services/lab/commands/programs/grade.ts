@@ -79,7 +79,7 @@ export function registerGrade(program: Command): void {
       'fill in a copy of this CSV file from Moodle or Canvas, and zip the reports for upload',
     )
     .option('--column <title>', 'the assignment in the gradebook, if it has several')
-    .option('--replace', 'replace the marks that the gradebook already has (default: keep them)')
+    .option('--replace', 'overwrite the marks in the gradebook, even those that you gave by hand (default: keep them)')
     .addOption(
       new Option(
         '--layout <layout>',
