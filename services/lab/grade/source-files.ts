@@ -22,7 +22,7 @@ export interface Candidate {
 /** A file that may be a better program than the candidates. It can raise a doubt, but never gives the score. */
 export interface Alternative {
   readonly path: string;
-  /** It is named after the task or was saved for it, or the student has written no candidate. */
+  /** It seems to be for the task, or its source imports the library. Unless it is checked, there is no mark. */
   readonly isLikely: boolean;
   readonly canRun: boolean;
   readonly hasOtherLanguage: boolean;
@@ -31,7 +31,7 @@ export interface Alternative {
 export interface Listing {
   readonly wanted: string;
   readonly candidates: readonly Candidate[];
-  /** The likely ones come first. */
+  /** Those that seem to be for the task come first. */
   readonly alternatives: readonly Alternative[];
   /** Files whose names fit equally well. */
   readonly rivals: readonly string[];
@@ -62,15 +62,15 @@ export function listSourceFiles(search: Search, choice = chooseCandidates(search
     return isSavedForOther || isOtherTask ? 'doubtful' : 'own';
   }
 
-  const likely = alternatives
-    .filter((each) => each.isLikely && each.canRun && !each.hasOtherLanguage)
+  const forTask = alternatives
+    .filter((each) => each.canRun && !each.hasOtherLanguage && seemsForTask(each.path, search, candidates))
     .map(({ path }) => path);
   return {
     wanted,
     candidates: candidates.map((path) => ({ path, task: taskOf(path), hasWantedName: hasWantedName(path, search) })),
     alternatives,
     rivals,
-    unused: [...new Set([...versions, ...likely, ...saved.otherTexts])].filter((path) => !candidates.includes(path)),
+    unused: [...new Set([...versions, ...forTask, ...saved.otherTexts])].filter((path) => !candidates.includes(path)),
     needsOtherCommand: hasOwn ? undefined : inOtherLanguage,
   };
 }
@@ -81,18 +81,27 @@ function mayHoldSource(path: string, search: Search): boolean {
   return isSourceName(name) || hasWantedName(path, search) || isText || isNotebook(name) || isArchive(path);
 }
 
+const isForTask = (path: string, search: Search): boolean =>
+  search.saved.own.includes(path) || hasWantedName(path, search);
+
+/** If the student has written no candidate, the program may have any name. */
+const seemsForTask = (path: string, search: Search, candidates: readonly string[]): boolean =>
+  isForTask(path, search) ||
+  isNamedAfterTask(path, search.wanted, search.assignment) ||
+  candidates.every(search.isSkeleton);
+
 function listAlternatives(search: Search, candidates: readonly string[]): readonly Alternative[] {
   const { files, saved, wanted, assignment, sourceOf, isSkeleton } = search;
   const sources = [...new Set([...saved.own, ...files.filter((path) => mayHoldSource(path, search))])];
   const imported = findImportedFiles(candidates, sources, sourceOf);
-  const hasWrittenCandidate = !candidates.every(isSkeleton);
-  const isForTask = (path: string): boolean => saved.own.includes(path) || hasWantedName(path, search);
+  const forTask = new Set(sources.filter((path) => seemsForTask(path, search, candidates)));
+  const usesLibrary = (path: string): boolean => !isUnread(path) && importsLibrary(sourceOf(path));
 
   function mayBeProgram(path: string): boolean {
     if (isArchive(path)) return true;
     if (isLibrary(path) || isSkeleton(path)) return false;
     if (saved.otherTexts.includes(path) || saved.others.includes(path)) return false;
-    if (isForTask(path)) return true;
+    if (isForTask(path, search)) return true;
     if (isNamedAfterAnotherTask(path, wanted, assignment)) return false;
     if (imported.has(path) || isUsedByCommand(path, search, candidates)) return false;
     const source = sourceOf(path);
@@ -102,7 +111,7 @@ function listAlternatives(search: Search, candidates: readonly string[]): readon
   function canRun(path: string): boolean {
     if (isUnread(path) || wanted.includes('*')) return false;
     // A file runs under the name of the program. A tool that starts the program would then start itself without end.
-    return isForTask(path) || (importsLibrary(sourceOf(path)) && !startsProcesses(sourceOf(path)));
+    return isForTask(path, search) || (usesLibrary(path) && !startsProcesses(sourceOf(path)));
   }
 
   const textOf = (path: string): string => (isArchive(path) ? path : sourceOf(path).replaceAll('\r', '').trim());
@@ -111,11 +120,11 @@ function listAlternatives(search: Search, candidates: readonly string[]): readon
     .filter(mayBeProgram)
     .map((path) => ({
       path,
-      isLikely: !hasWrittenCandidate || isForTask(path) || isNamedAfterTask(path, wanted, assignment),
+      isLikely: forTask.has(path) || usesLibrary(path),
       canRun: canRun(path),
       hasOtherLanguage: hasOtherLanguage(path, search),
     }))
-    .toSorted((a, b) => Number(b.isLikely) - Number(a.isLikely));
+    .toSorted((a, b) => Number(forTask.has(b.path)) - Number(forTask.has(a.path)));
   const byText = Map.groupBy(all, ({ path }) => textOf(path));
   return [...byText].flatMap(([text, copies]) => (candidateTexts.has(text) ? [] : copies.slice(0, 1)));
 }

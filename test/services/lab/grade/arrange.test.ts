@@ -103,7 +103,6 @@ it('takes the one of two files with the right name that was not saved for anothe
 const program = 'from lockstep import run\nrun(Other)\n';
 
 const likely = { isLikely: true, canRun: true };
-const possible = { isLikely: false, canRun: true };
 const onlyNamed = { isLikely: false, canRun: false };
 
 it.each([
@@ -113,14 +112,15 @@ it.each([
   ['ring.txt', program, [likely]],
   ['ring.rar', '', [{ isLikely: true, canRun: false }]],
   ['ring.ipynb', JSON.stringify([program]), [{ isLikely: true, canRun: false }]],
-  ['leader_election.py', 'import lockstep as ls\nif True: ls.run(A)', [possible]],
-  ['string.py', program, [possible]],
-  ['test.py', program, [possible]],
-  ['christian.py', program, [possible]],
-  ['solution.mjs', program, [{ ...possible, hasOtherLanguage: true }]],
+  ['leader_election.py', 'import lockstep as ls\nif True: ls.run(A)', [likely]],
+  ['string.py', program, [likely]],
+  ['test.py', program, [likely]],
+  ['christian.py', program, [likely]],
+  ['solution.mjs', program, [{ ...likely, hasOtherLanguage: true }]],
   ['lab.rar', '', [onlyNamed]],
+  ['lab.ipynb', JSON.stringify([program]), [onlyNamed]],
   ['test_ring.py', 'child.stdin', [onlyNamed]],
-  ['start_all.py', 'import lockstep, subprocess', [onlyNamed]],
+  ['start_all.py', 'import lockstep, subprocess', [{ isLikely: true, canRun: false }]],
   ['my_bully.py', program, []],
   ['christians.py', program, []],
   ['copy.py', 'import lockstep\r\nfrom net import send\r\n', []],

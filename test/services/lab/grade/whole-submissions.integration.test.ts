@@ -94,9 +94,11 @@ it.each([
   [{ 'screenshots.rar': '' }, 1, /not checked: screenshots\.rar/],
   [{ 'ring_final.rar': '' }, 'none', /ring_final\.rar.*did not run/],
   [programs(2, 'q1.py'), 'none', /q1\.py has 2\/2/],
-  [{ 'q1.py': programOf(0, 'q1.py', 'too slow') }, 1, /not checked: q1\.py/],
+  [{ 'q1.py': programOf(0, 'q1.py', 'too slow') }, 'none', /q1\.py could be/],
+  [{ 'q1.py': `${programOf(2, 'q1.py', 'q1')}import subprocess` }, 'none', /q1\.py could be/],
+  [{ 'demo.py': 'print(input())' }, 1, /not checked: demo\.py/],
   [{ 'ring_v2.py': programOf(0, 'ring_v2.py', 'too slow') }, 'none', /ring_v2\.py could be/],
-  [eightFiles('lab'), 1, /not checked: lab_h\.py$/],
+  [eightFiles('lab'), 'none', /lab_h\.py could be/],
   [eightFiles('ring'), 'none', /; ring_h\.py could be/],
   [{ ...eightFiles('lab'), ...programs(2, 'ring_v2.py') }, 'none', /ring_v2\.py has 2\/2/],
 ])('a doubt needs evidence of a better program: %#', async (files, mark, note) =>
@@ -133,6 +135,15 @@ it.each([
 ])('beside %s, %s does not run without the restrictions of %j', async (wanted, other, start) => {
   const { note } = await grade({ ...programs(1, wanted), ...programs(2, other) }, wanted, start);
   expect(note).toContain(`${other} could be the program, but did not run`);
+});
+
+it('a file that imports the library and was not run leaves the mark open, whatever its name', async () => {
+  const files = { ...programs(1, 'ring.py'), ...programs(2, 'solution.mjs') };
+  expect(await grade(files, 'ring.py', ['python3', '-B'])).toEqual({
+    score: 1,
+    mark: 'none',
+    note: expect.stringContaining('-- node solution.mjs'),
+  });
 });
 
 it.each(['python3 -u', 'py -3', 'py -3.14'])('%s restricts nothing, so the other language runs', async (start) => {
