@@ -56,6 +56,9 @@ export function formatLength(us: number): string {
   return parts.filter(Boolean).join(' ') || '0';
 }
 
+/** The time since the start of a run: `1.250 s`. */
+export const formatElapsed = (us: number): string => `${(us / 1e6).toFixed(3)} s`;
+
 /** `+25 min`, `-350 ms` or `0`. */
 export const formatSigned = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${formatLength(us)}`;
 

@@ -14,7 +14,7 @@ import type { ProgramAction } from '../../../runtime/program/protocol.ts';
 import type { ProgramRun, ProgramStep } from '../../../simulation/simulator/run-program.ts';
 import { endSentence } from '../../assignments/failure.ts';
 import { describeMessage, shorten } from '../../assignments/trace.ts';
-import { formatLength, formatSigned } from '../format.ts';
+import { formatElapsed, formatLength, formatSigned } from '../format.ts';
 import type { OutputRemark } from '../record.ts';
 import type { Diagram, Mark, Message } from '../types.ts';
 import { type ProgramSetting, remarkOnOldClock } from './old-clock.ts';
@@ -157,7 +157,7 @@ function printedLinesOf(
   names: ReadonlyMap<number, string>,
   hasTimes = false,
 ): readonly string[] {
-  const timeOf = (us: number): readonly string[] => (hasTimes ? [`after ${(us / 1e6).toFixed(3)} s `] : []);
+  const timeOf = (us: number): readonly string[] => (hasTimes ? [`after ${formatElapsed(us)} `] : []);
   const rows = steps.flatMap(({ at, node, actions }) =>
     actions
       .flatMap((action) => (action.type === 'log' ? printableLines(action.text) : []))

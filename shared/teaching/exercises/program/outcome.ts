@@ -1,8 +1,7 @@
 /** Judges what a student's program did with an exercise's input. Every figure comes from the program's own steps. */
-import { pluralise } from '../../../core/text/plural.ts';
 import { formatTable } from '../../../core/text/table.ts';
 import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
-import { formatClock, formatLength, formatSigned } from '../format.ts';
+import { formatClock, formatElapsed, formatLength, formatSigned } from '../format.ts';
 import type { ClockGoal, ProgramTask } from './task.ts';
 
 export interface Outcome {
@@ -13,8 +12,8 @@ export interface Outcome {
   readonly result: Readonly<Record<string, unknown>>;
   /** When the program had its result, or `undefined` if it has none. */
   readonly reachedAt: number | undefined;
-  /** The time on which all clocks end, if they agree on one that lies between their starts. */
-  readonly agreedTime?: string;
+  /** Whether all clocks end on one time that lies between their starts. */
+  readonly clocksAgree?: boolean;
 }
 
 /** `steps` are all steps of a run that the program completed. */
@@ -88,6 +87,9 @@ function judgeLock(steps: readonly ProgramStep[]): Outcome {
 /** The tolerance of the assignment `berkeley`. It is also above the error of any estimate in `cristian`. */
 const toleranceUs = 30_000;
 
+/** `New time` is what the clock showed right after its first adjustment, which a program usually prints. */
+const headings = ['Clock', 'Starts at', 'First adjustment', 'Made after', 'New time', 'Adjustments', 'Final error'];
+
 function judgeAdjustments(
   { lanes, scenario, acceptance }: ProgramTask,
   goal: ClockGoal,
@@ -95,38 +97,37 @@ function judgeAdjustments(
 ): Outcome {
   const reading = (us: number): string => (goal.isTimeOfDay ? formatClock(us) : formatSigned(us));
   const clocks = lanes.map(({ id, name }) => {
-    const adjustments = steps.flatMap(({ at, node, actions }) =>
-      actions.flatMap((action) => (node === id && action.type === 'adjust' ? [{ at, by: action.by }] : [])),
+    const adjustments = steps.flatMap(({ at, node, input, actions }) =>
+      actions.flatMap((action) =>
+        node === id && action.type === 'adjust' ? [{ at, clockUs: input.clock, by: action.by }] : [],
+      ),
     );
     const startUs = scenario.nodes.find((node) => node.id === id)?.offset ?? 0;
     const adjustmentUs = adjustments.reduce((total, { by }) => total + by, 0);
     return { name, adjustments, startUs, adjustmentUs, errorUs: startUs + adjustmentUs - goal.targetUs };
   });
-  const rows = clocks.map(({ name, startUs, adjustments, adjustmentUs }) => [
-    name,
-    reading(startUs),
-    adjustments[0] === undefined ? 'none' : formatSigned(adjustments[0].by),
-    adjustments.length === 0
-      ? 'none'
-      : `${formatSigned(adjustmentUs)} in ${pluralise(adjustments.length, 'adjustment')}`,
-    reading(startUs + adjustmentUs),
-  ]);
+  const rows = clocks.map(({ name, startUs, adjustments, errorUs }) => {
+    const [first] = adjustments;
+    const firstCells =
+      first === undefined
+        ? ['none', '', '']
+        : [formatSigned(first.by), formatElapsed(first.at), reading(first.clockUs + first.by)];
+    return [name, reading(startUs), ...firstCells, `${adjustments.length}`, formatSigned(errorUs)];
+  });
   const wrong = clocks.filter(({ errorUs }) => Math.abs(errorUs) > toleranceUs).map(({ name }) => name);
   const aim = `within ${formatLength(toleranceUs)} of ${goal.target}, ${reading(goal.targetUs)} at the start`;
   const firstTimes = clocks.flatMap(({ adjustments }) => adjustments[0]?.at ?? []);
   const starts = clocks.map(({ startUs }) => startUs);
   const ends = clocks.map(({ startUs, adjustmentUs }) => startUs + adjustmentUs);
   const [earliest, latest] = [Math.min(...ends), Math.max(...ends)];
-  const agree =
+  const clocksAgree =
     Math.max(latest - earliest, Math.min(...starts) - earliest, latest - Math.max(...starts)) <= toleranceUs;
   return {
-    ...(agree && { agreedTime: reading(earliest) }),
+    clocksAgree,
     isCorrect: wrong.length === 0 || acceptance !== undefined,
     lines: [
-      ...formatTable([['Clock', 'Starts at', 'First change', 'All changes', 'Start + all'], ...rows], {
-        leftColumns: 5,
-      }),
-      `The table has all adjustments of the first ${formatLength(scenario.span)}.`,
+      ...formatTable([headings, ...rows], { leftColumns: headings.length }),
+      `The run ends after ${formatLength(scenario.span)}.`,
       ...(acceptance ?? [
         wrong.length === 0
           ? `As expected: every clock is ${aim}.`

@@ -24,12 +24,12 @@ export function playTask(
   const account = describeRun(task, played, setting);
   if (account.isCorrect || task.assignment !== 'berkeley' || played.error !== undefined) return account;
   const starts = task.scenario.nodes.map(({ offset }) => offset);
-  const { agreedTime } = judgeSteps(task, played.steps);
-  if (agreedTime === undefined || Math.max(...starts) - Math.min(...starts) <= keptSpreadUs) return account;
+  const { clocksAgree } = judgeSteps(task, played.steps);
+  if (!clocksAgree || Math.max(...starts) - Math.min(...starts) <= keptSpreadUs) return account;
   const close = toProgramTask('berkeley', berkeley.prepare({ clocks: closeClocks }, false));
   if (!describeRun(close, run(close.scenario)).isCorrect) return account;
   const acceptance = [
-    `The clocks agree on ${agreedTime}, which is not the average of all.`,
+    'The clocks agree, but not on the average of all.',
     `In a second run, with the clocks ${closeClocks}, they reach their average.`,
     `Allowed: a program may leave out clocks that are more than ${keptSpreadUs / 1e6} s apart.`,
   ];

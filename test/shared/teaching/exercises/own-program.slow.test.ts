@@ -114,6 +114,19 @@ it('escapes every text of the program in the report, and has none of the built-i
     expect(page).toContain(part);
 });
 
+it('shows the time that a program prints after a late adjustment, and the error that remains', () => {
+  const text = programWith(`
+    onInit() { this.setTimer('wait', 1.25); }
+    onTimer() { console.log(this.adjust(this.id === 2 ? 7 : -6.5)); }`);
+  const { output, summary } = play('berkeley', { clocks: 'MASTER=10:00:00,A=10:00:14' }, text);
+  expect(output).toContain('after 1.250 s  MASTER: 36008.25');
+  expect(summary.slice(1, 4).map((row) => row.split(/ {2,}/))).toEqual([
+    ['Clock', 'Starts at', 'First adjustment', 'Made after', 'New time', 'Adjustments', 'Final error'],
+    ['MASTER', '10:00', '+7 s', '1.250 s', '10:00:08.25', '1', '0'],
+    ['A', '10:00:14', '-6.5 s', '1.250 s', '10:00:08.75', '1', '+500 ms'],
+  ]);
+});
+
 it.each([
   ['leaves out far clocks', 'mean(all.filter((offset) => Math.abs(offset) < 1))', true],
   ["copies the master's clock", '0', false],
