@@ -2,6 +2,7 @@
  * The cluster as seen from the Compose service `lockstep`. That container has no access to the Docker engine, so every
  * command goes through the console, which kills and pauses nodes as it does for the web UI.
  */
+import type { NamedNode } from '../../../shared/core/text/names.ts';
 import { consoleId, parseCluster } from '../../common/cluster.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
 import { readTokenFile } from '../../console/server/token-file.ts';
@@ -13,6 +14,7 @@ interface ServiceCluster {
   readonly name: string;
   readonly isOnlyCluster: true;
   readonly console: ConsoleEndpoint;
+  listNodes(): readonly NamedNode[];
   nameOf(nameOrId: string): string;
   readonly control: RunProcessCommand;
 }
@@ -33,6 +35,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
     name: 'this Compose project',
     isOnlyCluster: true,
     console: endpoint,
+    listNodes: () => nodes,
     nameOf(nameOrId) {
       const found = nodes.find(({ id, name }) => name === nameOrId.toLowerCase() || `${id}` === nameOrId);
       if (found === undefined)

@@ -5,7 +5,7 @@
  * another folder, the user must name them with `--project`.
  */
 import { realpathSync } from 'node:fs';
-import { findNode } from '../../../shared/core/text/names.ts';
+import { findNode, type NamedNode } from '../../../shared/core/text/names.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
@@ -25,6 +25,8 @@ export interface RunningCluster {
   /** The command can reach no other cluster, so an error need not name this one. It may end in a command to copy. */
   readonly isOnlyCluster?: boolean;
   readonly console: ConsoleEndpoint;
+  /** The nodes and the console. */
+  listNodes(): readonly NamedNode[];
   /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
   nameOf(nameOrId: string): string;
   /** Kills, pauses or restarts a node or the console from outside its process. */
@@ -141,11 +143,13 @@ function loadOnUse(load: () => Promise<ProcessControl>): Pick<RunningCluster, 'c
 const processCluster = (run: RunFile): RunningCluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
+  const all = [...nodes, { id: consoleId, name: 'console' }];
   return {
     runtime: 'processes',
     name: consoleUrl,
     console: { consoleUrl, token, ended },
-    nameOf: (nameOrId) => resolveName(nameOrId, [...nodes, { id: consoleId, name: 'console' }]),
+    listNodes: () => all,
+    nameOf: (nameOrId) => resolveName(nameOrId, all),
     ...loadOnUse(async () => (await import('./launcher-client.ts')).createLauncherClient(run)),
   };
 };
@@ -195,6 +199,8 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
       createFileUndoStore((node) => containerOf(node)?.id ?? 'none'),
     );
   };
+  const listNodes = (): readonly NamedNode[] =>
+    nodes().map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service }));
   return {
     runtime: 'docker',
     name: `Compose project ${name}`,
@@ -204,11 +210,8 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
         return console && readOperatorToken(console);
       },
     },
-    nameOf: (nameOrId) =>
-      resolveName(
-        nameOrId,
-        nodes().map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
-      ),
+    listNodes,
+    nameOf: (nameOrId) => resolveName(nameOrId, listNodes()),
     ...loadOnUse(loadControl),
   };
 }

@@ -71,6 +71,7 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
     controlNode,
     createFileUndoStore((node) => `${metadata.uid}-${node}`),
   );
+  const all = [...nodes, { id: consoleId, name: 'console' }];
   return {
     runtime: 'kubernetes',
     name,
@@ -79,7 +80,8 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
       if (!forward.ok) throw new Failure(`the console cannot be reached: ${forward.output}`);
       return endpoint;
     },
-    nameOf: (nameOrId) => resolveName(nameOrId, [...nodes, { id: consoleId, name: 'console' }]),
+    listNodes: () => all,
+    nameOf: (nameOrId) => resolveName(nameOrId, all),
     control,
     undoTimedFaults: undoAll,
     close: forward.close,

@@ -16,6 +16,7 @@ vi.mock('../../../services/lab/client/find.ts', async (original) => {
       runtime: 'processes',
       name: 'fake',
       console: {},
+      listNodes: () => cluster.nodes,
       nameOf: (text) => resolveName(text, cluster.nodes),
       control,
     }),

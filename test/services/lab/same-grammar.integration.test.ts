@@ -40,7 +40,9 @@ vi.mock('../../../services/lab/client/find.ts', async () => {
     return node.name;
   };
   const control = async (verb, node, duration) => record([verb, node, duration === undefined ? '' : `${duration}us`]);
-  return { findCluster: () => ({ runtime: 'processes', name: 'fake', console: {}, nameOf, control }) };
+  return {
+    findCluster: () => ({ runtime: 'processes', name: 'fake', console: {}, listNodes: () => nodes, nameOf, control }),
+  };
 });
 vi.mock('../../../services/lab/client/console-client.ts', () => ({
   fetchState: async () => ({ nodes }),

@@ -5,9 +5,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import { foldName, listChoices } from '../../../../shared/core/text/names.ts';
+import { listChoices } from '../../../../shared/core/text/names.ts';
 import type { Duration } from '../../../../shared/core/time.ts';
-import { entryWithinUs, holderWord } from '../../../../shared/monitor/commands/holder.ts';
+import { entryWithinUs, holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { ProcessCommandName } from '../../../../shared/monitor/commands/process-commands.ts';
 import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
@@ -51,7 +51,8 @@ export function registerProcessCommands(program: Command): void {
       const typed = parseCommandLine<ProcessCommandName>(command);
       const duration = 'lasts' in typed ? typed.lasts : undefined;
       return runOnCluster(flags, async (cluster, logProgress) => {
-        if (commandName === 'kill' && meansHolder(cluster, typed.node)) return killHolder(cluster, duration);
+        if (commandName === 'kill' && meansHolder(cluster.listNodes(), typed.node))
+          return killHolder(cluster, duration);
         const node = await resolveTarget(cluster, commandName, typed.node);
         if (commandName === 'wipe' && node === 'console')
           throw usageFailure('the console has no persisted state to wipe');
@@ -96,16 +97,6 @@ async function resolveTarget(
   if (commandName === 'restart' && down.length > 0)
     throw new Failure(`a node that is down is no longer the leader: ${advice}, or name another node`);
   return requireNodeView(state, text).name;
-}
-
-/** A node that is named `holder` keeps its name. */
-function meansHolder(cluster: Pick<RunningCluster, 'nameOf'>, text: string): boolean {
-  try {
-    cluster.nameOf(text);
-    return false;
-  } catch {
-    return foldName(text) === holderWord;
-  }
 }
 
 /** The wait for an entry, and then for the kill. */
