@@ -39,13 +39,14 @@ export async function recordWebUi(folder: RecordFolder): Promise<void> {
   folder.write('lab-record/grades.jsonl', grades.join(''));
 }
 
-/** Shares the runs of the release before again, and two assignments. */
+/** Shares the runs of the release before again, a run that was made longer, and two assignments. */
 async function recordUrls(folder: RecordFolder, open: Open): Promise<void> {
   const rows: object[] = [];
   for (const earlier of folder.previousUrls('shared-urls.jsonl').filter((url) => parseUrlState(url).run)) {
     const url = earlier.includes('&compare=') ? findComparisonUrl() : await copyUrl(await open(earlier), 'run');
     const { shared } = await decodeSharedRun(parseUrlState(url).run);
-    rows.push({ url, holds: shared });
+    // The longer run is made with its button each time, so the earlier one would be a duplicate.
+    if (shared.spanS === undefined) rows.push({ url, holds: shared });
     const suffix = ['', '-version-3'].find(
       (each) => folder.readPrevious(`share-address${each}.txt`).trim() === earlier,
     );
@@ -53,6 +54,7 @@ async function recordUrls(folder: RecordFolder, open: Open): Promise<void> {
     folder.write(`share-address${suffix}.txt`, `${url}\n`);
     folder.write(`saved-run${suffix}.json`, writeSavedRun(shared));
   }
+  rows.push(await recordLongerRun(folder, open));
   for (const name of ['time-lab', 'copy-of-berkeley']) {
     const page = await open('#view=code');
     await openAssignment(folder, page, name);
@@ -62,6 +64,24 @@ async function recordUrls(folder: RecordFolder, open: Open): Promise<void> {
     if (name === 'time-lab') folder.write('assignment-address.txt', `${url}\n`);
   }
   folder.writeJsonLines('shared-urls.jsonl', rows);
+}
+
+/** Only a run that was made longer has the key `spanS`, and so version 4. */
+async function recordLongerRun(folder: RecordFolder, open: Open): Promise<object> {
+  const page = await open(
+    folder
+      .readPrevious('share-address.txt')
+      .trim()
+      .replace(/&at=\d+/, '&at=4000000'),
+  );
+  await press(page, 'Simulate one more minute');
+  await page.waitForURL(/run=4\./);
+  const url = await copyUrl(page, 'run');
+  const { shared } = await decodeSharedRun(parseUrlState(url).run);
+  if (shared.spanS === undefined) throw new Error(`the URL of the longer run has no spanS: ${url}`);
+  folder.write('share-address-version-4.txt', `${url}\n`);
+  folder.write('saved-run-version-4.json', writeSavedRun(shared));
+  return { url, holds: shared };
 }
 
 /** A comparison has no button that copies its URL, but the chapters link to some. */

@@ -219,6 +219,21 @@ it.each(commitsSince('0.7.0'))(
   },
 );
 
+// Every release after 0.13.0 has these files.
+it.each(commitsSince('0.13.0').slice(1))(
+  'a run of version 4 of %s keeps its length in its URL and in its file',
+  async (commit) => {
+    const text = readReleased(`${commit}/saved-run-version-4.json`);
+    const { scenario, spanS, edits, recorded } = JSON.parse(text);
+    const fromUrl = await decodeSharedRun(
+      parseUrlState(readReleased(`${commit}/share-address-version-4.txt`).trim()).run,
+    );
+    expect(spanS).toBeGreaterThan(scenario.spanS);
+    for (const { shared } of [fromUrl, readSavedRun(text, 'run.json')])
+      expect(shared).toEqual({ scenario, spanS, edits, recorded });
+  },
+);
+
 async function exportAs(format: string, history = '6ff4177/history-lab-sheet-average.jsonl'): Promise<string> {
   const path = join(temporaryFolder(), 'exported');
   await lockstep('export', releasedPath(history), `--${format}`, '--to', path);
