@@ -40,7 +40,7 @@ export interface ClusterSettings {
 
 export interface SettingsConflict {
   readonly assumption: Assumption;
-  /** The part whose settings conflict. The parts that need a leader can also suffer from a conflict of the election. */
+  /** The part whose settings conflict. The parts that need a leader can also be affected by a conflict of the election. */
   readonly part: ProgramPart;
   /** Names the settings and their values as in a scenario file. It has no full stop. */
   readonly sentence: string;

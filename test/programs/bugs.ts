@@ -55,7 +55,7 @@ const lockBugs: readonly Row[] = [
     addHandler('def on_release', ['def on_suspect(self, peer):', '    self.on_message(peer, {"type": "reply"})']),
   ],
   [
-    'enters after a time-out',
+    'enters after a timeout',
     'mutex.exclusion',
     [
       'self.broadcast("request", time=self.asked)',
@@ -98,7 +98,7 @@ export const bugs: readonly Bug[] = [
   ...bugsOf('mutex', 'ricart_agrawala.py', [lockBugs[0], lockBugs[1]] as Row[]),
 
   ...bugsOf('bully', 'bully.py', [
-    ['has no time-out for the coordinator', 'election.agreement', ['self.set_timer("no coordinator", 0.4)', 'pass']],
+    ['has no timeout for the coordinator', 'election.agreement', ['self.set_timer("no coordinator", 0.4)', 'pass']],
     ['tells nobody that it has won', 'election.agreement', ['self.broadcast("coordinator")', 'pass']],
     [
       'holds no election on recovery',
@@ -132,7 +132,7 @@ export const bugs: readonly Bug[] = [
       ['        self.cancel_timer("no coordinator")\n', ''],
     ],
     [
-      'draws its time-out without the seed',
+      'draws its timeout without the seed',
       'program.determinism',
       ['"no ok", 0.1', '"no ok", 0.1 + __import__("random").SystemRandom().random() / 10'],
     ],

@@ -28,7 +28,7 @@ const mendedLock = [
   ['stamp: this.lamport', 'stamp: this.stamp'],
 ] as const;
 
-/** Mends the idle holder for the requests for which `condition` holds. */
+/** Fixes the idle holder for the requests for which `condition` holds. */
 export const answeringHolder = (condition: string) =>
   [
     'should-warn/mutex-idle-holder.mjs',

@@ -127,7 +127,7 @@ export const mistakes: readonly Mistake[] = [
     ],
     ['waits 1 ms for an answer', [['ok: 0.1', 'ok: 0.001']], 'all', /waited only 1 ms.*30 ms/],
     [
-      'gives its time-outs in milliseconds',
+      'gives its timeouts in milliseconds',
       [['ok: 0.1, coordinator: 0.5', 'ok: 100, coordinator: 500']],
       'all',
       /"time-out".*100 s/,

@@ -198,7 +198,7 @@ export class Child {
 
   /**
    * Finds out why the program gave no answer, by closing its input. A program that waits for input then ends and
-   * flushes its output. A program that is stuck does not end. A malformed answer cannot be reported before the time-out,
+   * flushes its output. A program that is stuck does not end. A malformed answer cannot be reported before the timeout,
    * because it may be debug text of a slow program.
    */
   async #explainSilence(timedOut: string): Promise<string> {

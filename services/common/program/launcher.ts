@@ -30,7 +30,7 @@ export interface ProgramLauncher {
 }
 
 const sliceMs = 50;
-/** How long to wait for the worker thread, which needs about a second to explain a time-out or to close. */
+/** How long to wait for the worker thread, which needs about a second to explain a timeout or to close. */
 const threadTimeoutMs = 30_000;
 
 /** If the command cannot be started, the first `ask` throws an error with `wrongCommand`. */

@@ -1,7 +1,7 @@
 /**
  * Shows where a Python program is stuck, on a system that cannot interrupt it. If LOCKSTEP_DUMP_STACK is set, the Python
  * library lets `faulthandler` write the stack to standard error whenever a step takes half a second. The stack is shown
- * only after a time-out, so that the trace of a run does not depend on the speed of the machine.
+ * only after a timeout, so that the trace of a run does not depend on the speed of the machine.
  */
 
 const dump = /Timeout \(\d+:\d\d:[\d.]+\)!\r?\nThread 0x.*\r?\n((?: {2}.*\r?\n)*)/g;

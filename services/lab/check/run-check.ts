@@ -91,7 +91,7 @@ type FirstStart = { readonly actions: readonly ProgramAction[] } | ChildFailure;
 
 /**
  * Starts the program once. No seed has been played yet, and the input is always the same, so a report may show what the
- * program prints here even if the seeds are secret. A time-out or a malformed answer is left to the stages.
+ * program prints here even if the seeds are secret. A timeout or a malformed answer is left to the stages.
  */
 async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSignal): Promise<FirstStart> {
   const guard = startGuard();

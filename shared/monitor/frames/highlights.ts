@@ -155,7 +155,7 @@ export interface Highlights {
   readonly election: ElectionSteps | null;
   readonly change: ChangeView | null;
   readonly crash: CrashView | null;
-  /** The failure detector's shortest time-out; `null` if the cluster holds no elections. */
+  /** The failure detector's shortest timeout; `null` if the cluster holds no elections. */
   readonly timeoutUs: number | null;
   /**
    * The members whose reports are overdue, with the time of their last one. The state shows that only a second

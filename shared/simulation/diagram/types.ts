@@ -1,6 +1,6 @@
 /**
  * A step diagram: a space-time diagram as in a textbook. It keeps the order of the steps but not their distances. A
- * message takes milliseconds and a time-out takes seconds, so on a linear time axis the arrows would be too short for
+ * message takes milliseconds and a timeout takes seconds, so on a linear time axis the arrows would be too short for
  * their labels. Reports and exports do need such an axis, and compute their own `Layout`.
  *
  * Times are in microseconds of true time, and lengths are in pixels.

@@ -127,7 +127,7 @@ export function omittedSettingsOf({ election, mutex, tuning }: Scenario): readon
 /**
  * Converts a scenario to the contents of a scenario file. It omits the settings of `omittedSettingsOf`, expectations
  * without a `field`, and timeline entries after the end of the run. It states only the settings that the scenario has,
- * so that a runtime with real nodes accepts the file exactly if it accepts the scenario.
+ * so that a runtime with real nodes accepts the file if and only if it accepts the scenario.
  */
 export function toScenarioFile(scenario: Scenario): object {
   const { name, title, seed, nodes, clock, delay, loss, links = [], span, timeline, fencing } = scenario;

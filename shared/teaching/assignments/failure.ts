@@ -30,7 +30,7 @@ export function findViolation(trial: Trial, played: ProgramRun): Violation | und
   return violations.toSorted((a, b) => a.at - b.at)[0] ?? algorithmChecks.flatMap((check) => check(observed) ?? [])[0];
 }
 
-/** To repeat another failure, a run may have to wait for a time-out. The failure may also not happen again. */
+/** To repeat another failure, a run may have to wait for a timeout. The failure may also not happen again. */
 export const isRepeatable = ({ invariant }: Failure): boolean =>
   invariant !== 'program.protocol' && invariant !== 'program.determinism';
 

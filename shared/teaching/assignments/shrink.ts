@@ -21,7 +21,7 @@ const budgets = { firstStage: 6_000, laterStage: 25_000 };
 /** Starting Python takes about as long as this many steps. */
 const stepsPerStart = 150;
 /**
- * A run that ends with an error of the program is charged this many steps, because it may have waited for a time-out.
+ * A run that ends with an error of the program is charged this many steps, because it may have waited for a timeout.
  */
 const stepsPerError = 10_000;
 

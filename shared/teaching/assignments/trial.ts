@@ -59,7 +59,7 @@ export function playTrial(
   const isEndless = played.error instanceof EndlessProgramError;
   if ((violation !== undefined || trial.repeat === true) && played.steps.length > 0 && !isEndless) {
     // The second run stops at the violation. So it skips a step that got no answer, and a program that hangs costs one
-    // time-out and not two.
+    // timeout and not two.
     const end = violation?.at;
     const second = play(
       played.run.scenario,

@@ -89,7 +89,7 @@ const keptPermissions = withInit(({ id, peers }) => {
 });
 
 /**
- * Bully with time-outs of seconds. The highest node wins at once, every announcement is accepted, and followers ping
+ * Bully with timeouts of seconds. The highest node wins at once, every announcement is accepted, and followers ping
  * the leader.
  */
 const slowBully = withInit(({ id, nodes, peers }) => {
@@ -342,8 +342,8 @@ export const variants = {
   },
   berkeley: { 'a period of 10 s': withPeriod(berkeley, 10), 'a period of 0.3 s': withPeriod(berkeley, 0.3) },
   bully: {
-    'long time-outs and pings': slowBully,
-    'short time-outs': bully,
+    'long timeouts and pings': slowBully,
+    'short timeouts': bully,
     'pings between all nodes': withPings(bully, ({ peers }) => peers),
     'a first guess of the leader': guessingFirst(bully),
     'a winner that the first node chooses': appointingBully,

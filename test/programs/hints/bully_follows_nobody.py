@@ -1,4 +1,4 @@
-"""Bully that gives up a crashed leader, and has no time-out after ok."""
+"""Bully that gives up a crashed leader, and has no timeout after ok."""
 from lockstep import Node, run
 class P(Node):
     def on_init(self):

@@ -1,4 +1,4 @@
-// It has no time-out for coordinator (rule 4), and any suspicion starts an election.
+// It has no timeout for coordinator (rule 4), and any suspicion starts an election.
 import { Node, run } from '../../../services/starter/javascript/lockstep.mjs';
 
 class Program extends Node {

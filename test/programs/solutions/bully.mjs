@@ -1,4 +1,4 @@
-/** The Bully algorithm, with one timer for both time-outs. */
+/** The Bully algorithm, with one timer for both timeouts. */
 import { Node, run } from '../../../services/starter/javascript/lockstep.mjs';
 
 const timeouts = { ok: 0.1, coordinator: 0.5 };

@@ -1,4 +1,4 @@
-"""An election by majority votes with random time-outs, as in Raft. It uses no failure detector, and any node may win."""
+"""An election by majority votes with random timeouts, as in Raft. It uses no failure detector, and any node may win."""
 import random
 
 from lockstep import Node, run

@@ -55,7 +55,7 @@ export const leaderReturns: StagePlan = {
   },
 };
 
-/** The task sets no upper limit for the time-out that `unnoticedCrash` looks for. */
+/** The task sets no upper limit for the timeout that `unnoticedCrash` looks for. */
 const longestTimeout = seconds(70);
 
 export const unnoticedCrash: StagePlan = {

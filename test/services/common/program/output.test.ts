@@ -91,7 +91,7 @@ describe('the stack that the Python library writes during a slow step', () => {
     expect(output.takeReply({}).printed).toEqual(['before', 'after']);
   });
 
-  test('becomes a traceback after a time-out', () => {
+  test('becomes a traceback after a timeout', () => {
     const output = new ProgramOutput();
     output.addErrors(dump);
     expect(output.excerptWithStack().split('\n')).toEqual([

@@ -74,7 +74,7 @@ test.each([
   [withComma, 'it has a comma before ]'],
   [`printf '{"step":1,"do":[]}'`, 'it does not end with a newline'],
   ['answer >&2', 'it is on standard error'],
-])('`%s` is explained at the time-out, in the first step and in a later one', (line, mistake) => {
+])('`%s` is explained at the timeout, in the first step and in a later one', (line, mistake) => {
   expect(failureOf(line, 400).reason).toContain(`${cannotRead}${mistake}`);
   const program = launcher.launch(1);
   expect(() => program.ask(line, 400)).toThrow(`${cannotRead}${mistake}`);

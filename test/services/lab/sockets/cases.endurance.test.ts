@@ -23,7 +23,7 @@ const numberAfter = (out, label) => Number(new RegExp(`${label} ([-+\\d.]+)`).ex
 const times = (count, text) => new RegExp(`(?:${text}[^]*){${count}}`);
 
 describe.runIf(canIsolate)('the program', () => {
-  it('with a right Cristian over TCP prints the clock of the server', async () => {
+  it('with a correct Cristian program over TCP prints the clock of the server', async () => {
     const out = await play(
       '1-cristian-tcp-no-request',
       ['server.py', 'client.py', '--offsets', '-2min,3min'],
@@ -57,7 +57,7 @@ describe.runIf(canIsolate)('the program', () => {
     expect(minutesIn(out, ' now')).toEqual([3, 3, 3]);
   });
 
-  it('with a right Berkeley over XML-RPC prints the mean', async () => {
+  it('with a correct Berkeley program over XML-RPC prints the mean', async () => {
     const args = ['member.py 8001', 'member.py 8002', 'master.py 8001 8002', '--offsets', '4min,10min,1min'];
     const out = await play('5-berkeley-xmlrpc-right', args, times(3, ' now'));
     expect(minutesIn(out, ' now')).toEqual([1, 1, 1]);

@@ -26,7 +26,7 @@ it('draws every arrow forwards, and keeps the order of the events on each lane',
   );
 });
 
-it('gives a time-out as much space as a message', () => {
+it('gives a timeout as much space as a message', () => {
   const [ping, pong] = layOutInOrder(diagramOf([arrow(1, 2, 0, 5), arrow(2, 1, 5, 5_000_000)]), 600, 12).arrows;
   expect(pong.toX - pong.fromX).toBeCloseTo(ping.toX - ping.fromX);
 });

@@ -39,7 +39,7 @@ it('repeats only that run, and has its failure and its files in the JSON', async
 it('does not say that a repeated run has passed, if it fails again', async () =>
   expect((await check(warned, '--stage', 'last-node')).out).not.toContain(furtherRunsPassed));
 
-it('says that a mended program passes the run, but not if its build fails', async () => {
+it('says that a fixed program passes the run, but not if its build fails', async () => {
   expect(await check(right, '--stage', 'last-node')).toMatchObject({ code: 0, out: `${furtherRunsPassed}\n` });
   const { code, out } = await check(right, '--stage', 'last-node', '--build', 'exit 1');
   expect([code, out]).toEqual([1, expect.stringContaining(furtherRunsStopped)]);
