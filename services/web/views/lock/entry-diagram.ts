@@ -216,7 +216,7 @@ export function entryDiagramOf(
   };
 }
 
-/** Names only the first message of each kind, and no bar. With many nodes, the same few words would fill the diagram. */
+/** Names only the first message of each kind, and no bar. With many entries or nodes, the same few words would fill the diagram. */
 export const withoutRepeatedLabels = <T extends StepDiagram>(diagram: T): T => ({
   ...diagram,
   arrows: diagram.arrows.map((arrow, i, all) =>

@@ -63,7 +63,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
     .filter(({ role }) => role === 'member')
     .map(({ id, name, hue }) => ({ id, name, hue, label: `${id} ${name}` }));
   const { span, ...current } = entryDiagramOf(store, scene, subject, lanes, nowUs, kept?.span);
-  const isCrowded = kept !== undefined && lanes.length > maxLabelledSize;
+  const isCrowded = kept !== undefined && (kept.kind === 'crowd' || lanes.length > maxLabelledSize);
   // A new object would draw the diagram again, and reset its scrolling.
   const diagram = useMemo(
     () => (isCrowded ? withoutRepeatedLabels(current) : current),

@@ -70,10 +70,11 @@ export function lockProblemOf(
   if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
     return `${namesOf(inside, nameOf)} has not left the critical section`;
   const { obstacle, waits = [] } = state.mutex ?? {};
-  // The picture of the crash then says who waits for what.
-  const isExplained = absentNodesOf(obstacle).length > 0;
-  if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message')
-    return isExplained ? 'The lock is blocked' : describeObstacle(obstacle, waits);
+  if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message') {
+    if (absentNodesOf(obstacle).length === 0) return describeObstacle(obstacle, waits);
+    // The picture of the crash says who waits for what. Some locks still let other nodes enter.
+    return isStalled(entries, nowUs) ? 'The lock is blocked' : 'A fault is affecting the lock';
+  }
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
     const deadlock = findDeadlock(state);
