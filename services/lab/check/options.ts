@@ -58,7 +58,7 @@ export function addSharedOptions(command: Command, defaultSeed: string): Command
       'real time for each answer of the program; its start gets five times as much (default: 2s)',
       parseTimeoutOption,
     )
-    .addOption(createJobsOption('the number of seeds that are played at the same time'))
+    .addOption(createJobsOption('the number of seeds to run at the same time'))
     .option(
       '--reveal',
       'show the seed, the trace and the output of the program in reports, even if the seeds are secret',

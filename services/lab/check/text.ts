@@ -44,7 +44,7 @@ export function formatLetteredSteps(failure: Failure): readonly string[] {
   const linesAbove = formatTrace({ columns, rows: rows.slice(0, rows.indexOf(first)) }).length;
   return linesAbove <= maxLinesToLetter
     ? []
-    : ['', 'Steps with a letter:', ...indent(formatTrace({ columns, rows: lettered }))];
+    : ['', 'Key steps:', ...indent(formatTrace({ columns, rows: lettered }))];
 }
 
 export function formatDetails({ scenario, original, trace, output }: Failure): readonly string[] {

@@ -48,6 +48,7 @@ export function explainNoHolder(state: Cluster): string {
   if (state.nodes.every(({ role, up }) => role !== 'member' || !up)) return 'no member answers';
   const found =
     listCandidates(state).length === 0 ? 'nobody can enter' : `nobody has entered within ${entryWithinUs / 1e6} s`;
-  const why = explainWaits(state.mutex).join(' ');
+  // The API returns this text, so it keeps its released spelling.
+  const why = explainWaits(state.mutex).join(' ').replace('timeout', 'time-out');
   return why === '' ? found : `${found}. ${why}`;
 }

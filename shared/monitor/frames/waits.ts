@@ -110,7 +110,7 @@ function describeEnding(obstacle: ObstacleView, absent: Waits['absent']): string
   // Only one member is absent, or the end would not be certain.
   const [{ node = '', state = 'down' } = {}] = absent;
   if (obstacle.until === 'restart' || obstacle.until === 'return' || 'fixedLeader' in obstacle)
-    return `No time-out ends this wait. ${canReturn(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`}.`;
+    return `No timeout ends this wait. ${canReturn(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`}.`;
   switch (obstacle.until) {
     case 'lease':
       return `The wait ends when the lease of ${node} expires.`;

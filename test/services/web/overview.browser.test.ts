@@ -6,7 +6,7 @@ import { expectOneScreen, heading, press, visit } from '../../helpers/browser/ov
 
 const headingsOfSteps = (page: Page) => page.locator('.step-diagram .heading').allTextContents();
 
-it('kills the leader from the keyboard, and draws the time-outs and then the election', async () => {
+it('kills the leader from the keyboard, and draws the timeouts and then the election', async () => {
   const { page } = await visit();
   await heading(page, /^The clocks agree within/);
   await heading(page, 'master is the leader');

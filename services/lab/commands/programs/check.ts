@@ -70,7 +70,7 @@ Examples:
   npx lockstep check bully --build "javac Bully.java" -- java Bully
   npx lockstep check ring --seed random --junit junit.xml -- python3 ring.py
 
-Lockstep is not a sandbox: the program runs with your rights.
+Lockstep is not a sandbox: the program runs with your permissions.
 `;
 
 export function registerCheck(program: Command): void {

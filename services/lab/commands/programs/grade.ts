@@ -59,7 +59,7 @@ Examples:
   npx lockstep grade ring export.zip --csv scores.csv --gradebook grades.csv -- python3 ring.py
   npx lockstep grade bully export.zip --build "javac Bully.java" -- java Bully
 
-Lockstep is not a sandbox: every submission runs with your rights.
+Lockstep is not a sandbox: every submission runs with your permissions.
 docs/reference/grading.md shows how to grade in containers.
 `;
 

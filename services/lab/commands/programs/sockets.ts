@@ -1,4 +1,4 @@
-/** `lockstep sockets`: runs Python socket programs unchanged, each with its own wrong clock. */
+/** `lockstep sockets`: runs Python socket programs unchanged, each with a different clock offset. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type Duration, explainDuration, milliseconds, parseDuration, seconds } from '../../../../shared/core/time.ts';
 import { exitCodes } from '../../failure.ts';
@@ -16,7 +16,7 @@ Examples:
   npx lockstep sockets server.py client.py --for 30s > output.txt
   npx lockstep sockets "node.py 1" "node.py 2" "node.py 3" --faults "5s kill 3, 9s restart 3"
 
-This is no sandbox: run only programs that you trust.
+This is not a sandbox: run only programs that you trust.
 `;
 
 interface Options {
@@ -41,7 +41,7 @@ function parseOffsets(text: string, earlier: readonly Duration[] = []): readonly
 export function registerSockets(program: Command): void {
   program
     .command('sockets')
-    .description('run your Python socket programs, each with its own wrong clock')
+    .description('run your Python socket programs, each with a different clock offset')
     .argument('<file...>', 'one process: a Python file, in quotes with its arguments; name the server first')
     .addHelpText('before', examples)
     .option('--offsets <times>', 'how far each clock is ahead (default: 1s,4s,10s,19s and so on)', parseOffsets)

@@ -1,4 +1,4 @@
-"""Refuses the obvious ways to set the system clock or to bypass the sockets, and reports crashes. It is no sandbox."""
+"""Refuses the obvious ways to set the system clock or to bypass the sockets, and reports crashes. It is not a sandbox."""
 
 from __future__ import annotations
 

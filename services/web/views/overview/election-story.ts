@@ -55,7 +55,7 @@ export function tellElection(
     return { text: `${describeOutcome(election, nameOf)}.`, picture: whole, working: isComplete ? working : [] };
   }
   return {
-    title: `An election with ${titleOf(algorithm)}`,
+    title: `${titleOf(algorithm)}: an election`,
     steps: [...steps, conclude()].map((step) => ({ ...step, note })),
   };
 }

@@ -131,7 +131,7 @@ describe('the steps show what the nodes really sent and computed', () => {
       steps.flatMap(({ rule }) => rule ?? []),
     );
     expect(leader.slice(0, 4)).toEqual(bully);
-    const chapter = readFileSync('docs/3-elections.md', 'utf8').replaceAll('time-out', 'timeout');
+    const chapter = readFileSync('docs/3-elections.md', 'utf8');
     for (const number of [2, 3, 4]) expect(chapter).toContain(`${number}. ${bully[number - 1]}`);
   });
 

@@ -1,5 +1,5 @@
 /**
- * What the Overview shows of simulated runs: the clocks coming together, the time-outs, and the last election of every
+ * What the Overview shows of simulated runs: the clocks coming together, the timeouts, and the last election of every
  * algorithm.
  */
 
@@ -91,7 +91,7 @@ it.each([
   expect(cluster.run.scenario.span).toBe(spanS * 1e6);
 });
 
-describe('a time-out', () => {
+describe('a timeout', () => {
   const leftAt = ({ store }, follower, atUs) => {
     const { nodes } = store.snapshots.at(atUs).state;
     return timeLeft(store, nodes[follower - 1], nodes[4], atUs);
