@@ -4,8 +4,10 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { startLab } from '../../helpers/browser/lab.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
+import { storeAfter } from '../../helpers/browser/simulated-store.ts';
 import { type Site, serveSite } from '../../helpers/browser/site.ts';
 
 let site: Site;
@@ -196,4 +198,49 @@ it('says in every view that a simulation has ended, and goes on for another minu
   await page.locator('dialog[open] button[type=submit]').click();
   await expect.poll(() => page.getByLabel('Clock algorithm').inputValue()).toBe('cristian');
   await expect.poll(() => page.url()).toContain('run=4.');
+});
+
+async function readStory(page: Page): Promise<string[]> {
+  await button(page, 'Step through').click();
+  const texts = [];
+  for (let label = ''; label !== 'Done'; ) {
+    await page.getByText(new RegExp(`^${texts.length + 1} of \\d+$`)).waitFor();
+    texts.push(await page.locator('.story .said').textContent());
+    label = await page.locator('.story .onwards').textContent();
+    await page.keyboard.press('Enter');
+  }
+  return texts;
+}
+
+it('steps through each view of a recording', async () => {
+  const scenario = { nodes: 5, thinkMs: 2_000, spanS: 9 };
+  const { history } = storeAfter(8.5, ['2s scramble', '6s kill master'], { scenario }).cluster;
+  const text = history.map((event) => JSON.stringify(event)).join('\n');
+  const page = await openRun('lab', 1, {}, []);
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await page.getByRole('heading', { name: /^run\.jsonl/ }).waitFor();
+  await showView(page, 'Elections');
+  await page.getByRole('heading', { name: /^Last election: sols won/ }).waitFor();
+  expect((await readStory(page))[0]).toBe('master goes down.');
+  await showView(page, 'Clocks');
+  expect((await readStory(page))[0]).toContain('POLL');
+  await showView(page, 'Lock');
+  expect((await readStory(page)).join()).toContain('enters the critical section');
+});
+
+it('steps through the messages and the adjustment of a user’s clock program', async () => {
+  const lab = await startLab(
+    '--nodes',
+    '3',
+    '--clock',
+    'program',
+    '--program',
+    'node test/programs/solutions/berkeley.mjs',
+  );
+  onTestFinished(() => lab.stop());
+  const page = await open(`${lab.url}&view=clocks`);
+  const story = async () => (await readStory(page)).join(' ');
+  await expect.poll(story, { timeout: 60_000 }).toMatch(/sends poll .* report .* adjusts its clock by/i);
 });
