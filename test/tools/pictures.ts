@@ -104,7 +104,7 @@ async function firstButtons(lab: Lab): Promise<void> {
   await heading(/^The clocks agree/);
   await waitForEntries(lab, 25);
   await button('Scramble the clocks').click();
-  await heading(/^The clocks are coming together/);
+  await heading(/^The clocks are converging/);
   await heading(/^The clocks agree/);
   await button('Kill the leader').click();
   await waitForWin('sols', 3);

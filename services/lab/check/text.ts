@@ -42,9 +42,7 @@ export function formatLetteredSteps(failure: Failure): readonly string[] {
   const [first] = lettered;
   if (first === undefined) return [];
   const linesAbove = formatTrace({ columns, rows: rows.slice(0, rows.indexOf(first)) }).length;
-  return linesAbove <= maxLinesToLetter
-    ? []
-    : ['', 'Key steps:', ...indent(formatTrace({ columns, rows: lettered }))];
+  return linesAbove <= maxLinesToLetter ? [] : ['', 'Key steps:', ...indent(formatTrace({ columns, rows: lettered }))];
 }
 
 export function formatDetails({ scenario, original, trace, output }: Failure): readonly string[] {

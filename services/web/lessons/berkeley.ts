@@ -125,7 +125,7 @@ function describeRound(context: Context, round: Round): readonly Step[] {
   const adjustmentOf = (us: number): string => `${operand(meanUs)} − ${operand(us)} = ${formatOffset(meanUs - us)}`;
   return [
     {
-      rule: 'In Berkeley’s algorithm, one node is the master. It sends POLL to every other node, at regular intervals.',
+      rule: 'In the Berkeley algorithm, one node is the master. It sends POLL to every other node, at regular intervals.',
       text: `No node knows the true time, so the ${clocks.length} clocks can only agree with each other. Time runs from left to right.`,
       picture: diagramOf(lanes, { arrows: arrowsOf(polls) }),
     },
@@ -286,7 +286,7 @@ export const frozenClockLesson: Lesson = {
   parts: [
     roundPart(2, ({ lowest }, round) => [
       {
-        rule: 'In Berkeley’s algorithm, the master measures each clock’s offset from its own and moves all clocks to the mean.',
+        rule: 'In the Berkeley algorithm, the master measures each clock’s offset from its own and moves all clocks to the mean.',
         text: `The master repeats this round at regular intervals. A positive offset means “ahead”. ${outlierFact}`,
         picture: meanPicture(round),
         working: [workingOf(round)],

@@ -36,6 +36,9 @@ export interface Waits {
   readonly linkFaults: readonly LinkCommandName[];
 }
 
+/** Critical sections follow each other much faster than this. */
+export const stallUs = 1_500_000;
+
 /** The same as `isSilent`, whose module `lockstep status` would otherwise load at every start. */
 const canReturn = (state: NodeState): boolean => state === 'paused' || state === 'unreachable';
 

@@ -2,6 +2,7 @@
  * The one answer to "who waits for what?". The lock's own explanation reads the recorded facts. This file adds what is
  * true of every lock: who has asked, which faults are active, and whether the end of a wait is certain.
  */
+
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import type { ClusterRecord, FoundWaits, Obstacle } from '../../algorithms/locks/explanation.ts';
 import { locks } from '../../algorithms/locks/index.ts';
@@ -10,7 +11,7 @@ import type { NodeState } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { Duration } from '../../core/time.ts';
 import type { LinkCommandName } from '../../runtime/faults/types.ts';
-import type { Waits } from '../frames/waits.ts';
+import { stallUs, type Waits } from '../frames/waits.ts';
 import type { LockFacts, MemberFacts } from './facts.ts';
 
 /** The cluster at the instant up to which the facts are known. */
@@ -26,9 +27,6 @@ interface Cluster extends ClusterRecord {
   readonly members: readonly Readonly<MemberFacts>[];
   readonly waiting: readonly Readonly<MemberFacts>[];
 }
-
-/** Critical sections follow each other much faster than this. */
-const stallUs = 1_500_000;
 
 export function findWaits(facts: LockFacts, moment: Moment): Waits {
   const { atUs, algorithm, linkFaults, stateOf, nameOf } = moment;

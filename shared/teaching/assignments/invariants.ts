@@ -43,7 +43,7 @@ export const assignmentInvariants = {
   'logical.events':
     'A node reports one timestamp for each local event and each send, and at most one for a receipt. It sends exactly the messages that it is asked to send.',
   'logical.lamport': 'If event A happened before event B, the timestamp of A is less than that of B.',
-  'logical.vector': 'The vector of event A is less than that of event B exactly if A happened before B.',
+  'logical.vector': 'The vector of event A is less than that of event B if and only if A happened before B.',
   'logical.recall': 'Asked again for the timestamp of its latest local event, a node reports the same timestamp.',
   'program.cost':
     'The program sends at most 2(n − 1) messages for each request to enter, or 2n(n + 1) for an election on a ring of n nodes. Pings on the ring do not count. Your own stage sets its own limit.',

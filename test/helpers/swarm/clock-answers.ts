@@ -134,7 +134,7 @@ export function watchClockAnswers(cluster, store, faultsUs, tell) {
         expect(/The clocks are .*apart/.test(views[view]), context).toBe(!isTogether);
     if (isTogether && named === undefined) expect(views.log, context).not.toMatch(/apart/);
 
-    const isConverging = views.page.includes('coming together');
+    const isConverging = views.page.includes('converging');
     expect(views.status.includes('coming together'), context).toBe(isConverging);
     if (isConverging) promises.push({ atUs, spreadUs: spreadOf(clocks), clocksAt, context });
     seen.add(named?.split(' ')[0] ?? (isTogether ? 'agree' : 'apart'));

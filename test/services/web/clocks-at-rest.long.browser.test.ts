@@ -13,7 +13,7 @@ async function visitClocks(overrides) {
 
 it.each([
   ['berkeley', 'round', /^Round 1: /],
-  ['cristian', 'adjustment', /seemed \d{3}.* (ahead of|behind) master/],
+  ['cristian', 'adjustment', /appeared to be \d{3}.* (ahead of|behind) master/],
 ])('with %s, shows the drift, the last major %s after one click, and a fault at once', async (clock, _, title) => {
   const page = await visitClocks({ clock });
   expect(await page.getByRole('row', { name: 'sols' }).textContent()).toMatch(

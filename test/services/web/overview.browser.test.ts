@@ -41,7 +41,7 @@ it('kills the leader from the keyboard, and draws the timeouts and then the elec
   await press(page, 'Restart master');
   await heading(page, 'master is the leader');
   await press(page, 'Scramble the clocks');
-  await heading(page, /^The clocks are (coming together: )?\d+.ms apart$/);
+  await heading(page, /^The clocks are (converging: )?\d+.ms apart$/);
 });
 
 it('sends a command once, however often its button is pressed before the effect is shown', async () => {

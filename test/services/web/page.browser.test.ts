@@ -108,7 +108,7 @@ describe('the web UI', () => {
     await page.getByRole('heading', { name: /^Round \d+: master adjusted/ }).waitFor();
     await page.locator('.arithmetic', { hasText: /kmc: .* − .* = / }).waitFor();
     await page.getByRole('button', { name: 'Show Cristian' }).click();
-    await page.getByRole('heading', { name: /(mobile|laptop) seemed .* (ahead of|behind) master/ }).waitFor();
+    await page.getByRole('heading', { name: /(mobile|laptop) appeared to be .* (ahead of|behind) master/ }).waitFor();
     await page.locator('.arithmetic', { hasText: 'RTT = T1 − T0' }).waitFor();
     await page
       .locator('figure', { hasText: 'within its bound?' })
@@ -162,7 +162,7 @@ describe('the web UI', () => {
     await page.getByRole('button', { name: 'Let all ask at once' }).click();
     await page.locator('.queue', { hasText: /Holder\d.*1st: .*2nd: / }).waitFor();
     await page.getByRole('heading', { name: /^\d nodes competed for the lock$/ }).waitFor();
-    await page.getByRole('button', { name: 'Show the present' }).click();
+    await page.getByRole('button', { name: 'Back to the present' }).click();
     await page.getByRole('heading', { name: /Entry and exit took 3 messages: REQUEST, GRANT and RELEASE$/ }).waitFor();
     await openDetails(page);
     const panel = page.locator('.ledger');

@@ -137,7 +137,7 @@ it.each([
   await page.locator('.transport', { hasText: /00:00:(1\d|20)/ }).waitFor();
   await expectRoomInEveryStep(page);
   await page.keyboard.press('Escape');
-  await button(page, 'Show the present').click();
+  await button(page, 'Back to the present').click();
   await page.getByRole('heading', { name: /^\d+ nodes competed for the lock/ }).waitFor({ state: 'detached' });
 });
 

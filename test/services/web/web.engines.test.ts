@@ -63,7 +63,7 @@ describe.each([
   it.each([
     ['elections', 'Kill the leader', 'The last election: sols won'],
     ['clocks', 'Scramble the clocks', 'Round'],
-    ['lock', 'Kill the holder', 'Show the present'],
+    ['lock', 'Kill the holder', 'Back to the present'],
   ])('steps through %s by keyboard alone', async (view, action, result) => {
     const readFocus = () => page.run(() => document.activeElement.textContent);
     async function pressButton(name) {

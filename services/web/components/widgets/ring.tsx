@@ -79,7 +79,14 @@ export function Ring({ nodes, arrows, isUnlinked, tokenAt, queue, centre, shape,
         <g key={id} class={`ring-node hue-${hue} ${state ?? ''}`} transform={`translate(${centreOf(id).join(' ')})`}>
           <circle r={nodeRadius} />
           <text class="name">{name}</text>
-          {id === tokenAt && <circle class="token" cx={(centreOf(id)[0] > 1 ? -0.8 : 0.8) * nodeRadius} cy={0.8 * nodeRadius} r={0.45 * nodeRadius} />}
+          {id === tokenAt && (
+            <circle
+              class="token"
+              cx={(centreOf(id)[0] > 1 ? -0.8 : 0.8) * nodeRadius}
+              cy={0.8 * nodeRadius}
+              r={0.45 * nodeRadius}
+            />
+          )}
           {shape !== 'small' && (
             <Caption place={placeCaption(id)} caption={caption} detail={shape === 'wide' && detail} />
           )}

@@ -66,7 +66,7 @@ export function explainExchange(
   const distance = `${ms(Math.abs(textbookUs))}${noteMinutes(textbookUs)}`;
   return {
     subject: event.samples === 1 ? 'An exchange' : `The ${rank} of ${event.samples} exchanges`,
-    outcome: `${client.name} seemed ${distance} ${textbookUs < 0 ? 'ahead of' : 'behind'} ${server.name}`,
+    outcome: `${client.name} appeared to be ${distance} ${textbookUs < 0 ? 'ahead of' : 'behind'} ${server.name}`,
     picture: {
       kind: 'diagram',
       lanes: [server, client].map(({ id, name, hue }) => ({ id, label: name, hue })),

@@ -66,7 +66,7 @@ function explainRound(
       ? `${leader.name} used the group’s time, ${signed(voteUs)}, instead of its own 0.`
       : unread.length > 0 && `No reading from ${listMembers(unread.map(({ name }) => name))}.`;
   const scaleOf = (leaderUs: number): OffsetScale => ({
-    label: 'from true time:',
+    label: 'offset from true time',
     atZero: signed(leaderUs),
     atMean: signed(leaderUs + averageUs),
   });
@@ -88,7 +88,7 @@ function explainRound(
     picture: {
       kind: 'offsets',
       reference: `${leader.name}’s clock`,
-      heading: `from ${leader.name}:`,
+      heading: `offset from ${leader.name}`,
       minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
       scale: leaderErrorUs === undefined || !isLarge(correction) ? undefined : scaleOf(round(leaderErrorUs)),

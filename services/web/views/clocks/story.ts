@@ -96,7 +96,7 @@ function tellRound(
     working: working.slice(0, 1),
   };
   const adjust = {
-    text: `${leader} sends ADJUST to each of them: the ${rule} minus that clock’s offset. The same rule gives its own adjustment.`,
+    text: `${leader} sends ADJUST to each of them: the ${rule} minus that clock’s offset. It calculates its own adjustment the same way.`,
     picture: drawUpTo(4, adjustments),
     working: working.slice(1),
   };
@@ -105,7 +105,7 @@ function tellRound(
     picture: { ...offsets, rows: after },
   };
   return {
-    title: `${subject} of Berkeley’s algorithm`,
+    title: `${subject} of the Berkeley algorithm`,
     steps: peers.length === 0 ? [average, result] : [...messageSteps, average, adjust, result],
   };
 }

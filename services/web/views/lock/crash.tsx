@@ -1,10 +1,12 @@
 /** The story of the last crash: who crashed, what the lock did, who waits for what now, and what ends that wait. */
+
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { absentNodesOf, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { formatTimeSpan } from '../../text/format.ts';
+import { reword } from '../../text/page-wording.ts';
 import { Picture } from '../overview/picture.tsx';
 import { describeCrash, describeCrashStep } from './crash-sentences.ts';
 
@@ -30,7 +32,7 @@ export function CrashPicture({ state, crash, nowUs }: Props) {
   const obstacle = state.mutex?.obstacle;
   const absent = absentNodesOf(obstacle);
   if (crash === undefined && absent.length === 0) return null;
-  const present = explainWaits(state.mutex ?? {});
+  const present = explainWaits(state.mutex ?? {}).map(reword);
   const steps = crash?.steps.filter(({ kind }) => kind !== 'waited' || obstacle?.until !== 'restart') ?? [];
   return (
     <Picture

@@ -243,7 +243,7 @@ export function describeEntry(
   const when = entry.enterUs === entry.requestUs ? 'at once' : `after ${wait}`;
   const entered = knowsRequest(entry) ? `${name} entered ${when}` : `${name} entered`;
   if (!hasEnded(entry)) return `${entered} and is still inside`;
-  if (entry.isCutShort) return `${entered} and went down while inside`;
+  if (entry.isCutShort) return `${entered} and crashed in the critical section`;
   if (messages === undefined) return entered;
   // Some of a program's messages may serve other entries.
   const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);

@@ -1,4 +1,5 @@
 /** The diagram of one entry, or of the story that the view keeps. */
+
 import { useMemo } from 'preact/hooks';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
@@ -9,6 +10,7 @@ import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { maxLabelledSize } from '../../lessons/pictures.ts';
 import type { Story } from '../../lessons/story.ts';
 import { formatTimeSpan } from '../../text/format.ts';
+import { reword } from '../../text/page-wording.ts';
 import { KeyItem } from '../overview/key.tsx';
 import { Picture } from '../overview/picture.tsx';
 import { StepThroughButton } from '../step-through/button.tsx';
@@ -86,7 +88,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
 
   function tell(): Story {
     const waits = (kept?.isOver ?? hasEnded(subject)) ? [] : explainWaits(store.shown.peek()?.mutex ?? {});
-    const ending = [`${kept ? describeEnding(kept) : title}.`, ...waits].join(' ');
+    const ending = [`${kept ? describeEnding(kept) : title}.`, ...waits.map(reword)].join(' ');
     const kind = kept?.kind ?? 'entry';
     return tellLock(store, { kind, algorithm, span, entries: scene.entries, crash, ending, diagram }, lanes, nameOf);
   }
@@ -102,7 +104,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
           {explain()}{' '}
           {kept && (
             <button type="button" onClick={showPresent}>
-              Show the present
+              Back to the present
             </button>
           )}
         </>

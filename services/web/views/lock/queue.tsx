@@ -42,7 +42,9 @@ export function Queue({
     if (isUp(id)) return false;
     if (node === undefined) return 'unknown';
     const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
-    return last?.isCutShort && last.enterUs <= atUs ? 'went down while inside' : store.lanes.stateAt(node, atUs);
+    return last?.isCutShort && last.enterUs <= atUs
+      ? 'crashed in the critical section'
+      : store.lanes.stateAt(node, atUs);
   }
 
   function member(id: number, notes: readonly (string | false | undefined)[], place?: number) {

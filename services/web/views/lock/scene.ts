@@ -2,6 +2,7 @@
 
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { stallUs } from '../../../../shared/monitor/frames/waits.ts';
 import type { Bar, Lanes } from '../../data/history/lanes.ts';
 import type { PartialState } from '../../data/history/partial-state.ts';
 import type { Store } from '../../data/state/store.ts';
@@ -126,9 +127,6 @@ export function sceneOf(
 
 export const presentScene = (entries: readonly Entry[], nowUs: number, isByTimestamp: boolean): Scene =>
   sceneOf(entries, nowUs, undefined, isByTimestamp);
-
-/** Critical sections follow each other much faster than this. */
-const stallUs = 1_500_000;
 
 /** Whether a node has been waiting or inside for a while, and nobody has entered or left meanwhile. */
 export const isStalled = (entries: readonly Entry[], nowUs: number): boolean =>

@@ -21,6 +21,7 @@ import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
 import { nameClocks } from '../../text/nodes.ts';
+import { reword } from '../../text/page-wording.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples } from './clock-curves.ts';
 import { ConvergenceChart } from './convergence-chart.tsx';
 import { KeyItem } from './key.tsx';
@@ -41,7 +42,7 @@ function describePast(convergence: ConvergenceView, curves: ClockCurves, atUs: n
   const age = formatAge(atUs - fromUs);
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
-  if (isScramble(convergence)) return `A scramble ${age} left them ${apart}.`;
+  if (isScramble(convergence)) return `They were scrambled ${age}, which left them ${apart}.`;
   const names = nodes.map(nameOf);
   return `They were ${apart} when ${cause === 'jump' ? `${nameClocks(names)} jumped` : `${formatAll(names)} came back`} ${age}.`;
 }
@@ -135,7 +136,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
 
   function describeChart(): string {
     if (rest) return 'The thin lines show how they would drift apart in one minute.';
-    if (agreement.kind === 'stuck' && isInOverview) return `${outlookOf(agreement)?.describe()}.`;
+    if (agreement.kind === 'stuck' && isInOverview) return reword(`${outlookOf(agreement)?.describe()}.`);
     if (!isKnown && convergence === undefined) return 'A new page has only the last minute of clock data.';
     if (convergence === undefined || curves === undefined) return '';
     const past = describePast(convergence, curves, atUs);
@@ -148,7 +149,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
   return (
     <Picture
       name="clocks"
-      title={isKnown ? describeAgreement(agreement, formatTimeSpan) : 'The offsets at this time are unknown'}
+      title={isKnown ? reword(describeAgreement(agreement, formatTimeSpan)) : 'The offsets at this time are unknown'}
       sentence={describeChart()}
       button={
         choice ? (

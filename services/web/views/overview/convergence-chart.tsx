@@ -150,7 +150,7 @@ export function ConvergenceChart({
       </text>
       {!isNarrow && (
         <text class="axis-title" x={left - 14} y={12}>
-          from true time:
+          offset from true time
         </text>
       )}
       {times.map(({ x, text }) => (

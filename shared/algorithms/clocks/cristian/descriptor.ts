@@ -7,7 +7,7 @@ import type { Config } from './types.ts';
 export const cristian = {
   name: 'cristian',
   title: 'Cristian',
-  rule: 'each node asks the leader for the time, and adds half the round trip.',
+  rule: 'each node asks the leader for the time and adds half the round trip.',
   source: ['Cristian 1989', 'Distributed Computing 3(3):146-158'],
   purposes: { 'cristian.request': 'request', 'cristian.reply': 'reply' },
   timers: ['cristian.reading', 'cristian.attempt', 'cristian.silence'],

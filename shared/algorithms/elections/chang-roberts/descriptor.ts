@@ -8,7 +8,7 @@ import { cost } from './cost.ts';
 export const changRoberts = {
   name: 'chang-roberts',
   title: 'Chang and Roberts',
-  rule: 'ELECTION carries the highest number so far round the ring. The node that gets its own number back wins.',
+  rule: 'ELECTION carries the highest id so far round the ring. The node that gets its own id back wins.',
   source: ['Chang and Roberts 1979', 'CACM 22(5):281-283'],
   purposes: { 'chang-roberts.election': 'request', 'chang-roberts.elected': 'announcement' },
   timers: ['chang-roberts.lap'],

@@ -7,7 +7,7 @@ import { ring as createAlgorithm, type Ring } from './ring.ts';
 export const ring = {
   name: 'ring',
   title: 'Ring',
-  rule: 'ELECTION goes round the ring and collects the numbers. COORDINATOR then goes round with the highest.',
+  rule: 'ELECTION goes round the ring and collects the ids. COORDINATOR then announces the highest id.',
   source: ['Le Lann 1977', "IFIP Congress, pages 155-160, in Tanenbaum's form"],
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   picture: 'list-on-ring',

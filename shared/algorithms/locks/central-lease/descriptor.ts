@@ -11,7 +11,7 @@ import { leaseTimeout } from './types.ts';
 export const centralLease = {
   name: 'central-lease',
   title: 'Central lock with leases',
-  rule: 'a node sends REQUEST to the coordinator, enters on its GRANT, and sends RELEASE. A GRANT expires.',
+  rule: 'a node sends REQUEST to the coordinator, waits for GRANT, and sends RELEASE when done. Each GRANT has a time limit.',
   idea: 'the coordinator grants leases, and the ledger checks their fencing tokens',
   costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
   source: ['Gray and Cheriton 1989', 'SOSP 12; Kleppmann 2016, "How to do distributed locking"'],

@@ -9,7 +9,7 @@ import { explanation } from './explanation.ts';
 export const central = {
   name: 'central',
   title: 'Central lock',
-  rule: 'a node sends REQUEST to the coordinator, enters on its GRANT, and sends RELEASE when it leaves.',
+  rule: 'a node sends REQUEST to the coordinator, waits for GRANT, and sends RELEASE when done.',
   idea: 'a central coordinator grants one request at a time',
   costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
   source: ['van Steen and Tanenbaum', '"Distributed Systems"'],

@@ -7,7 +7,7 @@ import { lamport as algorithm } from './lamport.ts';
 export const lamport = {
   name: 'lamport',
   title: 'Lamport',
-  rule: 'a node sends REQUEST to all, and enters when all have answered and its request is the oldest.',
+  rule: 'a node sends REQUEST to every node. It enters once they have all replied and its request is the oldest.',
   idea: "every node has a copy of Lamport's request queue, over FIFO links",
   costInWords: (n) => `3(n - 1) = 3 x ${n - 1} = ${3 * (n - 1)} messages`,
   source: ['Lamport 1978', 'CACM 21(7):558-565'],

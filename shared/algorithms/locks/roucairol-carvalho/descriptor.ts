@@ -7,7 +7,7 @@ import { roucairolCarvalho as algorithm } from './roucairol-carvalho.ts';
 export const roucairolCarvalho = {
   name: 'roucairol-carvalho',
   title: 'Roucairol and Carvalho',
-  rule: 'a node needs a REPLY from all. It keeps each REPLY until its sender asks with a REQUEST.',
+  rule: 'a node needs a REPLY from every other node. Each REPLY stays valid until its sender makes a REQUEST.',
   idea: 'a permission stays valid until the other node requests it back',
   costInWords: (n) => `2 messages for each permission that the process lacks, so up to 2(n - 1) = ${2 * (n - 1)}`,
   source: ['Carvalho and Roucairol 1983', 'CACM 26(2):146-147'],

@@ -9,7 +9,7 @@ import { suzukiKasami as algorithm } from './suzuki-kasami.ts';
 export const suzukiKasami = {
   name: 'suzuki-kasami',
   title: 'Suzuki and Kasami',
-  rule: 'a node sends REQUEST to all, and the node that has the TOKEN passes it on when it is not inside.',
+  rule: 'a node broadcasts a REQUEST. The node with the TOKEN passes it on once it no longer needs it.',
   idea: 'a node broadcasts a request for the token',
   costInWords: (n) => `(n - 1) + 1 = ${n} messages, or none if the process has the token`,
   source: ['Suzuki and Kasami 1985', 'ACM TOCS 3(4):344-349'],

@@ -100,7 +100,7 @@ describe('the Clocks view', () => {
   it.each([9, 9.5, 10, 10.5])('gives a client that jumped ahead at %s s a negative adjustment', (atS) => {
     const run = runUntil(14, [`${atS}s step kmc 500ms`], { clock: 'cristian' });
     const { outcome, working } = explainAt(run, 'cristian', 14);
-    expect(plain(outcome)).toMatch(/^kmc seemed (49\d|50\d).* ahead of master/);
+    expect(plain(outcome)).toMatch(/^kmc appeared to be (49\d|50\d).* ahead of master/);
     expect(plain(outcome)).toContain(working[2].split(' = −').at(-1));
     for (const line of working.slice(2)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
   });
@@ -176,7 +176,7 @@ describe('the Clocks view', () => {
     const correction = findCorrection(store, state, 'berkeley', 16e6);
     const { outcome, picture } = explainCorrection(correction, state.nodes, leaderErrorAt(store, correction.event));
     expect(outcome).toBe('master adjusted the clocks to the mean of 5 members');
-    expect([picture.heading, picture.scale.label]).toEqual(['from master:', 'from true time:']);
+    expect([picture.heading, picture.scale.label]).toEqual(['offset from master', 'offset from true time']);
     const meetingMs = evaluate(plain(picture.scale.atMean));
     expect(Math.abs(meetingMs - state.nodes[0].clock.errorUs / 1_000)).toBeLessThan(3);
     const next = findCorrection(store, state, 'berkeley', correction.event.trueUs + 3e6, { isLast: true });
@@ -218,15 +218,15 @@ describe('the page, status and the outlook of run', () => {
     ['berkeley', [...killAll, '7s restart kmc'], /kmc, the leader, waits for a second member/, 'restart mit'],
   ])('under %s, after %j, name the obstacle, and their remedy works', (clock, faults, obstacle, remedy) => {
     const run = runUntil(50, [...faults, `30s ${remedy}`], { clock });
-    for (const state of statesOf(run, 15.1, 29.9)) expect(pageOf(state)).not.toContain('coming together');
+    for (const state of statesOf(run, 15.1, 29.9)) expect(pageOf(state)).not.toContain('converging');
     for (const state of statesOf(run, 28, 29.9))
       for (const text of [pageOf(state), statusOf(state), outlookOf(state)]) expect(text).toMatch(obstacle);
-    expect(findClockProblem(run.state) ?? 'agree').toMatch(remedy === 'thaw kmc' ? /coming together/ : /^agree$/);
+    expect(findClockProblem(run.state) ?? 'agree').toMatch(remedy === 'thaw kmc' ? /converging/ : /^agree$/);
   });
 
   it('do not say that all is well while a device is far off', () => {
     const { state } = runUntil(35, ['5s switch mutex=off', '15s step mobile 10s']);
-    expect(pageOf(state)).toMatch(/^master is the leader. The clocks are coming together: 9\.\d+ s apart/);
+    expect(pageOf(state)).toMatch(/^master is the leader. The clocks are converging: 9\.\d+ s apart/);
     for (const text of [statusOf(state), outlookOf(state)]) expect(text).toMatch(/mobile is still 9\.\d+ s from/);
   });
 

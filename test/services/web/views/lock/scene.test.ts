@@ -34,7 +34,7 @@ it('has each request once, and gives no wait for an entry whose request it has n
   for (const [i, kind] of kinds.entries()) add(i + 1, 1, `mutex.${kind}`, 8);
   add(6, 1, 'node.stopped');
   const titlesAt = (ms) => entriesAt(ms).map((entry) => describeEntry(entry, 'kmc'));
-  expect(titlesAt(6)).toEqual(['kmc entered', expect.stringMatching(/after 1.*went down/)]);
+  expect(titlesAt(6)).toEqual(['kmc entered', expect.stringMatching(/after 1.*crashed/)]);
   expect(entriesAt(5)[1]).toMatchObject({ isCutShort: false, endUs: Number.POSITIVE_INFINITY, timestamp: 8 });
 });
 
