@@ -8,7 +8,7 @@ export interface StoryStep {
   /** The calculations of this step. */
   readonly working?: readonly string[];
   /** Says what the picture leaves out. */
-  readonly note?: string;
+  readonly note?: string | undefined;
 }
 
 /** It is plain data, so later events cannot change it. */

@@ -167,7 +167,7 @@ export function layOutInGroups(
   const extentOf = (step: Step): Extent => extents[steps.indexOf(step)] as Extent;
   const middleOf = (step: Step): number => (extentOf(step).fromX + extentOf(step).toX) / 2;
   const shown = steps.slice(0, count);
-  const shownX = count < steps.length ? sum(widths.slice(0, count)) : endX;
+  const shownX = count < steps.length ? Math.max(stepWidths.min, sum(widths.slice(0, count))) : endX;
 
   /**
    * The position of a node's first step from this time on. If there is none, the position after the last step that

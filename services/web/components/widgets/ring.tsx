@@ -28,6 +28,9 @@ export function Ring({ nodes, arrows, isUnlinked, tokenAt, queue, centre, shape,
     const angle = (2 * Math.PI * nodes.findIndex(({ id }) => id === node)) / nodes.length;
     return [radiusX * Math.sin(angle), -radiusY * Math.cos(angle)];
   };
+  // The arrows skip the nodes that are down, so the free space lies between the others.
+  const running = nodes.filter(({ state }) => state !== 'down');
+  const meanOf = (axis: 0 | 1): number => running.reduce((sum, { id }) => sum + centreOf(id)[axis] / running.length, 0);
   /** A caption stands outside the ring: beside its node if there is space, or else above or below it. */
   const placeCaption = (node: number) => {
     const [x, y] = centreOf(node);
@@ -71,7 +74,7 @@ export function Ring({ nodes, arrows, isUnlinked, tokenAt, queue, centre, shape,
         );
       })}
       {centre && (
-        <text class="centre" text-anchor="middle">
+        <text class="centre" text-anchor="middle" x={meanOf(0)} y={meanOf(1)}>
           {centre}
         </text>
       )}

@@ -24,6 +24,7 @@ const signKey = 'A clock that is ahead has a positive offset.';
 const frozenKey = 'A frozen clock’s offset includes its pending adjustments.';
 
 const isFrozen = ({ clock }: Clock): boolean => clock.driftPpm === frozenPpm;
+const isSlewing = ({ clock }: Clock): boolean => isFar(clock.slew?.pendingUs ?? 0);
 const listMembers = (names: readonly string[]): string =>
   names.length > 3 ? `${names.length} members` : formatAll(names);
 
@@ -94,7 +95,7 @@ function explainRound(
       scale: leaderErrorUs === undefined || !isLarge(correction) ? undefined : scaleOf(round(leaderErrorUs)),
       rows: read.map(({ clock, us, isLeftOut }) => ({
         ...rowOf(clock, us, `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : ''}`),
-        ...(!refuses(clock) && !isFrozen(clock) && { toUs: averageUs }),
+        ...(!refuses(clock) && !isFrozen(clock) && { toUs: averageUs, isUnderWay: isSlewing(clock) }),
       })),
     },
     working: [

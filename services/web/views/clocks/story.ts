@@ -86,7 +86,7 @@ function tellRound(
       note: 'A round can poll each member several times. Only one is shown.',
     },
     {
-      text: `Each replies with a REPORT of its time. ${leader} works out each offset: that clock minus its own.`,
+      text: `Each replies with a REPORT of its time. ${leader} works out each offset: that time plus half the round trip, minus its own.`,
       picture: drawUpTo(2, reports),
     },
   ];
@@ -103,6 +103,7 @@ function tellRound(
   const result = {
     text: results.join(' ') || `${outcome}.`,
     picture: { ...offsets, rows: after },
+    note: 'The numbers are the offsets before the adjustment.',
   };
   return {
     title: `${subject} of the Berkeley algorithm`,
@@ -125,8 +126,7 @@ function tellExchange({ subject, outcome, working, key }: Explanation, triangle:
       picture: triangle,
       working: working.slice(1, 2),
     },
-    { text: `So ${outcome}.`, picture: triangle, working: working.slice(2, -1) },
-    { text: `${working.at(-1)}.`, picture: triangle },
+    { text: `So ${outcome}.`, picture: triangle, working: working.slice(2, -1), note: `${working.at(-1)}.` },
   ];
   return { title: `Cristian’s algorithm: ${subject.toLowerCase()}`, steps };
 }

@@ -190,8 +190,10 @@ export function entryDiagramOf(
     ];
   });
   const absences = lanes.flatMap(({ id }) => absencesOf(source, id, fromUs, toUs));
+  // A story begins with its earliest request.
+  const opener = (story && entries.find(({ requestUs }) => requestUs === fromUs)) || subject;
   const marks: readonly Mark[] = [
-    { node: subject.node, atUs: subject.requestUs, kind: 'step', text: knowsRequest(subject) ? 'asks' : 'enters' },
+    { node: opener.node, atUs: opener.requestUs, kind: 'step', text: knowsRequest(opener) ? 'asks' : 'enters' },
     // Without a step of its own, a crash would seem to coincide with the recovery.
     ...absences
       .filter((bar) => bar.text === 'down' && bar.fromUs >= fromUs)

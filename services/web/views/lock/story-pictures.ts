@@ -17,9 +17,22 @@ interface Moment {
   /** Includes those from before the first step, if a request is older than that. */
   readonly delivered: readonly Message[];
   readonly absences: ReadonlyMap<number, string>;
+  readonly crashedHolder: number | undefined;
 }
 
-function momentOf(source: Source, { span: [fromUs], entries, diagram }: Timeline, shown: readonly LockGroup[]): Moment {
+/** The node that crashed inside, until the lock has reacted or the node is back. */
+function findCrashedHolder(entries: readonly Entry[], marks: LockGroup['marks']): number | undefined {
+  const last = marks.findLast(({ what }) => what !== 'ask');
+  if (last?.what !== 'stop') return undefined;
+  return entries.find(({ node, enterUs, isCutShort }) => node === last.node && isCutShort && enterUs <= last.atUs)
+    ?.node;
+}
+
+function momentOf(
+  source: Source,
+  { span: [fromUs], entries, diagram, groups }: Timeline,
+  shown: readonly LockGroup[],
+): Moment {
   const marks = shown.flatMap((group) => group.marks);
   const arrows = shown.flatMap((group) => group.arrows);
   const absences = new Map(
@@ -42,12 +55,20 @@ function momentOf(source: Source, { span: [fromUs], entries, diagram }: Timeline
     Math.min(fromUs, ...entries.map(({ requestUs }) => requestUs)),
     fromUs - 1,
   );
+  // A request is drawn as arrived in its own step, but cannot count before the receiver's earlier entry or exit.
+  const later = groups.slice(shown.length).flatMap((group) => group.marks);
+  const isEarly = ({ kind, to, sentUs, delayUs }: Message): boolean =>
+    purposeOf(kind) === 'request' &&
+    later.some(({ what, node, atUs }) => what !== 'ask' && node === to && atUs < sentUs + delayUs);
   return {
     atUs: Math.max(fromUs, ...marks.map(({ atUs }) => atUs), ...arrows.map(({ sentUs }) => sentUs)),
     inside,
     waiting: open.filter((entry) => !inside.includes(entry) && has(entry, 'ask', entry.requestUs)),
-    delivered: [...earlier, ...arrows.map(({ message }) => message)].filter(({ outcome }) => outcome === 'received'),
+    delivered: [...earlier, ...arrows.map(({ message }) => message)].filter(
+      (message) => message.outcome === 'received' && !isEarly(message),
+    ),
     absences,
+    crashedHolder: findCrashedHolder(entries, marks),
   };
 }
 
@@ -127,6 +148,8 @@ export function drawLock(
     const details = [
       leaders.includes(member) && 'coordinator',
       id === tokenAt && `${arrows.some(({ to }) => to === id) ? 'gets' : 'has'} the TOKEN`,
+      id === token && tokenAt === undefined && 'TOKEN lost',
+      id === moment.crashedHolder && coordinator !== undefined && 'still has the GRANT',
       deferred.length > 0 && `defers REPLY to ${deferred.join(', ')}`,
     ];
     return {

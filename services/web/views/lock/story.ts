@@ -25,7 +25,7 @@ export interface LockSubject {
   /** The sentence of the last step. */
   readonly ending: string;
   /** The view's diagram, in which the messages of other entries are faint. */
-  readonly diagram?: StepDiagram;
+  readonly diagram?: StepDiagram & { readonly isIncomplete: boolean };
 }
 
 type NameOf = (id: unknown) => string;
@@ -47,6 +47,20 @@ const isOneStep = ({ marks }: LockGroup, next: LockGroup | undefined): boolean =
   marks.every(({ what }) => what === 'ask' || what === 'leave') &&
   sendersOf(next).every((sender) => marks.some(({ node }) => node === sender));
 
+/** `kmc asks for the lock and sends REQUEST to master.` If the subjects differ, these are two sentences. */
+function describeBoth(cause: LockGroup, sends: LockGroup, nameOf: NameOf): string {
+  const [first, second] = [describeGroup(cause, nameOf), describeGroup(sends, nameOf)];
+  const subjects = formatAll(
+    cause.marks
+      .map(({ node }) => node)
+      .sort((a, b) => a - b)
+      .map(nameOf),
+  );
+  return second.startsWith(`${subjects} send`)
+    ? `${first.slice(0, -1)} and${second.slice(subjects.length)}`
+    : `${first} ${second}`;
+}
+
 function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | undefined, nameOf: NameOf): string {
   const namesOf = (some: readonly Entry[]): string => formatAll(some.map(({ node }) => nameOf(node)));
   const inside = entries.filter(({ enterUs }) => enterUs < fromUs);
@@ -58,6 +72,12 @@ function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | 
   const token = tokenAt === undefined ? '' : ` ${nameOf(tokenAt)} has the TOKEN.`;
   return `At first, ${clauses.join(', and ') || 'nobody holds the lock or is waiting for it'}.${token}`;
 }
+
+const describeOthers = ({ arrows, isIncomplete }: NonNullable<LockSubject['diagram']>): string =>
+  [
+    ...(arrows.some(({ isFaint }) => isFaint) ? ['Grey messages belong to other entries.'] : []),
+    ...(isIncomplete ? ['Some messages of other entries are hidden.'] : []),
+  ].join(' ');
 
 export function tellLock(source: Source, subject: LockSubject, members: readonly LessonNode[], nameOf: NameOf): Story {
   const { kind, algorithm, span, entries, crash, ending, diagram } = subject;
@@ -84,8 +104,11 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   const steps = groups.flatMap((group, i): readonly StoryStep[] => {
     if (isOneStep(group, groups[i + 1])) return [];
     const before = groups[i - 1];
-    const cause = before !== undefined && isOneStep(before, group) ? `${describeGroup(before, nameOf)} ` : '';
-    const step = { text: cause + describeGroup(group, nameOf), picture: draw(i + 1) };
+    const isJoined = before !== undefined && isOneStep(before, group);
+    const step = {
+      text: isJoined ? describeBoth(before, group, nameOf) : describeGroup(group, nameOf),
+      picture: draw(i + 1),
+    };
     if (i !== waitIndex) return [step];
     return [{ text: `For ${waitOf(group)} after the crash, nobody enters.`, picture: drawAtRest(i) }, step];
   });
@@ -95,7 +118,7 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   const last: StoryStep = {
     text: groups.length < whole.groups.length ? `Later steps are not shown. ${ending}` : ending,
     picture: overview ? { ...overview, kind: 'diagram' } : drawAtRest(groups.length),
-    note: overview?.arrows.some(({ isFaint }) => isFaint) ? 'The grey messages belong to other entries.' : '',
+    note: overview && describeOthers(overview),
     working:
       kind === 'crowd' && !lacksMessages ? [`in these steps: ${sumMessages(delivered.map((a) => a.label))}`] : [],
   };
@@ -107,9 +130,9 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   const legend = style === 'timestamps' ? 'A request is (timestamp, id). The lowest goes first.' : '';
   return {
     title: `${titleOf(algorithm)}: ${titles[kind]}`,
-    steps: [first, ...steps, last].map((step) => ({
+    steps: [first, ...steps, last].map((step, i) => ({
       ...step,
-      note: lacksMessages ? 'Some messages are unknown.' : step.note || legend,
+      note: lacksMessages ? 'Some messages are unknown.' : (step.note ?? (i === 1 ? legend : '')),
     })),
   };
 }

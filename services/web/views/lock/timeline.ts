@@ -50,6 +50,11 @@ const entryWords = {
 /** A coordinator can leave, or take the lock back, and enter in one step. */
 const orderInInstant: readonly LockMark['what'][] = ['return', 'leave', 'recovery', 'ask', 'enter', 'stop'];
 
+const atOncePredicates = ['enters as soon as it asks', 'enter as soon as they ask'] as const;
+
+/** A free coordinator, or a node that has the token, needs no message. */
+const entersAtOnce = (entry: Entry): boolean => knowsRequest(entry) && entry.enterUs === entry.requestUs;
+
 function marksOf(entry: Entry): readonly LockMark[] {
   const mark = (what: keyof typeof entryWords, atUs: number): LockMark => ({
     ...entryWords[what],
@@ -60,8 +65,8 @@ function marksOf(entry: Entry): readonly LockMark[] {
     kind: 'step',
   });
   return [
-    ...(knowsRequest(entry) ? [mark('ask', entry.requestUs)] : []),
-    mark('enter', entry.enterUs),
+    ...(knowsRequest(entry) && !entersAtOnce(entry) ? [mark('ask', entry.requestUs)] : []),
+    { ...mark('enter', entry.enterUs), ...(entersAtOnce(entry) && { predicates: atOncePredicates }) },
     ...(entry.isCutShort ? [] : [mark('leave', entry.endUs)]),
   ];
 }
@@ -131,6 +136,30 @@ function arrowsIn(source: Source, [fromUs, toUs]: Span): readonly LockArrow[] {
   });
 }
 
+/**
+ * The times by which the marks are put into steps. A message arrives within its step, so a node that enters at once goes
+ * before the messages that were still on their way to it. Requests share a step if nothing happened between them.
+ */
+function orderOf(marks: readonly LockMark[], arrows: readonly Arrow[]): readonly number[] {
+  const others = marks.filter(({ what }) => what !== 'ask');
+  const arrivals = arrows.filter(({ outcome }) => outcome === 'received').map(({ endUs }) => endUs);
+  const lastChangeUs = (beforeUs: number, changes: readonly number[]): number =>
+    Math.max(...[...arrivals, ...changes].filter((us) => us <= beforeUs));
+  const firstAskUs = (afterUs: number, atUs: number): number =>
+    Math.min(atUs, ...marks.filter((mark) => mark.what === 'ask' && mark.atUs >= afterUs).map((mark) => mark.atUs));
+  const moved = others.map((mark) => {
+    if (mark.what !== 'enter' || !entersAtOnce(mark.entry)) return mark.atUs;
+    const changes = others.filter((other) => other !== mark).map(({ atUs }) => atUs);
+    const changeUs = lastChangeUs(mark.atUs, changes);
+    return Math.max(changeUs, firstAskUs(changeUs, mark.atUs) - 0.25);
+  });
+  return marks.map((mark) =>
+    mark.what === 'ask'
+      ? firstAskUs(lastChangeUs(mark.atUs, moved), mark.atUs)
+      : (moved[others.indexOf(mark)] as number),
+  );
+}
+
 export function timelineOf(
   source: Source,
   span: Span,
@@ -151,8 +180,8 @@ export function timelineOf(
     .filter(({ node, atUs }) => hasLane(node) && atUs >= fromUs && atUs <= toUs)
     .sort((a, b) => orderInInstant.indexOf(a.what) - orderInInstant.indexOf(b.what));
   const arrows = arrowsIn(source, span).filter(({ from, to }) => hasLane(from) && hasLane(to));
-  // Nothing is grouped across a wait. As waits, entries and exits therefore keep their order.
-  const barriers = marks.map((mark): Mark => (mark.what === 'ask' ? mark : { ...mark, kind: 'wait' }));
+  // Nothing is grouped across a wait. As waits, the marks therefore keep their order.
+  const barriers = orderOf(marks, arrows).map((atUs, i): Mark => ({ ...(marks[i] as Mark), atUs, kind: 'wait' }));
   const groups = stepsFor({ lanes, arrows, marks: barriers, bars: [] }, 0, 1).map((group): LockGroup => {
     const own = group.marks.map((barrier) => marks[barriers.indexOf(barrier)] as LockMark);
     return { ...group, kind: own[0]?.kind ?? 'send', arrows: group.arrows as LockArrow[], marks: own };

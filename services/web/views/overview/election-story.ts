@@ -56,6 +56,9 @@ export function tellElection(
   }
   return {
     title: `${titleOf(algorithm)}: an election`,
-    steps: [...steps, conclude()].map((step) => ({ ...step, note })),
+    steps: [...steps, conclude()].map((step, i, all) => ({
+      ...step,
+      note: i === 0 || i === all.length - 1 ? note : '',
+    })),
   };
 }

@@ -178,6 +178,6 @@ describe('a correction', () => {
     const replies = sent.filter(({ name, to }) => name === 'REPLY' && to === event.node);
     expect(replies.some(({ message }) => Math.abs((message.clock - serverUs + 5) % 1e6) <= 10)).toBe(true);
     expect(expectTrueArithmetic(story)).toBe(3);
-    expect(Number(/−([\d.]+) ms/.exec(textsOf(story).at(-1))[1])).toBeCloseTo(-event.by / 1_000, 1);
+    expect(Number(/−([\d.]+) ms/.exec(plain(story.steps.at(-1).note))[1])).toBeCloseTo(-event.by / 1_000, 1);
   });
 });

@@ -1,6 +1,7 @@
 /** Every step of a lock's story agrees with the history of a seeded run. */
 import { expect, it } from 'vitest';
 import { findCrashStory, findCrowdStory } from '../../../../../services/web/views/lock/kept-story.ts';
+import { entriesUpTo } from '../../../../../services/web/views/lock/scene.ts';
 import { tellLock } from '../../../../../services/web/views/lock/story.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 import { expectTrueArithmetic, messagesIn, plain } from '../../../../helpers/sim/stories.ts';
@@ -77,6 +78,23 @@ it('the coordinator’s queue is always the order of the next entries', () => {
   for (const queue of queues) expect(entered.join()).toContain(queue.join());
 });
 
+it('a free coordinator enters before the requests that were still on their way to it', () => {
+  const { story, texts } = tellCrowd('central', 2);
+  expect(texts[1]).toBe('master enters as soon as it asks.');
+  expect(texts[2]).toBe('kmc, mit, tapmi and sols ask for the lock and send REQUEST to master.');
+  expect(story.steps.slice(1, 3).map(({ picture }) => picture.queue.nodes.length)).toEqual([0, 4]);
+});
+
+it('a request that is made after a message has arrived is told after that message', () => {
+  const result = run('maekawa', [`${askUs}us enter sols`, `${askUs + 20_000}us enter mit`], 1, 6);
+  const entries = entriesUpTo(result.store, result.state, result.nowUs);
+  const { texts } = tell(result, 'maekawa', { kind: 'entry', span: [askUs, result.nowUs], scene: { entries } });
+  const indexOf = (pattern) => texts.findIndex((text) => pattern.test(text));
+  expect(indexOf(/^sols asks/)).toBe(1);
+  expect(indexOf(/GRANT to sols/)).toBe(2);
+  expect(indexOf(/^mit asks/)).toBeGreaterThan(2);
+});
+
 it('each page of a diagram has a bar for the nodes that are inside on it, and for no other', () => {
   const pages = tellCrowd('maekawa', 2).story.steps.map(({ picture }) => picture);
   expect(new Set(pages.map(({ groups }) => groups[0])).size).toBeGreaterThan(2);
@@ -130,6 +148,8 @@ it.each([
   );
   expect(order).not.toContain(-1);
   expect(order).toEqual(order.toSorted((a, b) => a - b));
+  const { nodes } = told.story.steps[order[2]].picture;
+  expect(nodes.find(({ id }) => id === 1).detail).toMatch(/^(still has the GRANT|TOKEN lost)$/);
   expect(told.kept.scene.inside.map(({ node }) => node)).toEqual([1]);
 });
 
