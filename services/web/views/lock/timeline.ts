@@ -8,7 +8,7 @@ import { type Step, stepsFor } from '../../../../shared/simulation/diagram/in-gr
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
+import { messageNameOf, purposeOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { outcomeOf } from '../overview/election-diagram.ts';
 import { describeCrashStep } from './crash-sentences.ts';
@@ -160,6 +160,20 @@ function orderOf(marks: readonly LockMark[], arrows: readonly Arrow[]): readonly
   );
 }
 
+/** No reply causes another, so neighbouring steps of replies are one step. */
+function joinReplies(groups: readonly LockGroup[]): readonly LockGroup[] {
+  const joined: LockGroup[] = [];
+  for (const group of groups) {
+    const last = joined.at(-1);
+    const areReplies =
+      group.kind === 'send' && group.arrows.every(({ message }) => purposeOf(message.kind) === 'reply');
+    const isRepeat = group.arrows.some((a) => last?.arrows.some((b) => a.from === b.from && a.to === b.to));
+    if (areReplies && last?.label === group.label && !isRepeat) last.arrows.push(...group.arrows);
+    else joined.push({ ...group, arrows: [...group.arrows] });
+  }
+  return joined;
+}
+
 export function timelineOf(
   source: Source,
   span: Span,
@@ -196,5 +210,10 @@ export function timelineOf(
         untilUs: endUs > toUs ? undefined : endUs,
       }),
     );
-  return { span, entries, groups, diagram: { lanes, arrows, marks, bars: [...stays, ...absences] } };
+  return {
+    span,
+    entries,
+    groups: joinReplies(groups),
+    diagram: { lanes, arrows, marks, bars: [...stays, ...absences] },
+  };
 }

@@ -272,7 +272,7 @@ export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameO
   };
   const describeLosses = (): string =>
     isOne
-      ? `It does not reach ${receiversOf(lost)}.`
+      ? `The message does not reach ${receiversOf(lost)}.`
       : `${pluralise(lost.length, 'message')} to ${receiversOf(lost)} ${lost.length === 1 ? 'is' : 'are'} lost.`;
   return [
     describeSends(),
