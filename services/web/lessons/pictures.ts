@@ -73,15 +73,6 @@ export interface OffsetPicture {
   readonly minRangeUs?: number;
   readonly rows: readonly OffsetRow[];
   readonly mean?: { readonly us: number; readonly text: string };
-  /** A second axis below the rows, in place of the name of the reference clock. */
-  readonly scale?: OffsetScale | undefined;
-}
-
-/** The values of the reference clock and of the mean, measured from one origin. */
-export interface OffsetScale {
-  readonly label: string;
-  readonly atZero: string;
-  readonly atMean: string;
 }
 
 export interface OffsetRow {

@@ -7,6 +7,8 @@ import { textWidth } from './labels.ts';
 import type { Layout, StepDiagram } from './types.ts';
 
 const minColumnWidth = 26;
+/** A node's step and its messages are recorded within this time. */
+const sameStepUs = 1_000;
 /** In multiples of the font size. */
 const maxColumnWidth = 13.5;
 
@@ -58,12 +60,17 @@ export function layOutInOrder(
   // A point shares the last column unless that column has one of its causes or an earlier point of its node. A wait or
   // a crash stands alone.
   const alone = new Set(marks.filter(({ kind }) => kind !== 'step').map(pointOfMark));
+  // A message that leaves well after another node's step or request must not seem to leave at that instant.
+  const sends = new Set(arrows.map(({ from, sentUs }) => pointAt(from, sentUs)));
+  const steps = [...marks.map(pointOfMark), ...waitBars.map(({ node, fromUs }) => pointAt(node, fromUs))];
+  const followsStep = (point: Point, column: number): boolean =>
+    sends.has(point) && steps.some((step) => step.column === column && step.atUs < point.atUs - sameStepUs);
   const lastColumns = new Map<number, number>();
   let last = -1;
   let isClosed = true;
   for (const point of [...points.values()].toSorted((a, b) => a.atUs - b.atUs)) {
     const after = Math.max(lastColumns.get(point.node) ?? -1, ...point.causes.map(({ column }) => column));
-    if (isClosed || after === last || alone.has(point)) last += 1;
+    if (isClosed || after === last || alone.has(point) || followsStep(point, last)) last += 1;
     isClosed = alone.has(point);
     point.column = last;
     lastColumns.set(point.node, last);

@@ -150,9 +150,9 @@ it('keeps the crash of the holder with its recovery, until the holder is restart
   await kept.waitFor();
   await page.getByText('entered next').waitFor();
   const headings = await page.locator('.pictures h2').allTextContents();
-  const holder = headings[0].split(' ')[0];
+  const holder = headings[0].split(' ')[1];
   expect(headings).toEqual([
-    expect.stringContaining(`${holder} held the lock`),
+    expect.stringContaining(`When ${holder} crashed`),
     expect.stringContaining(`${holder}’s last entry`),
     expect.stringMatching(`^${holder}.* crashed while holding the lock`),
   ]);

@@ -30,7 +30,7 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
   );
 }
 
-function Offsets({ reference, heading, rows, mean, scale, minRangeUs = 0 }: OffsetPicture) {
+function Offsets({ reference, heading, rows, mean, minRangeUs = 0 }: OffsetPicture) {
   const values = [
     -minRangeUs / 2,
     minRangeUs / 2,
@@ -49,10 +49,7 @@ function Offsets({ reference, heading, rows, mean, scale, minRangeUs = 0 }: Offs
     width: `${Math.abs(percentOf(a) - percentOf(b))}%`,
   });
   return (
-    <div
-      class="offsets"
-      style={scale && { gridTemplateRows: `1.6em repeat(${rows.length}, minmax(0, 4.2em))`, gridAutoRows: '1.4em' }}
-    >
+    <div class="offsets">
       <span class="soft">{heading}</span>
       <p class="track">{mean && <strong style={labelAt(mean.us)}>{mean.text}</strong>}</p>
       {rows.map(({ label, hue, us, text, toUs, isUnderWay, boundUs, isLeftOut }) => (
@@ -71,22 +68,9 @@ function Offsets({ reference, heading, rows, mean, scale, minRangeUs = 0 }: Offs
           </p>
         </div>
       ))}
-      {scale && mean ? (
-        <div class="offset-scale soft">
-          <span>{scale.label}</span>
-          <p class="track">
-            <span style={{ ...labelAt(mean.us / 2), '--apart': `${Math.abs(percentOf(mean.us) - percentOf(0))}cqw` }}>
-              {mean.us < 0 && <span>{scale.atMean}</span>}
-              <span>{scale.atZero}</span>
-              {mean.us > 0 && <span>{scale.atMean}</span>}
-            </span>
-          </p>
-        </div>
-      ) : (
-        <p class="track soft">
-          <span style={labelAt(0)}>0: {reference}</span>
-        </p>
-      )}
+      <p class="track soft">
+        <span style={labelAt(0)}>0: {reference}</span>
+      </p>
     </div>
   );
 }

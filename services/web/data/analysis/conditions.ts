@@ -11,7 +11,7 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { reword } from '../../text/page-wording.ts';
+import { rewordClocks } from '../../text/page-wording.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
 export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>
@@ -26,7 +26,7 @@ export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly st
 
 export function findClockProblem(state: StateView): string | undefined {
   const agreement = judgeClocks(state);
-  return agreement.kind === 'agree' ? undefined : reword(describeAgreement(agreement, formatTimeSpan));
+  return agreement.kind === 'agree' ? undefined : rewordClocks(describeAgreement(agreement, formatTimeSpan));
 }
 
 export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {

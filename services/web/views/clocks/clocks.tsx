@@ -9,7 +9,7 @@ import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
-import { reword } from '../../text/page-wording.ts';
+import { rewordClocks } from '../../text/page-wording.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { useRest } from '../overview/use-last-minute.ts';
@@ -27,7 +27,7 @@ import './clocks.css';
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;
   const apart = outlookOf(judgeClocks(state))?.describe();
-  if (apart !== undefined) return reword(apart);
+  if (apart !== undefined) return rewordClocks(apart);
   const { length } = leadersOf(state);
   if (length === 1) return undefined;
   return length === 0

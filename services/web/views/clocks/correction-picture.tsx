@@ -10,7 +10,7 @@ import { store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { useSteady } from '../part-view/use-steady.ts';
-import { type Correction, findCorrection, isLarge, isZeroRound, lastApartUs, leaderErrorAt } from './corrections.ts';
+import { type Correction, findCorrection, isLarge, isZeroRound, lastApartUs } from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
 import { clocksOf, StepThroughCorrection } from './step-through.tsx';
 
@@ -69,10 +69,8 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
   const correction =
     (showsLarge || (isPartial && last.correction === undefined) ? large : undefined) ?? last.correction;
   const all = clocksOf(state);
-  const isCurrentRound = correction?.kind === 'round' && correction.event.trueUs >= apartUs;
-  const leaderErrorUs = isCurrentRound ? leaderErrorAt(store, correction.event) : undefined;
   const { subject, outcome, picture, working, key } =
-    (correction && explainCorrection(correction, all, leaderErrorUs)) ??
+    (correction && explainCorrection(correction, all)) ??
     explainOffsets(
       '',
       isPartial
@@ -82,14 +80,13 @@ export function CorrectionPicture({ state, algorithm, large, showsLarge, button,
     );
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
   const lines = rows > maxAdjustmentLines ? working.slice(0, 1) : working;
-  const hasScale = picture.kind === 'offsets' && picture.scale !== undefined;
   const title = correction === undefined ? outcome : `${subject}: ${outcome}`;
   return (
     <Picture
       name="round"
       title={title}
       ageUs={correction && atUs - correction.event.trueUs}
-      sentence={correction && !hasScale && describeContext(correction, state, apartUs, isAtRest)}
+      sentence={correction && describeContext(correction, state, apartUs, isAtRest)}
       button={
         <div class="buttons">
           {button}

@@ -1,7 +1,7 @@
 /** Finds the correction of clocks that the Clocks view explains. Times are in microseconds. */
 import { panicLimit } from '../../../../shared/core/correction-policy.ts';
 import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { maxInSyncUs, spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
+import { maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
 import { type RecordedRound, roundsIn } from '../../data/analysis/rounds.ts';
 import type { Store } from '../../data/state/store.ts';
 
@@ -196,28 +196,6 @@ export const listRecentCorrections = (
   atUs: number,
 ): readonly Correction[] =>
   correctionsIn(events.between(atUs - recentUs, atUs), algorithm).filter(({ kind }) => kind !== 'refusal');
-
-/** A leader can put off a fast slew until the next round. */
-const maxSlewDelayUs = 5_000_000;
-
-/**
- * The error of the leader's clock just before a round. It is `undefined` if the page has no such value, or if that clock
- * had a slew to finish: the offsets then refer to the end of the slew.
- */
-export function leaderErrorAt(
-  { events, curves, hello }: Pick<Store, 'events' | 'curves' | 'hello'>,
-  { node, trueUs }: RecordedRound['event'],
-): number | undefined {
-  const own = events.between(trueUs - maxSlewDelayUs, trueUs - 1).filter((event) => event.node === node);
-  if (own.some((e) => e.kind === 'berkeley.adjusted' && e.how === 'slew' && Math.abs(e.by) > maxInSyncUs))
-    return undefined;
-  const jumpUs = own.findLast(({ kind }) => kind === 'clock.fault')?.trueUs ?? 0;
-  const column = hello.peek()?.cluster.findIndex(({ id }) => id === node) ?? -1;
-  const errorsUs = curves
-    .between(Math.max(jumpUs + 1, trueUs - 1_000_000), trueUs - 1)
-    .flatMap(({ points }) => points[column]?.errorUs ?? []);
-  return errorsUs.length > 1 && spreadOf(errorsUs) < 1_000 ? errorsUs.at(-1) : undefined;
-}
 
 /** An adjustment arrives within this time, unless its link is very slow. */
 const maxAdjustDelayUs = 2_000_000;

@@ -6,7 +6,7 @@ import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { ConsoleEventOf } from '../../../../shared/monitor/frames/live-frames.ts';
 import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
 import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
-import type { OffsetRow, OffsetScale } from '../../lessons/pictures.ts';
+import type { OffsetRow } from '../../lessons/pictures.ts';
 import { averageNameOf, formatterFor, noteMinutes } from '../../text/arithmetic.ts';
 import { type Correction, isLarge, type Round, type Sample } from './corrections.ts';
 import { explainExchange } from './exchange.ts';
@@ -31,12 +31,7 @@ const listMembers = (names: readonly string[]): string =>
 export const formatterOf = (correction: Correction): ReturnType<typeof formatterFor> =>
   correction.sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(isLarge(correction) ? 1_000 : 10);
 
-function explainRound(
-  correction: Round,
-  leader: Clock,
-  clocks: readonly Clock[],
-  leaderErrorUs: number | undefined,
-): Explanation {
+function explainRound(correction: Round, leader: Clock, clocks: readonly Clock[]): Explanation {
   const { event } = correction;
   const { round, number, operand, signed, average, roundAverage } = formatterOf(correction);
   const read = correction.clocks.flatMap(({ id, us, isLeftOut }) =>
@@ -66,11 +61,6 @@ function explainRound(
     voteUs !== 0
       ? `${leader.name} used the group’s time, ${signed(voteUs)}, instead of its own 0.`
       : unread.length > 0 && `No reading from ${listMembers(unread.map(({ name }) => name))}.`;
-  const scaleOf = (leaderUs: number): OffsetScale => ({
-    label: 'offset from true time',
-    atZero: signed(leaderUs),
-    atMean: signed(leaderUs + averageUs),
-  });
   const refuses = ({ id }: Clock): boolean => correction.refusing.includes(id);
   const refusing = clocks.filter(refuses).map(({ name }) => name);
   const goal = isOwn
@@ -92,7 +82,6 @@ function explainRound(
       heading: `offset from ${leader.name}`,
       minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
-      scale: leaderErrorUs === undefined || !isLarge(correction) ? undefined : scaleOf(round(leaderErrorUs)),
       rows: read.map(({ clock, us, isLeftOut }) => ({
         ...rowOf(clock, us, `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : ''}`),
         ...(!refuses(clock) && !isFrozen(clock) && { toUs: averageUs, isUnderWay: isSlewing(clock) }),
@@ -162,14 +151,10 @@ export function explainOffsets(subject: string, outcome: string, clocks: readonl
   };
 }
 
-export function explainCorrection(
-  correction: Correction,
-  clocks: readonly Clock[],
-  leaderErrorUs?: number,
-): Explanation | undefined {
+export function explainCorrection(correction: Correction, clocks: readonly Clock[]): Explanation | undefined {
   const node = clocks.find(({ id }) => id === correction.event.node);
   if (node === undefined) return undefined;
-  if (correction.kind === 'round') return explainRound(correction, node, clocks, leaderErrorUs);
+  if (correction.kind === 'round') return explainRound(correction, node, clocks);
   if (correction.kind === 'refusal') {
     const { event } = correction;
     return explainOffsets(

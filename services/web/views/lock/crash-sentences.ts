@@ -39,7 +39,7 @@ export function describeCrashStep(step: CrashStep, nameOf: NameOf): string {
       return `${name} took the lock back from ${nameOf(from)}${when}: ${reclaimReasons[why]}.`;
     }
     case 'regenerated':
-      return `No node that replied had the TOKEN, so the leader, ${name}, created a new one.`;
+      return `The leader, ${name}, asked who had the TOKEN. No node that replied had it, so ${name} created a new one.`;
     case 'skipped':
       return step.isOnRing
         ? `${name} skipped ${nameOf(step.past)} and passed the TOKEN to the next node.`

@@ -11,6 +11,7 @@ import { describeStep } from '../overview/election-diagram.ts';
 import { maxRingSize } from '../overview/ring-steps.ts';
 import type { Span } from './entry-diagram.ts';
 import type { Entry } from './scene.ts';
+import { hasCoordinator } from './sentences.ts';
 import { drawLock, findToken } from './story-pictures.ts';
 import { type LockGroup, type Source, type Timeline, timelineOf } from './timeline.ts';
 
@@ -73,6 +74,16 @@ function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | 
   return `At first, ${clauses.join(', and ') || 'nobody holds the lock or is waiting for it'}.${token}`;
 }
 
+/** The requests that are open after the first `count` groups, with their timestamps. */
+function listRequests({ groups }: Timeline, count: number, nameOf: NameOf): readonly string[] {
+  const marks = groups.slice(0, count).flatMap((group) => group.marks);
+  const open = marks.flatMap((mark, i) =>
+    mark.what === 'ask' && marks.slice(i + 1).every(({ node }) => node !== mark.node) ? mark.entry : [],
+  );
+  const stamps = open.map(({ node, timestamp }) => `${nameOf(node)} ${timestamp}`);
+  return stamps.length === 0 ? [] : [`waiting, with timestamps: ${stamps.join(', ')}`];
+}
+
 const describeOthers = ({ arrows, isIncomplete }: NonNullable<LockSubject['diagram']>): string =>
   [
     ...(arrows.some(({ isFaint }) => isFaint) ? ['Grey messages belong to other entries.'] : []),
@@ -87,6 +98,9 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
   const lacksMessages = source.messages.lacks(...span);
   // The textbook's pictures follow from the messages.
   const style = lacksMessages || members.length > maxRingSize ? undefined : findAlgorithm(algorithm)?.picture;
+  // A lock with neither a coordinator nor a token orders its requests by their timestamps.
+  const showsStamps =
+    style === undefined && algorithm !== 'program' && !hasToken(algorithm) && !hasCoordinator(algorithm);
   const draw = (count: number): Picture =>
     style === undefined ? pageOf(timeline, count) : drawLock(style, source, timeline, members, count);
   const drawAtRest = (count: number): Picture => {
@@ -108,6 +122,7 @@ export function tellLock(source: Source, subject: LockSubject, members: readonly
     const step = {
       text: isJoined ? describeBoth(before, group, nameOf) : describeGroup(group, nameOf),
       picture: draw(i + 1),
+      working: showsStamps ? listRequests(timeline, i + 1, nameOf) : [],
     };
     if (i !== waitIndex) return [step];
     return [{ text: `For ${waitOf(group)} after the crash, nobody enters.`, picture: drawAtRest(i) }, step];

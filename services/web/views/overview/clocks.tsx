@@ -21,7 +21,7 @@ import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
 import { nameClocks } from '../../text/nodes.ts';
-import { reword } from '../../text/page-wording.ts';
+import { rewordClocks } from '../../text/page-wording.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples } from './clock-curves.ts';
 import { ConvergenceChart } from './convergence-chart.tsx';
 import { KeyItem } from './key.tsx';
@@ -136,7 +136,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
 
   function describeChart(): string {
     if (rest) return 'The thin lines show how they would drift apart in one minute.';
-    if (agreement.kind === 'stuck' && isInOverview) return reword(`${outlookOf(agreement)?.describe()}.`);
+    if (agreement.kind === 'stuck' && isInOverview) return rewordClocks(`${outlookOf(agreement)?.describe()}.`);
     if (!isKnown && convergence === undefined) return 'A new page has only the last minute of clock data.';
     if (convergence === undefined || curves === undefined) return '';
     const past = describePast(convergence, curves, atUs);
@@ -149,7 +149,9 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
   return (
     <Picture
       name="clocks"
-      title={isKnown ? reword(describeAgreement(agreement, formatTimeSpan)) : 'The offsets at this time are unknown'}
+      title={
+        isKnown ? rewordClocks(describeAgreement(agreement, formatTimeSpan)) : 'The offsets at this time are unknown'
+      }
       sentence={describeChart()}
       button={
         choice ? (

@@ -51,7 +51,13 @@ export const electionUpTo = (election: ElectionSteps, atUs: number): ElectionSte
 
 /** When each winner won. A leader that only confirmed its term has no such instant. */
 export const winsOf = ({ winners, results }: ElectionSteps): ElectionSteps['results'] =>
-  winners.flatMap((winner) => results.findLast(({ node, leader }) => node === winner && leader === winner) ?? []);
+  winners.flatMap((winner) => {
+    // In a ring, each initiator's announcement names the winner again.
+    const own = results.filter(({ node }) => node === winner);
+    const last = own.findLastIndex(({ leader }) => leader === winner);
+    const first = own.findLastIndex(({ leader }, i) => i < last && leader !== winner) + 1;
+    return last === -1 ? [] : own.slice(first, first + 1);
+  });
 
 export const isRunning = (election: ElectionSteps, atUs: number): boolean =>
   atUs < election.toUs || (winsOf(election).length === 0 && !election.isOver);

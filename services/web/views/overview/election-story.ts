@@ -47,6 +47,10 @@ export function tellElection(
     : picture.groups.map((group, i) => ({ text: describeStep(group, nameOf), picture: { ...picture, count: i + 1 } }));
   const whole: Picture = (isOnRing && steps.at(-1)?.picture) || picture;
 
+  const firstSend = isOnRing
+    ? steps.findIndex((step) => step.picture.kind === 'ring' && step.picture.arrows.length > 0)
+    : picture.groups.findIndex(({ kind }) => kind === 'send');
+
   function conclude(): StoryStep {
     if (isRunning(election, atUs)) return { text: 'The election had not ended at this point.', picture: whole };
     if (isPartial) return { text: 'Only part of this election was recorded.', picture: whole };
@@ -58,7 +62,7 @@ export function tellElection(
     title: `${titleOf(algorithm)}: an election`,
     steps: [...steps, conclude()].map((step, i, all) => ({
       ...step,
-      note: i === 0 || i === all.length - 1 ? note : '',
+      note: i === firstSend || i === all.length - 1 ? note : '',
     })),
   };
 }

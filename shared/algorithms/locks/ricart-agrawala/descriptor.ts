@@ -7,7 +7,7 @@ import { ricartAgrawala as algorithm } from './ricart-agrawala.ts';
 export const ricartAgrawala = {
   name: 'ricart-agrawala',
   title: 'Ricart and Agrawala',
-  rule: 'a node needs a REPLY from every other node. The holder and any node with a lower timestamp defer theirs.',
+  rule: 'a node needs a REPLY from every other node. A node defers its REPLY while it holds the lock or is waiting with a lower timestamp.',
   idea: 'every node must reply, and a node with an earlier request defers its reply',
   costInWords: (n) => `2(n - 1) = 2 x ${n - 1} = ${2 * (n - 1)} messages`,
   source: ['Ricart and Agrawala 1981', 'CACM 24(1):9-17'],

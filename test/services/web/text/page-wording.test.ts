@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { reword } from '../../../../services/web/text/page-wording.ts';
+import { rewordClocks, rewordWaits } from '../../../../services/web/text/page-wording.ts';
 import { explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { describeInFull } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { plain } from '../../../helpers/sim/stories.ts';
@@ -12,12 +12,12 @@ it.each([
 ])('rewords the wait of %j for a node that is %s', (nodes, state, first, end) => {
   const obstacle = { until: 'restart', nodes: ['c'], state, isCertain: true };
   const lock = { waits: nodes.map(waitOf), obstacle, absent: [{ node: 'c', state }] };
-  expect(explainWaits(lock).map(reword)).toEqual([first, `There is no timeout, so the wait lasts until ${end}.`]);
+  expect(explainWaits(lock).map(rewordWaits)).toEqual([first, `There is no timeout, so the wait lasts until ${end}.`]);
 });
 
 it('rewords clocks that converge, and keeps their numbers', () => {
   const agreement = { kind: 'converging', spreadUs: 240_000, node: 'a', from: 'b', distanceUs: 200_000, neededUs: 4e6 };
-  expect(plain(reword(describeInFull(agreement)))).toBe(
+  expect(plain(rewordClocks(describeInFull(agreement)))).toBe(
     'The clocks are converging: 240 ms apart. a is still 200 ms from b’s clock and needs another 4 s to get there.',
   );
 });

@@ -6,7 +6,7 @@ import { findClockProblem } from '../../../../services/web/data/analysis/conditi
 import { roundsIn } from '../../../../services/web/data/analysis/rounds.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { stepCommand } from '../../../../services/web/data/control/commands.ts';
-import { findCorrection, isZeroRound, leaderErrorAt } from '../../../../services/web/views/clocks/corrections.ts';
+import { findCorrection, isZeroRound } from '../../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';
 import {
   describeEntry,
@@ -171,16 +171,17 @@ describe('the Clocks view', () => {
     }
   });
 
-  it('says where the clocks will meet after a scramble, but not from the error of a leader that slews', () => {
+  it('names the zero of a round, and draws a clock at the mean only when its slew has ended', () => {
     const { store, state } = runUntil(30, ['12s scramble']);
     const correction = findCorrection(store, state, 'berkeley', 16e6);
-    const { outcome, picture } = explainCorrection(correction, state.nodes, leaderErrorAt(store, correction.event));
+    const { outcome, picture } = explainCorrection(correction, state.nodes);
     expect(outcome).toBe('master adjusted the clocks to the mean of 5 members');
-    expect([picture.heading, picture.scale.label]).toEqual(['offset from master', 'offset from true time']);
-    const meetingMs = evaluate(plain(picture.scale.atMean));
-    expect(Math.abs(meetingMs - state.nodes[0].clock.errorUs / 1_000)).toBeLessThan(3);
-    const next = findCorrection(store, state, 'berkeley', correction.event.trueUs + 3e6, { isLast: true });
-    expect(leaderErrorAt(store, next.event)).toBeUndefined();
+    expect(picture.heading).toBe('offset from master');
+    expect(picture.rows.filter(({ isUnderWay }) => isUnderWay)).toEqual([]);
+    const soon = store.snapshots.at(correction.event.trueUs + 500_000).state;
+    expect(explainCorrection(correction, soon.nodes).picture.rows.filter(({ isUnderWay }) => isUnderWay)).toHaveLength(
+      5,
+    );
   });
 
   it('finds a correction that comes before the snapshot that shows its jump', () => {

@@ -88,11 +88,17 @@ it('a free coordinator enters before the requests that were still on their way t
 it('a request that is made after a message has arrived is told after that message', () => {
   const result = run('maekawa', [`${askUs}us enter sols`, `${askUs + 20_000}us enter mit`], 1, 6);
   const entries = entriesUpTo(result.store, result.state, result.nowUs);
-  const { texts } = tell(result, 'maekawa', { kind: 'entry', span: [askUs, result.nowUs], scene: { entries } });
+  const { story, sent, texts } = tell(result, 'maekawa', {
+    kind: 'entry',
+    span: [askUs, result.nowUs],
+    scene: { entries },
+  });
   const indexOf = (pattern) => texts.findIndex((text) => pattern.test(text));
   expect(indexOf(/^sols asks/)).toBe(1);
   expect(indexOf(/GRANT to sols/)).toBe(2);
   expect(indexOf(/^mit asks/)).toBeGreaterThan(2);
+  const { time } = sent.find(({ from, name }) => from === 2 && name === 'REQUEST').message;
+  expect(story.steps[indexOf(/^mit asks/)].working).toEqual([expect.stringContaining(`mit ${time}`)]);
 });
 
 it('each page of a diagram has a bar for the nodes that are inside on it, and for no other', () => {
