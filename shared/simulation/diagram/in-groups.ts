@@ -27,10 +27,14 @@ type Item = Pick<Step, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node:
 function itemsOf({ arrows, marks }: StepDiagram): readonly Item[] {
   const broadcasts: Item[] = [];
   for (const arrow of arrows.toSorted((a, b) => a.sentUs - b.sentUs)) {
-    const last = broadcasts.findLast(({ node }) => node === arrow.from);
+    // Messages of one instant to other receivers do not split a broadcast.
+    const isBeside = (item: Item): boolean =>
+      item.label !== arrow.label && item.atUs === arrow.sentUs && item.arrows.every(({ to }) => to !== arrow.to);
+    const last = broadcasts.findLast((item) => item.node === arrow.from && !isBeside(item));
+    const isNewest = last === broadcasts.findLast(({ node }) => node === arrow.from);
     if (
       last?.label === arrow.label &&
-      arrow.sentUs - last.atUs < broadcastUs &&
+      arrow.sentUs - last.atUs < (isNewest ? broadcastUs : 1) &&
       last.arrows.every(({ to }) => to !== arrow.to)
     )
       last.arrows.push(arrow);

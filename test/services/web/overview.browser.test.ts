@@ -20,7 +20,7 @@ it('kills the leader from the keyboard, and draws the timeouts and then the elec
   await heading(page, /sols won in \d+.ms; \d+ messages sent, \d+ delivered$/);
   expect(await page.evaluate('rings_')).toBe(true);
   expect(await headingsOfSteps(page)).toEqual(expect.arrayContaining(['down', 'ELECTION', 'OK', 'COORDINATOR']));
-  expect(await page.locator('.step-diagram .wait').textContent()).toMatch(/^waits \d+.ms: no OK$/);
+  expect(await page.locator('.step-diagram .wait').textContent()).toMatch(/^waited \d+.ms: no OK$/);
   await page.getByText(/^master crashed .*\.$/).waitFor();
   await expectOneScreen(page);
   for (const colorScheme of ['light', 'dark'] as const) {

@@ -146,14 +146,14 @@ it('keeps the crash of the holder with its recovery, until the holder is restart
   onTestFinished(() => lab.stop());
   const page = await open(`${lab.url}&view=lock`);
   await button(page, 'Kill the holder').click();
-  const kept = page.getByRole('heading', { name: /and what followed$/ });
+  const kept = page.getByRole('heading', { name: /^Before and after/ });
   await kept.waitFor();
   await page.getByText('entered next').waitFor();
   const headings = await page.locator('.pictures h2').allTextContents();
   const holder = headings[0].split(' ')[1];
   expect(headings).toEqual([
     expect.stringContaining(`When ${holder} crashed`),
-    expect.stringContaining(`${holder}’s last entry`),
+    expect.stringContaining(`${holder}’s crash`),
     expect.stringMatching(`^${holder}.* crashed while holding the lock`),
   ]);
   lab.fastForward(40);

@@ -179,7 +179,7 @@ export function entryDiagramOf(
   const until = (us: number): number | undefined => (us > toUs ? undefined : us);
   const bars = entries.flatMap((entry): readonly Bar[] => {
     const { node, requestUs, enterUs, endUs } = entry;
-    const text = entry === subject && scene.inside.length > 1 ? '' : 'inside';
+    const text = entry === subject && scene.inside.length > 1 ? '' : 'holding';
     // The last arrow can end after the subject's exit, and let the next node in.
     const isLetIn =
       enterUs <= toUs || arrows.some((arrow) => arrow.to === node && Math.abs(arrow.endUs - enterUs) < sameStepUs);
@@ -244,7 +244,7 @@ export function describeEntry(
   const wait = formatTimeSpan(entry.enterUs - entry.requestUs);
   const when = entry.enterUs === entry.requestUs ? 'at once' : `after ${wait}`;
   const entered = knowsRequest(entry) ? `${name} entered ${when}` : `${name} entered`;
-  if (!hasEnded(entry)) return `${entered} and is still inside`;
+  if (!hasEnded(entry)) return `${entered} and still holds the lock`;
   if (entry.isCutShort) return `${entered} and crashed in the critical section`;
   if (messages === undefined) return entered;
   // Some of a program's messages may serve other entries.

@@ -43,7 +43,7 @@ const maxNames = 5;
 function titleOfKept({ kind, own }: KeptStory, subject: Entry): string {
   return kind === 'crowd'
     ? `${own.length} nodes competed for the lock`
-    : `${nameOf(subject.node)}’s last entry and what followed`;
+    : `Before and after ${nameOf(subject.node)}’s crash`;
 }
 
 function describeEnding({ kind, own, span, isOver }: KeptStory): string {
@@ -120,7 +120,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
           <span>some messages are unknown</span>
         )}
         {diagram.bars.some(({ kind }) => kind === 'waits') && <KeyItem sample="wait" text="waiting" />}
-        {isCrowded && <KeyItem sample="inside" text="inside" />}
+        {isCrowded && <KeyItem sample="inside" text="holding the lock" />}
         {diagram.arrows.some(({ isFaint }) => isFaint) && <KeyItem sample="faint" text="other entries" />}
         {diagram.arrows.some(({ outcome }) => outcome === 'lost') && <KeyItem sample="lost" text="lost" />}
         {diagram.isIncomplete && <span>some messages are hidden</span>}

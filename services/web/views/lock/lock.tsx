@@ -76,7 +76,7 @@ function RunningLock({ algorithm }: { readonly algorithm: string | undefined }) 
     <PartView
       part="lock"
       problem={state && (lockProblemOf(state, entries, nowUs, nameOf) ?? describeEarlierOverlap(shown.scene, nowUs))}
-      summary="timeline of entries, ledger, messages and events"
+      summary="lock timeline, ledger, messages and events"
       details={details}
     >
       {known && (

@@ -73,7 +73,7 @@ export function lockProblemOf(
   if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message') {
     if (absentNodesOf(obstacle).length === 0) return describeObstacle(obstacle, waits);
     // The picture of the crash says who waits for what. Some locks still let other nodes enter.
-    return isStalled(entries, nowUs) ? 'The lock is blocked' : 'A fault is affecting the lock';
+    return isStalled(entries, nowUs) ? 'The lock is stuck' : 'A fault is affecting the lock';
   }
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {

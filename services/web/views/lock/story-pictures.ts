@@ -144,7 +144,7 @@ export function drawLock(
     const activity = entry && (inside.includes(entry) ? 'inside' : 'waits');
     const deferred = kind === 'timestamps' && entry ? deferredBy(moment, entry) : [];
     const stamp = kind === 'timestamps' && entry?.timestamp !== undefined ? ` (${entry.timestamp}, ${id})` : '';
-    const states = [activity === 'waits' ? 'waiting' : activity, absence].filter(Boolean).join(', ');
+    const states = [activity && (activity === 'waits' ? 'waiting' : 'holder'), absence].filter(Boolean).join(', ');
     const details = [
       leaders.includes(member) && 'coordinator',
       id === tokenAt && `${arrows.some(({ to }) => to === id) ? 'gets' : 'has'} the TOKEN`,

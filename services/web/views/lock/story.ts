@@ -10,7 +10,7 @@ import { formatTimeSpan } from '../../text/format.ts';
 import { describeStep } from '../overview/election-diagram.ts';
 import { maxRingSize } from '../overview/ring-steps.ts';
 import type { Span } from './entry-diagram.ts';
-import type { Entry } from './scene.ts';
+import { type Entry, knowsRequest } from './scene.ts';
 import { hasCoordinator } from './sentences.ts';
 import { drawLock, findToken } from './story-pictures.ts';
 import { type LockGroup, type Source, type Timeline, timelineOf } from './timeline.ts';
@@ -67,7 +67,7 @@ function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | 
   const inside = entries.filter(({ enterUs }) => enterUs < fromUs);
   const waiting = entries.filter(({ requestUs, enterUs }) => requestUs < fromUs && enterUs >= fromUs);
   const clauses = [
-    ...(inside.length === 0 ? [] : [`${namesOf(inside)} ${inside.length > 1 ? 'are' : 'is'} inside`]),
+    ...(inside.length === 0 ? [] : [`${namesOf(inside)} ${inside.length > 1 ? 'hold' : 'holds'} the lock`]),
     ...(waiting.length === 0 ? [] : [`${namesOf(waiting)} ${waiting.length > 1 ? 'are' : 'is'} waiting`]),
   ];
   const token = tokenAt === undefined ? '' : ` ${nameOf(tokenAt)} has the TOKEN.`;
@@ -75,13 +75,19 @@ function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | 
 }
 
 /** The requests that are open after the first `count` groups, with their timestamps. */
-function listRequests({ groups }: Timeline, count: number, nameOf: NameOf): readonly string[] {
+function listRequests({ groups, entries, span }: Timeline, count: number, nameOf: NameOf): readonly string[] {
   const marks = groups.slice(0, count).flatMap((group) => group.marks);
-  const open = marks.flatMap((mark, i) =>
-    mark.what === 'ask' && marks.slice(i + 1).every(({ node }) => node !== mark.node) ? mark.entry : [],
-  );
-  const stamps = open.map(({ node, timestamp }) => `${nameOf(node)} ${timestamp}`);
-  return stamps.length === 0 ? [] : [`waiting, with timestamps: ${stamps.join(', ')}`];
+  const isTold = (entry: Entry, what: 'ask' | 'leave'): boolean =>
+    marks.some((mark) => mark.what === what && mark.entry === entry);
+  const hasCrashed = ({ node, requestUs }: Entry): boolean =>
+    marks.some((mark) => mark.what === 'stop' && mark.node === node && mark.atUs >= requestUs);
+  const stamps = entries
+    .filter(knowsRequest)
+    .filter((entry) => entry.requestUs < span[0] || isTold(entry, 'ask'))
+    .filter((entry) => !isTold(entry, 'leave') && !(entry.isCutShort && hasCrashed(entry)))
+    .sort((a, b) => a.timestamp - b.timestamp || a.node - b.node)
+    .map(({ node, timestamp }) => `${nameOf(node)} ${timestamp}`);
+  return stamps.length === 0 ? [] : [`request timestamps: ${stamps.join(', ')}`];
 }
 
 const describeOthers = ({ arrows, isIncomplete }: NonNullable<LockSubject['diagram']>): string =>

@@ -146,8 +146,11 @@ function waitsOf({ messages, results, starts, algorithm }: ElectionSteps, causes
       ({ kind, to, sentUs }) => kind === reply && to === node && sentUs > sinceUs && sentUs < atUs,
     );
     const missing = reply === undefined || request === undefined || isAnswered ? '' : `: no ${labelOf(reply)}`;
-    const wait = ` ${formatTimeSpan(atUs - sinceUs)}${missing}`;
-    return [{ node, atUs, kind: 'wait', ...word(`waits${wait}`, 'waits', 'wait', wait) }];
+    // The mark stands at the end of the wait, which may have begun many steps earlier.
+    const length = formatTimeSpan(atUs - sinceUs);
+    const since = request === undefined ? '' : ` since sending ${labelOf(request.kind)}`;
+    const wording = word(`waited ${length}${missing}`, 'has', 'have', ` waited ${length}${since}${missing}`);
+    return [{ node, atUs, kind: 'wait', ...wording }];
   });
 }
 

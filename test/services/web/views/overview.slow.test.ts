@@ -310,7 +310,7 @@ describe('the last election', () => {
       'n1 sends hello to n2.',
       'n2 sends yes to n1.',
       'n2 sends hello to n3. The message does not reach n3.',
-      'n2 waits 300\u00a0ms.',
+      'n2 has waited 300\u00a0ms since sending hello.',
       'n2 sends me to n1.',
     ]);
   });

@@ -318,7 +318,7 @@ describe('the Lock view', () => {
   it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
-    expect(problem).toBe('The lock is blocked');
+    expect(problem).toBe('The lock is stuck');
     expect(explainWaits(run.state.mutex)[0]).toBe(
       'kmc, mit, tapmi and sols wait for REPLY from master, which is down.',
     );
