@@ -50,7 +50,7 @@ function describeCommonRate(state: Pick<KnownState, 'nodes'>, algorithm: string)
       : Math.round(driftPpm) + Math.round(frequencyPpm),
   );
   const range = [...new Set([Math.min(...rates), Math.max(...rates)])].map(formatPpm).join(' to ');
-  return `The nodes have learned their rates: drift plus rate correction is ${range}. ${describeReference(state, algorithm)}`.trimEnd();
+  return `The nodes have learned their rates. After rate correction, the drift is ${range}. ${describeReference(state, algorithm)}`.trimEnd();
 }
 
 /** Says how much the `recent` corrections moved the clocks, and then why, if the rates show that. */

@@ -83,7 +83,7 @@ function tellRound(
     {
       text: `${leader}, the leader, sends POLL to the other members.`,
       picture: drawUpTo(0, polls),
-      note: 'A round can poll each member several times. Only one is shown.',
+      note: 'A round can poll each member several times. One poll per member is shown.',
     },
     {
       text: `Each replies with a REPORT of its time. ${leader} works out each offset: that time plus half the round trip, minus its own.`,

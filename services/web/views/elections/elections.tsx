@@ -92,7 +92,7 @@ function Counts({ state }: { readonly state: StateView }) {
       : formatLimits(last.expected);
   const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message' : 'messages'} delivered`;
   return (
-    <Picture name="counts" title={hasTheory ? `${delivered}; expected: ${theory}` : delivered} sentence={sentence}>
+    <Picture name="counts" title={hasTheory ? `${delivered} (${theory} expected)` : delivered} sentence={sentence}>
       <div class="drawing messages">
         <table>
           <thead>

@@ -140,7 +140,7 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
               whyOff="No member is running."
               onSent={keepCrowd}
             >
-              Let all ask at once
+              Request from all nodes
             </CommandButton>
             <CommandButton
               commands={running.length > 0 && canAim ? [killHolderCommand] : []}
@@ -151,14 +151,16 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
           </div>
         }
       >
-        <Queue
-          scene={scene}
-          state={state}
-          isComplete={isComplete}
-          isByTimestamp={isByTimestamp}
-          coordinators={coordinators}
-          lock={absent.length === 0 ? lock : undefined}
-        />
+        {(!isAtCrash || scene.waiting.length > 0) && (
+          <Queue
+            scene={scene}
+            state={state}
+            isComplete={isComplete}
+            isByTimestamp={isByTimestamp}
+            coordinators={coordinators}
+            lock={absent.length === 0 ? lock : undefined}
+          />
+        )}
       </Picture>
       {subject === undefined && store.partial.value !== undefined ? (
         <Picture name="entry" title="The last entry before this time is unknown">

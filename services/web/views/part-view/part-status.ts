@@ -10,7 +10,7 @@ import { sidesOf } from '../overview/leader-layout.ts';
 
 const parts: Readonly<Record<Part, { readonly name: string; readonly rules: RegExp }>> = {
   clock: { name: 'the clocks', rules: /^(?:clock|berkeley)\./ },
-  election: { name: 'the elections', rules: /^(?:election|ring|detector)\./ },
+  election: { name: 'leader election', rules: /^(?:election|ring|detector)\./ },
   lock: { name: 'the lock', rules: /^(?:mutex|ledger)\./ },
 };
 
