@@ -6,8 +6,9 @@
 export const rewordClocks = (text: string): string =>
   text
     .replace('are coming together', 'are converging')
+    .replace("from the group's time", 'away from the group’s time')
     .replace(/from the clock of ([\w-]+)/, 'from $1’s clock')
-    .replace(/, and needs (.+?) more/, ' and needs another $1')
+    .replace(/, and needs (.+?) more/, '. The correction will take another $1')
     .replace(', and waits for a correction', ' and is waiting for a correction');
 
 export const rewordWaits = (text: string): string =>

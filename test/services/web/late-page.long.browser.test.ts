@@ -53,7 +53,9 @@ it('draws only what is known of a time before it was opened, and names what is m
     await page.getByText(/no full record|verdicts at this time are unknown/).waitFor();
     for (const [selector, count] of Object.entries(counts))
       await expect.poll(() => page.locator(selector).count(), { message: `${view}: ${selector}` }).toBe(count);
-    expect(await page.locator('main').innerText(), view).not.toMatch(/undefined|has no lock|in term|is the leader \(term/);
+    expect(await page.locator('main').innerText(), view).not.toMatch(
+      /undefined|has no lock|in term|is the leader \(term/,
+    );
     expect(await page.locator('li.present').count(), view).toBe(0);
   }
   await page.locator('.to-live').click();

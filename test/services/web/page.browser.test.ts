@@ -159,7 +159,7 @@ describe('the web UI', () => {
   it('shows the holder of the lock, the queue, an entry’s messages, and the value of the ledger', async () => {
     await showView(page, 'Lock');
     await page.getByText(/^Central lock with leases: /).waitFor();
-    await page.getByRole('button', { name: 'Request from all nodes' }).click();
+    await page.getByRole('button', { name: 'All nodes request the lock' }).click();
     await page.locator('.queue', { hasText: /Holder\d.*1st: .*2nd: / }).waitFor();
     await page.getByRole('heading', { name: /^\d nodes competed for the lock$/ }).waitFor();
     await page.getByRole('button', { name: 'Back to the present' }).click();

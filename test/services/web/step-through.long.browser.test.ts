@@ -132,7 +132,7 @@ it.each([
 ])('keeps the entries of all members under %s, and has room for %i', async (mutex, nodes) => {
   const page = await openRun('lock', 5, { nodes, spanS: 20 }, [], { mutex });
   await page.locator('.transport', { hasText: '05.000' }).waitFor();
-  await button(page, 'Request from all nodes').click();
+  await button(page, 'All nodes request the lock').click();
   await page.getByRole('heading', { name: /^\d+ nodes competed for the lock/ }).waitFor();
   await page.locator('.transport', { hasText: /00:00:(1\d|20)/ }).waitFor();
   await expectRoomInEveryStep(page);

@@ -83,7 +83,7 @@ export function explainExchange(
       `new time = Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(newTimeUs)}`,
       `adjustment from this exchange = new time − T1 = ${number(newTimeUs)} − ${number(t1)} = ${signed(textbookUs)}`,
       ...(slewUs === 0 ? [] : [slewLine]),
-      `${client.name} ${isCombined ? 'also used its other exchanges and ' : ''}adjusted by ${signed(event.by)}`,
+      `${isCombined ? 'Allowing for the other exchanges, ' : ''}${client.name} adjusted its clock by ${signed(event.by)}`,
     ],
     key: `The accuracy of one exchange is ±RTT / 2 = ±${ms(roundTripUs / 2)}.`,
   };

@@ -193,7 +193,12 @@ export function entryDiagramOf(
   // A story begins with its earliest request.
   const opener = (story && entries.find(({ requestUs }) => requestUs === fromUs)) || subject;
   const marks: readonly Mark[] = [
-    { node: opener.node, atUs: opener.requestUs, kind: 'step', text: knowsRequest(opener) ? 'asks' : 'enters' },
+    {
+      node: opener.node,
+      atUs: opener.requestUs,
+      kind: 'step',
+      text: knowsRequest(opener) ? 'requests lock' : 'enters',
+    },
     // Without a step of its own, a crash would seem to coincide with the recovery.
     ...absences
       .filter((bar) => bar.text === 'down' && bar.fromUs >= fromUs)

@@ -140,7 +140,7 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
               whyOff="No member is running."
               onSent={keepCrowd}
             >
-              Request from all nodes
+              All nodes request the lock
             </CommandButton>
             <CommandButton
               commands={running.length > 0 && canAim ? [killHolderCommand] : []}

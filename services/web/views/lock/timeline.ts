@@ -42,7 +42,7 @@ export interface Timeline {
 }
 
 const entryWords = {
-  ask: { text: 'asks', predicates: ['asks for the lock', 'ask for the lock'] },
+  ask: { text: 'wants lock', predicates: ['asks for the lock', 'ask for the lock'] },
   enter: { text: 'enters', predicates: ['enters the critical section', 'enter the critical section'] },
   leave: { text: 'leaves', predicates: ['leaves the critical section', 'leave the critical section'] },
 } as const;

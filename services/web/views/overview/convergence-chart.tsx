@@ -88,7 +88,7 @@ export function ConvergenceChart({
   const togetherText =
     togetherUs === undefined
       ? ''
-      : `${isNarrow ? '' : `within ${formatTimeSpan(maxInSyncUs)} after `}${formatTimeSpan(Math.round((togetherUs - convergence.fromUs) / 1e5) * 1e5)}`;
+      : `${formatTimeSpan(Math.round((togetherUs - convergence.fromUs) / 1e5) * 1e5)}${isNarrow ? '' : ` to get within ${formatTimeSpan(maxInSyncUs)}`}`;
   const betweenEnds = (x: number, text: string): number =>
     Math.max(
       left + textWidth(origin, 12) + textWidth(text, 12) / 2 + 8,

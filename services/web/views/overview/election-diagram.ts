@@ -244,7 +244,7 @@ export function selectMessages(
   if (initiator !== undefined && initiators.size > 1)
     return {
       messages: messages.filter(({ list }) => list?.[0] === initiator),
-      note: `${initiators.size} nodes each sent a list. Showing ${nameOf(initiator)}’s.`,
+      note: `${initiators.size} nodes each sent a list. Only ${nameOf(initiator)}’s is shown.`,
     };
   const entry = findAlgorithm(algorithm);
   // A forwarded message makes no sense without its other hops, and a user's program may forward too.

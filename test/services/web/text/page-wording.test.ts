@@ -18,6 +18,6 @@ it.each([
 it('rewords clocks that converge, and keeps their numbers', () => {
   const agreement = { kind: 'converging', spreadUs: 240_000, node: 'a', from: 'b', distanceUs: 200_000, neededUs: 4e6 };
   expect(plain(rewordClocks(describeInFull(agreement)))).toBe(
-    'The clocks are converging: 240 ms apart. a is still 200 ms from b’s clock and needs another 4 s.',
+    'The clocks are converging: 240 ms apart. a is still 200 ms from b’s clock. The correction will take another 4 s.',
   );
 });
