@@ -16,4 +16,4 @@ export const rewordWaits = (text: string): string =>
     .replaceAll(/ waits( for|;|\.)/g, ' is waiting$1')
     .replaceAll(/(?<!this) wait( for|;|\.)/g, ' are waiting$1')
     .replace(/A restart of (.+) does/, 'It ends when $1 restarts')
-    .replace('No timeout ends this wait. It ends when', 'There is no timeout, so the wait lasts until');
+    .replace('No timeout ends this wait. It ends when', 'There is no timeout. The wait will end only when');

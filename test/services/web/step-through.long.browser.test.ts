@@ -148,7 +148,7 @@ it('keeps the crash of the holder with its recovery, until the holder is restart
   await button(page, 'Kill the holder').click();
   const kept = page.getByRole('heading', { name: /^Before and after/ });
   await kept.waitFor();
-  await page.getByText('entered next').waitFor();
+  await page.getByText('got the lock next').waitFor();
   const headings = await page.locator('.pictures h2').allTextContents();
   const holder = headings[0].split(' ')[1];
   expect(headings).toEqual([

@@ -47,6 +47,6 @@ export function describeCrashStep(step: CrashStep, nameOf: NameOf): string {
     case 'waited':
       return `${describeWaits(step.waits, 'past').join('; ')}.`;
     case 'entered':
-      return `${name} entered next.`;
+      return `${name} got the lock next.`;
   }
 }

@@ -6,7 +6,7 @@ import { clocks, store } from '../../data/state/model.ts';
 import type { Entry, Scene } from './scene.ts';
 
 const orders = {
-  entry: 'in the order they were later served',
+  entry: 'next holder first',
   timestamp: 'lowest timestamp first',
   request: 'longest wait first',
 } as const;

@@ -12,7 +12,10 @@ it.each([
 ])('rewords the wait of %j for a node that is %s', (nodes, state, first, end) => {
   const obstacle = { until: 'restart', nodes: ['c'], state, isCertain: true };
   const lock = { waits: nodes.map(waitOf), obstacle, absent: [{ node: 'c', state }] };
-  expect(explainWaits(lock).map(rewordWaits)).toEqual([first, `There is no timeout, so the wait lasts until ${end}.`]);
+  expect(explainWaits(lock).map(rewordWaits)).toEqual([
+    first,
+    `There is no timeout. The wait will end only when ${end}.`,
+  ]);
 });
 
 it('rewords clocks that converge, and keeps their numbers', () => {

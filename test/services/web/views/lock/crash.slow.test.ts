@@ -42,7 +42,9 @@ it.each([
   expect(blocked.state.nodes[4].mutex.waitingFor).toEqual([victim]);
 
   const after = crash('central', victim, 10, `9s restart ${victim}`);
-  expect(after.steps).toMatch(/restarted.\nmaster took the lock back from \w+: it had restarted.\n\w+ entered next/);
+  expect(after.steps).toMatch(
+    /restarted.\nmaster took the lock back from \w+: it had restarted.\n\w+ got the lock next/,
+  );
   const reclaim = after.store.events.between(9e6, 10e6).find(({ kind }) => kind === 'mutex.reclaimed');
   expect(toLogSentence(reclaim, after.nameOf).text).toBe(`master took the lock back from ${victim}: it has restarted`);
   expect(after.present).toBe('');
@@ -51,14 +53,14 @@ it.each([
 it('says that a lease ends the wait', () => {
   expect(crash('central-lease', 'kmc', 4.9).present).toMatch(/RELEASE from kmc.*lease of kmc expires/);
   expect(crash('central-lease', 'kmc', 7).steps).toMatch(
-    /from kmc, 1.1 s after the last GRANT: its lease had expired.\n\w+ entered next/,
+    /from kmc, 1.1 s after the last GRANT: its lease had expired.\n\w+ got the lock next/,
   );
 });
 
 it('says that a new leader took over as coordinator, and why its first GRANT waited', () => {
   const { title, steps } = crash('central', 'master', 9);
   expect(title).toMatch(/^master, the coordinator, crashed/);
-  expect(steps).toMatch(/sols was elected.* grants nothing for 1 s, because.*\n\w+ entered next/);
+  expect(steps).toMatch(/sols was elected.* grants nothing for 1 s, because.*\n\w+ got the lock next/);
 });
 
 it('says that the token was lost, and names no successor as awaited', () => {
