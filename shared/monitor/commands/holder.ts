@@ -48,7 +48,6 @@ export function explainNoHolder(state: Cluster): string {
   if (state.nodes.every(({ role, up }) => role !== 'member' || !up)) return 'no member answers';
   const found =
     listCandidates(state).length === 0 ? 'nobody can enter' : `nobody has entered within ${entryWithinUs / 1e6} s`;
-  // The API returns this text, so it keeps its released spelling.
-  const why = explainWaits(state.mutex).join(' ').replace('timeout', 'time-out');
+  const why = explainWaits(state.mutex, 'api').join(' ');
   return why === '' ? found : `${found}. ${why}`;
 }

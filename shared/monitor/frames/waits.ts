@@ -51,10 +51,20 @@ const formatNames = (names: readonly string[]): string =>
 export const describeAwaited = ({ message, from }: Pick<WaitView, 'message' | 'from'>): string =>
   from.length === 0 ? `the ${message}` : `${message} from ${formatNames(from)}`;
 
+/** Where a sentence is shown. The API's errors keep their released words, because programs may read them. */
+type Medium = 'terminal' | 'page' | 'api';
+
+const verbs = {
+  present: ['waits', 'wait'],
+  progressive: ['is waiting', 'are waiting'],
+  past: ['waited', 'waited'],
+} as const;
+type Tense = keyof typeof verbs;
+
 /** One clause for all nodes that wait for the same, such as `kmc and mit wait for GRANT from master`. */
-export function describeWaits(waits: readonly WaitView[], tense: 'present' | 'past' = 'present'): readonly string[] {
+export function describeWaits(waits: readonly WaitView[], tense: Tense = 'present'): readonly string[] {
   const groups = [...Map.groupBy(waits, describeAwaited)];
-  const verbOf = (count: number): string => (tense === 'past' ? 'waited' : count === 1 ? 'waits' : 'wait');
+  const verbOf = (count: number): string => verbs[tense][count === 1 ? 0 : 1];
   const told = groups.slice(0, maxClauses);
   const named = new Set(told.flatMap(([, group]) => group.map(({ node }) => node)));
   const { size } = new Set(waits.map(({ node }) => node).filter((node) => !named.has(node)));
@@ -67,14 +77,14 @@ export function describeWaits(waits: readonly WaitView[], tense: 'present' | 'pa
 }
 
 /** Who waits, as a sentence; empty if nobody does. */
-export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>): string {
+export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>, tense?: Tense): string {
   const longest = describeDuration(Math.max(0, ...otherWaits.map(({ forUs }) => forUs)));
   const names = formatNames(otherWaits.map(({ node }) => node));
   const others =
     otherWaits.length === 1
       ? `${names} has waited for the lock for ${longest}`
       : `${names} have waited for the lock for up to ${longest}`;
-  const clauses = [...describeWaits(waits), ...(otherWaits.length === 0 ? [] : [others])];
+  const clauses = [...describeWaits(waits, tense), ...(otherWaits.length === 0 ? [] : [others])];
   return clauses.length === 0 ? '' : `${clauses.join('; ')}.`;
 }
 
@@ -89,7 +99,7 @@ export const waitsFor = (waits: readonly WaitView[], nodes: readonly string[]): 
     .filter(({ from }) => from.length > 0);
 
 /** What holds the lock up, as a sentence without its full stop. It does not give the state of an absent node. */
-export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitView[]): string {
+export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitView[], tense?: Tense): string {
   switch (obstacle.until) {
     case 'election':
       return 'The lock has no coordinator';
@@ -103,17 +113,25 @@ export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitVie
         : `The TOKEN was lost with ${formatNames(obstacle.nodes)}`;
     default:
       return (
-        describeWaits(waitsFor(waits, obstacle.nodes)).join('; ') || `The lock needs ${formatNames(obstacle.nodes)}`
+        describeWaits(waitsFor(waits, obstacle.nodes), tense).join('; ') ||
+        `The lock needs ${formatNames(obstacle.nodes)}`
       );
   }
 }
 
+function describeEndlessWait(node: string, state: NodeState, medium: Medium): string {
+  if (medium === 'page')
+    return `There is no timeout. The wait will end only when ${node} ${canReturn(state) ? 'can answer again' : 'restarts'}.`;
+  const end = canReturn(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`;
+  return `No ${medium === 'api' ? 'time-out' : 'timeout'} ends this wait. ${end}.`;
+}
+
 /** What ends the wait, as a sentence; empty if the obstacle's clause says it. */
-function describeEnding(obstacle: ObstacleView, absent: Waits['absent']): string {
+function describeEnding(obstacle: ObstacleView, absent: Waits['absent'], medium: Medium): string {
   // Only one member is absent, or the end would not be certain.
   const [{ node = '', state = 'down' } = {}] = absent;
   if (obstacle.until === 'restart' || obstacle.until === 'return' || 'fixedLeader' in obstacle)
-    return `No timeout ends this wait. ${canReturn(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`}.`;
+    return describeEndlessWait(node, state, medium);
   switch (obstacle.until) {
     case 'lease':
       return `The wait ends when the lease of ${node} expires.`;
@@ -153,18 +171,24 @@ export function describeFaults(
 }
 
 /** The whole answer in a few parts, each of whole sentences; none if nothing holds the lock up. */
-export function explainWaits(lock: Partial<Waits>): readonly string[] {
+export function explainWaits(lock: Partial<Waits>, medium: Medium = 'terminal'): readonly string[] {
   const { waits = [], obstacle } = lock;
   if (obstacle == null) return [];
   const needed = absentNodesOf(obstacle);
   const state = 'state' in obstacle && obstacle.state !== 'running' ? obstacle.state : undefined;
   const which = state === undefined ? '' : `, which ${needed.length === 1 ? 'is' : 'are'} ${state}`;
-  const clause = describeObstacle(obstacle, waits);
-  const rest = describeWaiting({ ...lock, waits: waits.filter((wait) => waitsFor([wait], needed).length === 0) });
+  const tense = medium === 'page' ? 'progressive' : 'present';
+  const clause = describeObstacle(obstacle, waits, tense);
+  const rest = describeWaiting(
+    { ...lock, waits: waits.filter((wait) => waitsFor([wait], needed).length === 0) },
+    tense,
+  );
   return [
     obstacle.until === 'message' && rest !== '' ? '' : `${clause}${which}.`,
     rest,
     'fixedLeader' in obstacle ? `There is no election, so no node replaces the leader, ${obstacle.fixedLeader}.` : '',
-    obstacle.isCertain ? describeEnding(obstacle, lock.absent ?? []) : describeFaults(lock, which === '' ? [] : needed),
+    obstacle.isCertain
+      ? describeEnding(obstacle, lock.absent ?? [], medium)
+      : describeFaults(lock, which === '' ? [] : needed),
   ].filter((part) => part !== '');
 }

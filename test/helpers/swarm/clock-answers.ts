@@ -12,7 +12,7 @@ const leadUs = 300_000;
 const obstacles = {
   refuses: /(\w+) is [^.;\n]*(?:\.\d[^.;\n]*)?, and refuses/,
   refused: /(\w+)(?:, the leader,)? is \d[^;\n]* which refuses/,
-  far: /(\w+) is \d[^,;\n]* from (?:the clock of \w+|\w+’s clock); to repair/,
+  far: /(\w+) is \d[^,;\n]* from the clock of \w+; to repair/,
   frozen: /(\w+) has a frozen clock/,
   jumping: /(\w+) has a clock that keeps jumping/,
   alone: /(\w+), the leader, waits for a second member/,

@@ -6,7 +6,6 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { absentNodesOf, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { rewordWaits } from '../../text/page-wording.ts';
 import { Picture } from '../overview/picture.tsx';
 import { describeCrash, describeCrashStep } from './crash-sentences.ts';
 
@@ -32,7 +31,7 @@ export function CrashPicture({ state, crash, nowUs }: Props) {
   const obstacle = state.mutex?.obstacle;
   const absent = absentNodesOf(obstacle);
   if (crash === undefined && absent.length === 0) return null;
-  const present = explainWaits(state.mutex ?? {}).map(rewordWaits);
+  const present = explainWaits(state.mutex ?? {}, 'page');
   const steps = crash?.steps.filter(({ kind }) => kind !== 'waited' || obstacle?.until !== 'restart') ?? [];
   return (
     <Picture

@@ -10,7 +10,6 @@ import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { maxLabelledSize } from '../../lessons/pictures.ts';
 import type { Story } from '../../lessons/story.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { rewordWaits } from '../../text/page-wording.ts';
 import { KeyItem } from '../overview/key.tsx';
 import { Picture } from '../overview/picture.tsx';
 import { StepThroughButton } from '../step-through/button.tsx';
@@ -87,8 +86,8 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
   }
 
   function tell(): Story {
-    const waits = (kept?.isOver ?? hasEnded(subject)) ? [] : explainWaits(store.shown.peek()?.mutex ?? {});
-    const ending = [`${kept ? describeEnding(kept) : title}.`, ...waits.map(rewordWaits)].join(' ');
+    const waits = (kept?.isOver ?? hasEnded(subject)) ? [] : explainWaits(store.shown.peek()?.mutex ?? {}, 'page');
+    const ending = [`${kept ? describeEnding(kept) : title}.`, ...waits].join(' ');
     const kind = kept?.kind ?? 'entry';
     return tellLock(store, { kind, algorithm, span, entries: scene.entries, crash, ending, diagram }, lanes, nameOf);
   }
