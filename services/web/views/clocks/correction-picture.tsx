@@ -1,6 +1,6 @@
 /** A round, an exchange or another correction, with its arithmetic. */
 import type { ComponentChildren } from 'preact';
-import { judgeClocks, maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
+import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
@@ -10,7 +10,14 @@ import { store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { useSteady } from '../part-view/use-steady.ts';
-import { type Correction, findCorrection, isLarge, isZeroRound, lastApartUs } from './corrections.ts';
+import {
+  type Correction,
+  findCorrection,
+  followsUnfinishedSlew,
+  isLarge,
+  isZeroRound,
+  lastApartUs,
+} from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
 import { clocksOf, StepThroughCorrection } from './step-through.tsx';
 
@@ -20,7 +27,7 @@ function describeContext(correction: Correction, state: KnownState, apartUs: num
   if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
   const then = store.snapshots.at(correction.event.trueUs - 1)?.state ?? (isAtRest ? state : undefined);
   if (then === undefined) return '';
-  if (then.nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2))
+  if (followsUnfinishedSlew(correction, then))
     return 'The adjustment allows for a correction that was still in progress.';
   if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
   return haveCommonRate(then)

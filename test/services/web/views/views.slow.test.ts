@@ -6,7 +6,11 @@ import { findClockProblem } from '../../../../services/web/data/analysis/conditi
 import { roundsIn } from '../../../../services/web/data/analysis/rounds.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { stepCommand } from '../../../../services/web/data/control/commands.ts';
-import { findCorrection, isZeroRound } from '../../../../services/web/views/clocks/corrections.ts';
+import {
+  findCorrection,
+  followsUnfinishedSlew,
+  isZeroRound,
+} from '../../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../../services/web/views/clocks/explain.ts';
 import {
   describeEntry,
@@ -169,6 +173,15 @@ describe('the Clocks view', () => {
       expect(working.filter((line) => line.endsWith('refused'))).toEqual([expect.stringMatching(`^${name}:`)]);
       expect(picture.rows.filter(({ toUs }) => toUs === undefined).map(({ label }) => label)).toEqual([name]);
     }
+  });
+
+  it('says that a round allows for a slew only if a member was slewing, and not for a device', () => {
+    const { store, state } = runUntil(20, ['12s scramble']);
+    const first = findCorrection(store, state, 'berkeley', 16e6);
+    const next = findCorrection(store, state, 'berkeley', first.event.trueUs + 3e6, { isLast: true });
+    const before = ({ event }) => store.snapshots.at(event.trueUs - 1).state;
+    expect(before(first).nodes.find(({ name }) => name === 'laptop').clock.slew.pendingUs).not.toBe(0);
+    expect([first, next].map((round) => followsUnfinishedSlew(round, before(round)))).toEqual([false, true]);
   });
 
   it('names the zero of a round, and draws a clock at the mean only when its slew has ended', () => {
