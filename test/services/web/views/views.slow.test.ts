@@ -179,9 +179,9 @@ describe('the Clocks view', () => {
     const { store, state } = runUntil(20, ['12s scramble']);
     const first = findCorrection(store, state, 'berkeley', 16e6);
     const next = findCorrection(store, state, 'berkeley', first.event.trueUs + 3e6, { isLast: true });
-    const before = ({ event }) => store.snapshots.at(event.trueUs - 1).state;
-    expect(before(first).nodes.find(({ name }) => name === 'laptop').clock.slew.pendingUs).not.toBe(0);
-    expect([first, next].map((round) => followsUnfinishedSlew(round, before(round)))).toEqual([false, true]);
+    const stateBefore = ({ event }) => store.snapshots.at(event.trueUs - 1).state;
+    expect(stateBefore(first).nodes.find(({ name }) => name === 'laptop').clock.slew.pendingUs).not.toBe(0);
+    expect([first, next].map((round) => followsUnfinishedSlew(round, stateBefore(round)))).toEqual([false, true]);
   });
 
   it('names the zero of a round, and draws a clock at the mean only when its slew has ended', () => {
