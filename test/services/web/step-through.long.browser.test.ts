@@ -142,7 +142,8 @@ it.each([
 });
 
 it('keeps the crash of the holder with its recovery, until the holder is restarted', async () => {
-  const lab = await startSimulated({}, 8);
+  // This console executes a command at its next tick, so a shorter critical section could end before the kill.
+  const lab = await startSimulated({ mutex: { workload: { think: 4e6, shortest: 400_000, longest: 500_000 } } }, 8);
   onTestFinished(() => lab.stop());
   const page = await open(`${lab.url}&view=lock`);
   await button(page, 'Kill the holder').click();

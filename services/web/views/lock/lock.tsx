@@ -166,7 +166,7 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
         <Picture name="entry" title="The last entry before this time is unknown">
           {null}
         </Picture>
-      ) : subject === undefined || subject.requestUs < switchUs ? (
+      ) : subject === undefined || (kept === undefined && subject.requestUs < switchUs) ? (
         <Picture
           name="entry"
           title={

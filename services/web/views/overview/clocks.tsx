@@ -181,10 +181,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
         {rest && <KeyItem sample="thick" text="with corrections" />}
         {rest && <KeyItem sample="thin" text="without (computed)" />}
         {clocks.value.some(({ role }) => role === 'device') && (
-          <KeyItem
-            sample="device"
-            text={state.setup?.clock === 'berkeley' ? 'device (not in the average)' : 'device'}
-          />
+          <KeyItem sample="device" text={state.setup?.clock === 'berkeley' ? 'device (not counted)' : 'device'} />
         )}
       </p>
     </Picture>
