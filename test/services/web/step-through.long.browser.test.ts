@@ -142,8 +142,10 @@ it.each([
 });
 
 it('keeps the crash of the holder with its recovery, until the holder is restarted', async () => {
-  // This console executes a command at its next tick, so a shorter critical section could end before the kill.
-  const lab = await startSimulated({ mutex: { workload: { think: 4e6, shortest: 400_000, longest: 500_000 } } }, 8);
+  // A simulated member cannot be told to stay inside, so kmc holds the lock for longer than the test takes.
+  const workload = { think: 1e12, shortest: 300e6, longest: 300e6 };
+  const timeline = ['kmc', 'mit'].map((node, i) => ({ at: 7e6 + i * 100_000, verb: 'enter', node }));
+  const lab = await startSimulated({ mutex: { workload }, timeline }, 8);
   onTestFinished(() => lab.stop());
   const page = await open(`${lab.url}&view=lock`);
   await button(page, 'Kill the holder').click();
