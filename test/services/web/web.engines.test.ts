@@ -61,7 +61,7 @@ describe.each([
   });
 
   it.each([
-    ['elections', 'Kill the leader', 'The last election: sols won'],
+    ['elections', 'Kill the leader', 'Last election: sols won'],
     ['clocks', 'Scramble the clocks', 'Round'],
     ['lock', 'Kill the holder', 'Back to the present'],
   ])('steps through %s by keyboard alone', async (view, action, result) => {
