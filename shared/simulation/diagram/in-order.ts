@@ -7,8 +7,8 @@ import { textWidth } from './labels.ts';
 import type { Layout, StepDiagram } from './types.ts';
 
 const minColumnWidth = 26;
-/** A node's step and its messages are recorded within this time. */
-const sameStepUs = 1_000;
+/** A node's step, the message that caused it and those that it sends are recorded within this time. */
+export const sameStepUs = 1_000;
 /** In multiples of the font size. */
 const maxColumnWidth = 13.5;
 

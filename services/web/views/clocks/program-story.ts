@@ -1,7 +1,9 @@
 /** The story of an adjustment by a user's program: the messages that its node sent and received, and then the adjustment. */
+
 import { programFamilyOf } from '../../../../shared/core/message-names.ts';
 import type { ConsoleEventOf } from '../../../../shared/monitor/frames/live-frames.ts';
 import { stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
+import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
 import type { Arrow, Mark } from '../../../../shared/simulation/diagram/types.ts';
 import type { Store } from '../../data/state/store.ts';
 import { pageOf } from '../../lessons/pages.ts';
@@ -14,8 +16,6 @@ import { recentUs } from './corrections.ts';
 import type { Clock } from './explanation.ts';
 
 const maxMessages = 60;
-/** A step's events and messages are recorded within this time. */
-const sameStepUs = 1_000;
 
 /** It begins after the node's previous adjustment. */
 export function tellProgram(

@@ -6,6 +6,7 @@
 import { programFamilyOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
+import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
@@ -20,8 +21,6 @@ type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'known'>;
 
 export type Span = readonly [fromUs: number, toUs: number];
 
-/** A node's step and the messages that it sends are recorded within this time. */
-const sameStepUs = 1_000;
 /** With more messages of other entries than this, only those that hand the lock on are drawn. */
 const maxOtherMessages = 8;
 /** With more messages than this, a story has only those that pass the lock on or are lost. */

@@ -1,6 +1,8 @@
 /** The stories that the Lock view keeps until the next action: a crash of the holder, and all members asking at once. */
+
 import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
 import type { Store } from '../../data/state/store.ts';
 import type { Span } from './entry-diagram.ts';
 import { type Entry, entriesUpTo, hasEnded, hasEntered, type Scene, sceneOf } from './scene.ts';
@@ -21,8 +23,6 @@ type Source = Pick<Store, 'lanes'>;
 const maxLengthUs = 20_000_000;
 /** The requests that a button sends have all been made within this time. */
 const askingUs = 3_000_000;
-/** The messages of an exit are recorded within this time. */
-const sameStepUs = 1_000;
 
 /** The story of a crash inside the critical section, up to the next entry. */
 export function findCrashStory(

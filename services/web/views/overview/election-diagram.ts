@@ -8,14 +8,13 @@ import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
 import { describeWinners } from '../../../../shared/monitor/frames/leaders.ts';
 import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
+import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import { findAlgorithm, messageNameOf, purposeOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 
 type NameOf = (id: number) => string;
 
-/** A node's step and the message that caused it are recorded within this time. */
-const sameStepUs = 1_000;
 /** A shorter pause is not marked as a wait. */
 const minWaitUs = 20_000;
 const maxNameLength = 14;
