@@ -7,7 +7,7 @@ import type { LessonNode, Picture } from '../../lessons/pictures.ts';
 import { type Story, type StoryStep, sumMessages } from '../../lessons/story.ts';
 import { describeRule, findAlgorithm, hasToken, titleOf } from '../../text/algorithms.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import { describeStep } from '../overview/election-diagram.ts';
+import { describeStep, wordStep } from '../overview/election-diagram.ts';
 import { maxRingSize } from '../overview/ring-steps.ts';
 import type { Span } from './entry-diagram.ts';
 import { type Entry, knowsRequest } from './scene.ts';
@@ -50,16 +50,10 @@ const isOneStep = ({ marks }: LockGroup, next: LockGroup | undefined): boolean =
 
 /** `kmc asks for the lock and sends REQUEST to master.` If the subjects differ, these are two sentences. */
 function describeBoth(cause: LockGroup, sends: LockGroup, nameOf: NameOf): string {
-  const [first, second] = [describeGroup(cause, nameOf), describeGroup(sends, nameOf)];
-  const subjects = formatAll(
-    cause.marks
-      .map(({ node }) => node)
-      .sort((a, b) => a - b)
-      .map(nameOf),
-  );
-  return second.startsWith(`${subjects} send`)
-    ? `${first.slice(0, -1)} and${second.slice(subjects.length)}`
-    : `${first} ${second}`;
+  const [first, second] = [wordStep(cause, nameOf), wordStep(sends, nameOf)];
+  return first.subject === second.subject
+    ? [`${first.subject} ${first.predicate} and ${second.predicate}.`, ...second.notes].join(' ')
+    : `${describeStep(cause, nameOf)} ${describeStep(sends, nameOf)}`;
 }
 
 function describeStart({ entries, span: [fromUs] }: Timeline, tokenAt: number | undefined, nameOf: NameOf): string {

@@ -256,35 +256,44 @@ export function selectMessages(
   return { messages, note: messages.length < messageCount ? `Showing the first ${messages.length} messages.` : '' };
 }
 
-/** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
-export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): string {
+interface StepWords {
+  readonly subject: string;
+  readonly predicate: string;
+  /** Further sentences, about messages that do not arrive. */
+  readonly notes: readonly string[];
+}
+
+export function wordStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): StepWords {
   const namesOf = (ids: readonly number[]): readonly string[] =>
     [...new Set(ids.toSorted((a, b) => a - b))].map(nameOf);
   const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node));
   const isOne = subjects.length === 1;
-  if (kind !== 'send') return `${formatAll(subjects)} ${marks[0]?.predicates?.[isOne ? 0 : 1] ?? label}.`;
+  const subject = formatAll(subjects);
+  if (kind !== 'send') return { subject, predicate: marks[0]?.predicates?.[isOne ? 0 : 1] ?? label, notes: [] };
   const receiversOf = (some: readonly Arrow[]): string => formatAll(namesOf(some.map(({ to }) => to)));
   const lost = arrows.filter(({ outcome }) => outcome === 'lost');
   const late = arrows.filter(({ outcome }) => outcome === 'late');
   const links = new Set(arrows.map(({ from, to }) => `${from} ${to}`));
   // One list of receivers would claim messages that were not sent, unless every sender has the same receivers.
   const isUniform = links.size === subjects.length * namesOf(arrows.map(({ to }) => to)).length;
-  const parts = [...Map.groupBy(arrows, ({ from }) => from)].map(([from, own], i) =>
-    i === 0 ? `${nameOf(from)} sends ${label} to ${receiversOf(own)}` : `${nameOf(from)} to ${receiversOf(own)}`,
-  );
-  const describeSends = (): string => {
-    if (isUniform) return `${formatAll(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${receiversOf(arrows)}.`;
-    return arrows.length > maxNamedArrows
-      ? `${formatAll(subjects)} send ${arrows.length} ${label} messages.`
-      : `${parts.join('; ')}.`;
-  };
   const describeLosses = (): string =>
     isOne
       ? `The message does not reach ${receiversOf(lost)}.`
       : `${pluralise(lost.length, 'message')} to ${receiversOf(lost)} ${lost.length === 1 ? 'is' : 'are'} lost.`;
-  return [
-    describeSends(),
+  const notes = [
     ...(lost.length === 0 ? [] : [describeLosses()]),
     ...(late.length === 0 ? [] : [`${isOne ? 'It has' : 'Some have'} not reached ${receiversOf(late)} yet.`]),
-  ].join(' ');
+  ];
+  if (isUniform) return { subject, predicate: `${isOne ? 'sends' : 'send'} ${label} to ${receiversOf(arrows)}`, notes };
+  if (arrows.length > maxNamedArrows) return { subject, predicate: `send ${arrows.length} ${label} messages`, notes };
+  const parts = [...Map.groupBy(arrows, ({ from }) => from)].map(
+    ([from, own], i) => `${i === 0 ? `sends ${label}` : nameOf(from)} to ${receiversOf(own)}`,
+  );
+  return { subject: nameOf(Number(arrows[0]?.from)), predicate: parts.join('; '), notes };
+}
+
+/** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
+export function describeStep(step: Step, nameOf: NameOf): string {
+  const { subject, predicate, notes } = wordStep(step, nameOf);
+  return [`${subject} ${predicate}.`, ...notes].join(' ');
 }
