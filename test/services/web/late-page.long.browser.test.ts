@@ -80,3 +80,32 @@ it('shows a node as down after a click on its crash, although the messages of th
   await page.locator('.queue .gone', { hasText: 'master' }).waitFor();
   await page.locator('.queue .inside', { hasText: 'unknown' }).waitFor();
 });
+
+it.each([
+  { view: 'Lock', place: '.picture-entry .step-diagram', before: 'requests lock', after: 'REPLY' },
+  { view: 'History', place: '.history tbody', before: 'mutex.', after: 'arrived after' },
+])('shows the messages in $view if they arrive while the page is paused', async ({ view, place, before, after }) => {
+  const { lab, page, show, end } = await visitSimulated({ mutex: { algorithm: 'ricart-agrawala' } });
+  onTestFinished(end);
+  const { promise: isDrawn, resolve: markDrawn } = Promise.withResolvers();
+  await page.goto('about:blank');
+  await page.routeWebSocket(/live/, (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage(async (text) => {
+      if (JSON.parse(text).type === 'want') await isDrawn;
+      server.send(text);
+    });
+  });
+  await page.goto(`${lab.url}&view=elections`);
+  await page.getByRole('button', { name: 'Pause' }).waitFor();
+  lab.fastForward(5);
+  await page.evaluate((hash) => location.assign(hash), `#view=elections&at=${Math.round(lab.nowUs()) - 2e6}`);
+  await page.getByRole('button', { name: 'Resume' }).waitFor();
+  await show(view);
+  if (view === 'History') await page.getByLabel('Show').selectOption('everything');
+  const text = () => page.locator(place).textContent();
+  await expect.poll(text, { timeout: 30_000 }).toContain(before);
+  expect(await text()).not.toContain(after);
+  markDrawn();
+  await expect.poll(text, { timeout: 30_000 }).toContain(after);
+});

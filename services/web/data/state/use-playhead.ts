@@ -27,12 +27,20 @@ export function usePlayhead<T extends string | number | boolean>(
 }
 
 /**
+ * Whether playback is paused, and the messages up to the playhead have yet to arrive. They are requested when a view
+ * first needs them, and nothing else would render a paused view again.
+ */
+export const useAwaitsMessages = (): boolean =>
+  usePlayhead((atUs) => store.playback.motion.peek() === 'still' && store.messages.uptoUs < atUs, []);
+
+/**
  * Returns the playhead's instant, for a component that shows events. The component renders again whenever the displayed
  * numbers change. Unless playback is live, it also renders again whenever the playhead passes an event.
  */
 export function useInstant(): number {
   store.shown.value;
   store.partial.value;
+  useAwaitsMessages();
   usePlayhead((atUs) => (store.playback.motion.peek() === 'live' ? -1 : store.events.all.countUpTo(atUs)), []);
   return store.playback.at(performance.now());
 }

@@ -14,6 +14,7 @@ import { isImplied } from '../../data/history/rare-events.ts';
 import { type Row, rowsOf } from '../../data/history/rows.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { allNodes, nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { useAwaitsMessages } from '../../data/state/use-playhead.ts';
 import { toLogSentence, toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
 import { pictureLinkOf } from './picture-link.ts';
@@ -80,8 +81,9 @@ export function History() {
     return everyInterval(refreshMs, () => isFrozen() || refreshRows());
   }, []);
   const hasState = useComputed(() => store.known.value !== undefined).value;
+  const awaitsMessages = useAwaitsMessages();
   // Update at once if the playhead or a filter changes.
-  useEffect(refreshRows, [text.value, node.value, scope.value, store.playback.moved.value, hasState]);
+  useEffect(refreshRows, [text.value, node.value, scope.value, store.playback.moved.value, hasState, awaitsMessages]);
 
   const wallUs = store.hello.value?.wallUs ?? 0;
   const { top, height } = scrolled.value;
