@@ -58,7 +58,8 @@ export function describeSetup(
 /** The name and the idea of an algorithm. */
 export function describeRule(name: string | undefined, mode?: string): string {
   if (name === 'program') return 'Your own program does this.';
-  const rule = findAlgorithm(name)?.rule;
+  const entry = findAlgorithm(name);
+  const rule = entry?.idea ?? entry?.rule;
   return name === undefined || rule === undefined
     ? ''
     : `${titleOf(name)}${mode === 'safe' ? ' with majority voting' : ''}: ${rule}`;
