@@ -2,7 +2,7 @@
 import type { Failure } from '../../../shared/teaching/assignments/types.ts';
 import type { StageResult } from './stages.ts';
 
-export function failureToJson(failure: Failure, more: object = {}): object {
+function failureToJson(failure: Failure, more: object): object {
   const { trial, invariant, message, hint = null, at, nodes, trace, output } = failure;
   return { seed: trial.seed, invariant, message, hint, atUs: at, nodes, trace, output, ...more };
 }

@@ -9,7 +9,6 @@ import { ProgramError } from '../../../shared/runtime/program/process.ts';
 import { type ProgramAction, programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
 import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
 import { createExplanation } from '../../../shared/teaching/assignments/hint.ts';
-import { selectFurtherRuns } from '../../../shared/teaching/assignments/stages/further-runs.ts';
 import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { Child, type ChildFailure } from '../../common/program/child.ts';
 import { planSpawn, type SpawnPlan } from '../../common/program/command.ts';
@@ -28,7 +27,6 @@ interface RunOptions extends CheckObserver {
   /** The folder of the program is a temporary one, so its path is removed from what the program prints. */
   readonly isCopy?: boolean;
   onBuild?(build: BuildResult): void;
-  onFurtherRun?(result: StageResult): void;
 }
 
 /** The results go to `onStage`. Resolves to false if the build fails or `signal` aborts the stages. */
@@ -73,13 +71,7 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
       ...options,
       onStage: (result, all) => options.onStage?.(explain(result), all.map(explain)),
     });
-    const results = await Promise.race([stages, aborted.promise]);
-    if (results === undefined) return false;
-    const runs = selectFurtherRuns(plan.furtherRuns ?? [], results.find(({ failure }) => failure)?.failure);
-    const further = { ...plan, stages: runs, seeds: undefined, keepsGoing: false };
-    const onStage = (result: StageResult): void => options.onFurtherRun?.(explain(result));
-    await Promise.race([checkStages(further, pool, { ...options, onStage }), aborted.promise]);
-    return true;
+    return (await Promise.race([stages, aborted.promise])) !== undefined;
   } finally {
     signal.removeEventListener('abort', abort);
     await pool.close();

@@ -16,8 +16,6 @@ export interface CheckPlan {
   /** Whether the stages after a failed one are checked too. */
   readonly keepsGoing: boolean;
   readonly shrinks: boolean;
-  /** `selectFurtherRuns` chooses from these. They are played until one fails. Each has its own number of seeds. */
-  readonly furtherRuns?: readonly Stage[];
 }
 
 export interface StageResult {

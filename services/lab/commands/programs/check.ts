@@ -3,15 +3,9 @@
 import { type Command, Option } from 'commander';
 import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
+import { formatFinding, formatStageLine } from '../../../../shared/teaching/assignments/result-lines.ts';
 import {
-  formatFinding,
-  formatStageLine,
-  formatWarning,
-  furtherRunsPassed,
-  furtherRunsStopped,
-} from '../../../../shared/teaching/assignments/result-lines.ts';
-import { furtherRunsOf } from '../../../../shared/teaching/assignments/stages/further-runs.ts';
-import {
+  type Assignment,
   assignmentNames,
   exampleNames,
   type Failure,
@@ -24,7 +18,7 @@ import type { BuildResult } from '../../check/build.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
 import { feedInput } from '../../check/feed-input.ts';
-import { failureToJson, stageToJson } from '../../check/json.ts';
+import { stageToJson } from '../../check/json.ts';
 import {
   addSharedOptions,
   chooseSeed,
@@ -151,27 +145,13 @@ function listAssignments({ json }: Flags): void {
   );
 }
 
-/** `--stage` also takes a further run, so that a warning can be replayed. Only then does `--seeds` apply to it. */
-function selectRuns(
-  { assignment, path }: OpenedAssignment,
-  { stage: typed, seeds }: Flags,
-): Required<Pick<CheckPlan, 'stages' | 'furtherRuns'>> {
-  const { name, stages } = assignment;
-  const furtherRuns = path === undefined ? furtherRunsOf(assignment) : [];
-  if (typed === undefined) return { stages, furtherRuns };
+function selectStages({ name, stages }: Assignment, typed: string | undefined): readonly Stage[] {
+  if (typed === undefined) return stages;
   const names = stages.map((stage) => stage.name);
-  const found =
-    matchName(typed, names) ??
-    matchName(
-      typed,
-      furtherRuns.map((run) => run.name),
-    );
+  const found = matchName(typed, names);
   if (found === undefined)
     throw usageFailure(`${name} has no stage ${typed}${didYouMean(typed, names)}: use ${names.join(', ')}`);
-  return {
-    stages: stages.filter((stage) => stage.name === found),
-    furtherRuns: furtherRuns.filter((run) => run.name === found).map((run) => ({ ...run, seeds: seeds ?? run.seeds })),
-  };
+  return stages.filter((stage) => stage.name === found);
 }
 
 /** A failure is still printed if its files cannot be written, as in a read-only container. */
@@ -203,11 +183,9 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   // A report shows the run of a failure only if the seed is public: the default seed, or any seed with --reveal.
   const isPublic = flags.seed === undefined || flags.reveal === true;
   const keepsGoing = junit !== undefined || gradescope !== undefined;
-  const { stages, furtherRuns } = selectRuns(opened, flags);
   const plan: CheckPlan = {
     assignment,
-    stages,
-    furtherRuns,
+    stages: selectStages(assignment, flags.stage),
     firstSeed: chooseSeed(flags.seed ?? 1),
     seeds: flags.seeds,
     keepsGoing,
@@ -220,10 +198,6 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   const filesByStage = new Map<Stage, FailureFiles | undefined>();
   let results = initialResults(plan);
   let build: BuildResult | undefined;
-  const furtherResults: StageResult[] = [];
-  const hasPassed = (): boolean => countPassed(results) === results.length;
-  // The replay of a further run has no stage that a program could fail if it does not even start.
-  const cannotStart = ({ startOutput }: StageResult): boolean => stages.length === 0 && startOutput !== undefined;
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
     // The command has no path, because the student has installed Lockstep in a different place than the grader.
@@ -241,7 +215,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     if (gradescope !== undefined) writeReportFile(gradescope, formatGradescope(report));
   }
 
-  function formatFailure(failure: Failure, { stage }: StageResult, listsMistakes = true): readonly string[] {
+  function formatFailure(failure: Failure, { stage }: StageResult): readonly string[] {
     const files = filesByStage.get(stage);
     return [
       ...[
@@ -252,7 +226,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
         ...formatDetails(failure),
         '',
       ],
-      ...(listsMistakes ? formatUsualMistakes(assignment, failure) : []),
+      ...formatUsualMistakes(assignment, failure),
       ...formatStep('Replay it', formatReplayCommand(lockstep, failure, program, path)),
       ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files, path)),
       '',
@@ -277,25 +251,6 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
       console.log(
         [formatStageLine(result, all), ...(failure === undefined ? [] : formatFailure(failure, result))].join('\n'),
       );
-    // The student need not wait for the further runs.
-    if (!json && hasPassed()) printSummary();
-  }
-
-  function printSummary(): void {
-    const seed = flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : '';
-    console.log(formatSummary(assignment.name, results) + seed);
-  }
-
-  function onFurtherRun(result: StageResult): void {
-    const { stage, failure } = result;
-    furtherResults.push(result);
-    if (failure === undefined) return;
-    showProgress('');
-    filesByStage.set(stage, writeFiles(failure));
-    const warning = [...(hasPassed() ? [''] : []), formatWarning(stage.name)];
-    const heading = cannotStart(result) ? [formatStageLine(result, [result])] : warning;
-    // A failed stage has listed the usual mistakes already.
-    if (!json) console.log([...heading, ...formatFailure(failure, result, hasPassed())].join('\n'));
   }
 
   function replayToJson({ stage, failure }: StageResult): object | undefined {
@@ -315,7 +270,6 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
       onProgress: showProgress,
       onBuild,
       onStage,
-      onFurtherRun,
     });
     if (!hasFinished && !interrupted.aborted) stopReason = build?.problem ?? describeTimeLimit(timeLimit ?? 0);
   } catch (error) {
@@ -326,13 +280,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   }
   // A program may have changed a report since the last stage. Now all programs have ended.
   writeReports(stopReason);
-  // The replay of a further run has no stage that a failed build could fail.
-  const ok = hasPassed() && stopReason === undefined && !furtherResults.some(cannotStart);
-  const warnings = furtherResults.flatMap((result) =>
-    result.failure === undefined
-      ? []
-      : { name: result.stage.name, failure: failureToJson(result.failure, replayToJson(result)) },
-  );
+  const ok = countPassed(results) === results.length && stopReason === undefined;
   const more = { stopReason, buildOutput: build?.output };
   if (json)
     console.log(
@@ -342,17 +290,13 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
         firstSeed: plan.firstSeed,
         ...scoreOf(results),
         stages: results.map((result) => stageToJson(result, replayToJson(result))),
-        warnings,
         ...more,
       }),
     );
   else {
     if (stopReason !== undefined) console.log(printable(`Stopped: ${stopReason}`));
-    if (!hasPassed()) printSummary();
-    else if (warnings.length === 0 && furtherResults.length < furtherRuns.length) console.log(furtherRunsStopped);
-    else if (warnings.length === 0 && stages.length === 0) console.log(furtherRunsPassed);
+    const seed = flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : '';
+    console.log(formatSummary(assignment.name, results) + seed);
   }
-  // Ctrl-C during the further runs does not take back a pass.
-  const isInterrupted = interrupted.aborted && !(ok && stages.length > 0);
-  process.exitCode = isInterrupted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
+  process.exitCode = interrupted.aborted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
 }
