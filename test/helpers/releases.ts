@@ -27,6 +27,7 @@ export const releases: readonly Release[] = [
   { version: '0.11.0', commit: 'fe395f69', scenarios: 57, stateVersion: 3, historyVersions: [5, 6, 5, 3, 5, 6] },
   { version: '0.12.0', commit: '9c3a22d1', scenarios: 57, stateVersion: 3, historyVersions: [5, 6, 5, 3, 5, 6] },
   { version: '0.13.0', commit: 'b276c2f4', scenarios: 57, stateVersion: 3, historyVersions: [5, 6, 5, 3, 5, 6] },
+  { version: '0.14.0', commit: '9ab0245d', scenarios: 57, stateVersion: 3, historyVersions: [5, 6, 5, 3, 5, 6] },
 ];
 
 /**
