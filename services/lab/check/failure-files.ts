@@ -1,5 +1,5 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeHistory } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
@@ -9,8 +9,9 @@ import type { Failure, ProcessInput } from '../../../shared/teaching/assignments
 import { removeFile } from '../../common/held-files.ts';
 import { version } from '../../common/package.ts';
 import { quoteArgument } from '../../common/program/command.ts';
+import { addChecksum, fileKinds, uneditedFile } from '../file-kinds.ts';
 import { adaptCommands } from '../invocation.ts';
-import { createRealFolder, locateReportFolder } from './report-file.ts';
+import { type FileKind, locateOutputFolder, type Output, openOutput, ProtectedFile } from '../output.ts';
 
 /** Paths, relative to the current folder unless the user gave an absolute one. */
 export interface FailureFiles {
@@ -23,31 +24,63 @@ export interface FailureFiles {
   readonly suspectInput: string | undefined;
 }
 
+interface FailureOptions {
+  /** The real path that the parent folder had before the program ran: no link of the program is followed. */
+  readonly realParent?: string;
+  /** The files that the check reads. */
+  readonly inputs?: readonly string[];
+}
+
 const inputFileName = ({ node, start }: ProcessInput): string =>
   `input-n${node}${start === 1 ? '' : `-start${start}`}.jsonl`;
-const inputFilePattern = /^input-n\d+(?:-start\d+)?\.jsonl$/;
+const inputFilePattern = /^input-n\d+(?:-start\d+)?(?:-\d+)?\.jsonl$/;
 
 /**
- * Replaces the files of an earlier failure in the same stage of the assignment, and leaves all other files alone.
- * `realParent` is the real path that `parent` had before the program ran: no link of the program is followed.
+ * Replaces the files of an earlier failure in the same stage of the assignment. If a file must stay, as an edited
+ * `scenario.yaml` must, the new one gets a number: `scenario-2.yaml`.
  */
-export function writeFailureFiles(
-  failure: Failure,
-  parent: string,
-  realParent = locateReportFolder(parent, process.cwd()),
-): FailureFiles {
-  const { trial, scenario, run, inputs, nodes } = failure;
+export function writeFailureFiles(failure: Failure, parent: string, options: FailureOptions = {}): FailureFiles {
+  const { realParent = locateOutputFolder(parent, process.cwd()), inputs = [] } = options;
+  const { trial, scenario, run, nodes } = failure;
   const stageName = `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`;
   const folder = join(parent, stageName);
   const realFolder = join(realParent, stageName);
-  createRealFolder(realFolder);
-  for (const name of readdirSync(realFolder)) if (inputFilePattern.test(name)) removeFile(join(realFolder, name));
-  const write = (name: string, text: string): string => {
-    removeFile(join(realFolder, name));
-    writeFileSync(join(realFolder, name), text.endsWith('\n') ? text : `${text}\n`, { flag: 'wx' });
-    return join(folder, name);
-  };
-  const suspect = inputs.findLast(({ node }) => node === nodes[0]) ?? inputs[0];
+
+  function openUnlessProtected(name: string, kind: FileKind): Output | undefined {
+    try {
+      return openOutput(join(folder, name), kind, { inputs, submitted: realFolder, realPath: join(realFolder, name) });
+    } catch (error) {
+      if (error instanceof ProtectedFile) return undefined;
+      throw error;
+    }
+  }
+
+  function open(name: string, kind: FileKind, number = 1): Output {
+    const numbered = number === 1 ? name : name.replace('.', `-${number}.`);
+    return openUnlessProtected(numbered, kind) ?? open(name, kind, number + 1);
+  }
+
+  function write(name: string, kind: FileKind, text: string): string {
+    const output = open(name, kind);
+    output.write([text.endsWith('\n') ? text : `${text}\n`]);
+    return output.path;
+  }
+
+  const formatScenario = (path: string): string =>
+    writeScenario(scenario, [
+      adaptCommands(`Run this scenario with your program: npx lockstep run ${quoteArgument(path)} --program "COMMAND"`),
+    ]);
+  const scenarioKind = uneditedFile('scenario', /^lockstep: /m, formatScenario(join(folder, 'scenario.yaml')));
+  const scenarioFile = open('scenario.yaml', scenarioKind);
+  scenarioFile.write([addChecksum(formatScenario(scenarioFile.path))]);
+
+  // An earlier failure may have had more processes.
+  for (const name of readdirSync(realFolder))
+    if (inputFilePattern.test(name) && openUnlessProtected(name, fileKinds.nodeInput) !== undefined)
+      removeFile(join(realFolder, name));
+  const inputFiles = failure.inputs.map((input) =>
+    write(inputFileName(input), fileKinds.nodeInput, input.lines.join('\n')),
+  );
   const record = scenarioRunRecord(
     run,
     { expectations: [] },
@@ -55,17 +88,10 @@ export function writeFailureFiles(
   );
   return {
     folder,
-    scenario: write(
-      'scenario.yaml',
-      writeScenario(scenario, [
-        adaptCommands(
-          `Run this scenario with your program: npx lockstep run ${quoteArgument(join(folder, 'scenario.yaml'))} --program "COMMAND"`,
-        ),
-      ]),
-    ),
-    history: write('history.jsonl', writeHistory({ version: 3, run: record }, run.history)),
-    diagram: write('diagram.svg', failureDiagramSvg(failure)),
-    inputs: inputs.map((input) => write(inputFileName(input), input.lines.join('\n'))),
-    suspectInput: suspect && join(folder, inputFileName(suspect)),
+    scenario: scenarioFile.path,
+    history: write('history.jsonl', fileKinds.history, writeHistory({ version: 3, run: record }, run.history)),
+    diagram: write('diagram.svg', fileKinds.svg, failureDiagramSvg(failure)),
+    inputs: inputFiles,
+    suspectInput: inputFiles[failure.inputs.findLastIndex(({ node }) => node === nodes[0])] ?? inputFiles[0],
   };
 }

@@ -25,6 +25,7 @@ import { version } from '../../common/package.ts';
 import { formatCommand, formatProgramArguments } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { runBuild } from '../check/build.ts';
+import { listProgramFiles } from '../check/inputs.ts';
 import { stageToJson } from '../check/json.ts';
 import type { Program } from '../check/options.ts';
 import { formatOutput } from '../check/reports.ts';
@@ -32,9 +33,10 @@ import { runCheck } from '../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults } from '../check/stages.ts';
 import { formatSummary } from '../check/text.ts';
 import { exitCodes, Failure, StartFailure, usageFailure } from '../failure.ts';
+import { fileKinds } from '../file-kinds.ts';
 import { createInterruptSignal } from '../interrupts.ts';
 import { adaptCommands } from '../invocation.ts';
-import { openOutput, refuseToOverwrite } from '../output.ts';
+import { openOutput, tryToWrite } from '../output.ts';
 import { jobsOf } from '../parallel/threads.ts';
 import { type Runtime, runtimePhrases } from '../runner/runtime-names.ts';
 import { createProgressLine } from '../terminal/progress.ts';
@@ -58,8 +60,8 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
   if (report === undefined && source.length > 0)
     throw usageFailure('--source applies only to a report: add --report FILE');
   const sources = report === undefined ? [] : findSources(program, source);
-  if (report !== undefined) for (const { path } of sources) refuseToOverwrite(path, report);
-  const output = report === undefined ? undefined : openOutput(report);
+  const inputs = [...sources.map(({ path }) => path), ...listProgramFiles(program)];
+  const output = report === undefined ? undefined : openOutput(report, fileKinds.exerciseReport, { inputs });
 
   await build(program);
   const account = play(programTask, program);
@@ -76,7 +78,8 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
   const command = `${adaptCommands(formatExercise(name, task.input))} ${formatProgram(program, source)}`;
   const writeError =
     checked &&
-    output?.write([
+    output &&
+    tryToWrite(output, [
       writeRecord([
         toProgramEntry(
           exercises[name].title,

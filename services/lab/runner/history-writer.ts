@@ -17,7 +17,7 @@ import type { CheckResult, RunContext, Scenario } from '../../../shared/simulati
 import { version } from '../../common/package.ts';
 import { Failure, usageFailure } from '../failure.ts';
 import type { LongTask } from '../long-task.ts';
-import type { Output } from '../output.ts';
+import { type Output, tryToWrite } from '../output.ts';
 import { Spool } from '../spool.ts';
 import { formatGigabytes } from './simulated.ts';
 
@@ -71,7 +71,7 @@ export class HistoryWriter {
             this.#count,
             this.#first,
           );
-    return this.#error ?? this.#output.write([firstLine, this.#spool], task);
+    return this.#error ?? tryToWrite(this.#output, [firstLine, this.#spool], task);
   }
 
   close(): void {

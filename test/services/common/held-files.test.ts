@@ -4,8 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
 import installer from '../../../services/lab/held-files.cjs';
 import { removeStaleClusters } from '../../../services/lab/launcher/run-file-writer.ts';
-import { replaceFile } from '../../../services/lab/output.ts';
+import { openOutput } from '../../../services/lab/output.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
+
+const openText = (path) => openOutput(path, { noun: 'a text', matches: () => true });
 
 function holdFile(code, refusesUntilMs) {
   const disk = Object.assign(controlDisk(), { code, refusesUntilMs });
@@ -57,13 +59,15 @@ it('the folder of an old cluster that is held stops no start, and a later start 
 it('a mounted file is written in place, without a wait', () => {
   const { disk, file } = holdFile('EBUSY', 60_000);
   disk.refused = ['rename'];
-  replaceFile(file, ['new']);
+  openText(file).write(['new']);
   expect([readFileSync(file, 'utf8'), disk.waitedMs, readdirSync(disk.folder)]).toEqual(['new', 0, ['a']]);
 });
 
 it('a held file is still replaced by a rename', () => {
-  const { disk, file } = holdFile('EPERM', 2_000);
-  replaceFile(file, ['new']);
+  const { disk, file } = holdFile('EPERM', 0);
+  const output = openText(file);
+  Object.assign(disk, { refusesUntilMs: 2_000, calls: [] });
+  output.write(['new']);
   expect([readFileSync(file, 'utf8'), disk.calls]).toEqual(['new', ['rename']]);
 });
 

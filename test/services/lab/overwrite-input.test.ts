@@ -37,13 +37,6 @@ describe.each([
     });
     expect(readFileSync(path, 'utf8')).toBe(text);
   });
-
-  it('replaces a copy of its input', async () => {
-    const copy = fileWith(text);
-    await lockstep(...commandLine(fileWith(text), copy));
-    expect(readFileSync(copy, 'utf8')).toContain('node.started');
-    expect(readFileSync(copy, 'utf8')).not.toBe(text);
-  });
 });
 
 it('recognises the file behind a redirected stream', () => {

@@ -11,9 +11,10 @@ import {
 } from '../../compose/compose-file.ts';
 import { generateStackFile } from '../../compose/stack-file.ts';
 import { Failure, usageFailure } from '../../failure.ts';
+import { addChecksum, uneditedFile } from '../../file-kinds.ts';
 import { clusterOf, maxLabMembers } from '../../launcher/cluster.ts';
 import { integerIn } from '../../options.ts';
-import { openOutput } from '../../output.ts';
+import { type FileKind, openOutput } from '../../output.ts';
 
 const examples = `
 Examples:
@@ -59,19 +60,28 @@ export function registerCompose(program: Command): void {
     .action(({ nodes: members, for: engine, hosts, env, image, to }: Flags) => {
       if (engine === 'swarm' && image !== undefined)
         throw usageFailure('--image is not for a stack file, which reads the variable LOCKSTEP_IMAGE');
+      const template = join(dockerFolder, engine === 'swarm' ? 'docker-stack.yml' : 'docker-compose.yml');
       const generateFile = (): string => {
-        if (engine === 'swarm') return generateStackFile(readTemplate('docker-stack.yml'), { members, hosts });
-        const text = generateComposeFile(readTemplate('docker-compose.yml'), { members });
+        if (engine === 'swarm') return generateStackFile(readTemplate(template), { members, hosts });
+        const text = generateComposeFile(readTemplate(template), { members });
         return image === undefined ? text : withImage(text, image);
       };
-      const text = env === true ? `CLUSTER=${formatClusterVariable(clusterOf(members))}\n` : generateFile();
+      const text = env === true ? formatEnvFile(members) : generateFile();
       if (to === undefined) process.stdout.write(text);
-      else {
-        const error = openOutput(to).write([text]);
-        if (error !== undefined) throw new Failure(error);
-      }
+      else if (env === true) openOutput(to, envFile).write([text]);
+      else
+        openOutput(to, uneditedFile('Compose file', /^x-program:/m, text), { inputs: [template] }).write([
+          addChecksum(text),
+        ]);
     });
 }
+
+const formatEnvFile = (members: number): string => `CLUSTER=${formatClusterVariable(clusterOf(members))}\n`;
+
+const envFile: FileKind = {
+  noun: 'an unedited env file',
+  matches: (start) => Array.from({ length: maxLabMembers }, (_, i) => formatEnvFile(i + 1)).includes(start),
+};
 
 function parseImageName(text: string): string {
   if (!/^\w[\w.:/@-]*$/.test(text)) throw new InvalidArgumentError('Give a name such as REGISTRY/OWNER/NAME:TAG.');
@@ -82,8 +92,7 @@ function parseImageName(text: string): string {
  * For an installed package, the paths in the template are made absolute. Its Docker files are under node_modules, but
  * the user saves the printed file somewhere else.
  */
-function readTemplate(file: string): string {
-  const path = join(dockerFolder, file);
+function readTemplate(path: string): string {
   if (!existsSync(path))
     throw new Failure(`${path} is missing: run this command from a checkout or from the installed package`);
   const text = readFileSync(path, 'utf8');

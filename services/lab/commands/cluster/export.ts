@@ -27,9 +27,10 @@ import { checkedEntries } from '../../../../shared/simulation/replay/inferred-ev
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
+import { fileKinds } from '../../file-kinds.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
 import { parseDurationOption } from '../../options.ts';
-import { type Output, openOutput, printLines, refuseToOverwrite } from '../../output.ts';
+import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
 import { commonSpan } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
 import {
@@ -113,8 +114,10 @@ export function registerExport(program: Command): void {
       const format = formatNames.find((name) => flags[name] === true);
       if (format === undefined)
         return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
-      if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
-      const output = flags.to === undefined ? undefined : openOutput(flags.to);
+      const inputs = path === undefined ? [] : [path === '-' ? 0 : path];
+      const kind = fileKinds[format === 'jsonl' ? 'history' : format];
+      const output = flags.to === undefined ? undefined : openOutput(flags.to, kind, { inputs });
+      if (output === undefined) for (const input of inputs) refuseToOverwrite(input, 1);
       const text = new Spool();
       try {
         const writeLine = (line: string): void => text.write(`${line}\n`);
@@ -122,7 +125,8 @@ export function registerExport(program: Command): void {
           ? exportCluster(format, flags, writeLine)
           : exportFile(path, format, flags, writeLine));
         if (flags.messages !== undefined) refuseUnusedWords(flags.messages);
-        await (output === undefined ? printLines(text.lines()) : save(output, text));
+        if (output === undefined) await printLines(text.lines());
+        else await runLongTask({}, async (task) => output.write([text], task));
         // A script may take any text on standard error as a warning.
         if (flags.to !== undefined && process.stderr.isTTY) console.error(`Wrote ${flags.to}.`);
         if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
@@ -145,11 +149,6 @@ function refuseUnusedWords({ unusedWords: [word], seenNames }: MessageFilter): v
   throw usageFailure(
     `--messages: the exported span has no ${word} message. It has ${seenNames.join(', ') || 'no messages'}.`,
   );
-}
-
-async function save(output: Output, text: Spool): Promise<void> {
-  const error = await runLongTask({}, async (task) => output.write([text], task));
-  if (error !== undefined) throw new Failure(error);
 }
 
 type WriteLine = (line: string) => void;

@@ -33,10 +33,11 @@ import { version } from '../../../common/package.ts';
 import { formatRemarks, readInput, remarksToJson } from '../../exercise/input.ts';
 import { addProgramOptions, describeReport, type ProgramFlags, programOf } from '../../exercise/options.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';
+import { fileKinds } from '../../file-kinds.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { adaptCommands } from '../../invocation.ts';
 import { oneOf } from '../../options.ts';
-import { openOutput } from '../../output.ts';
+import { type Output, openOutput, tryToWrite } from '../../output.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
 import { wrapForTerminal } from '../../terminal/text.ts';
 
@@ -198,6 +199,9 @@ async function answerExercise(name: Name, input: Input, words: readonly string[]
   return isCalculation(name) ? calculate(name, input, words, flags) : runExercise(name, input, words, flags);
 }
 
+const openReport = ({ report }: Flags): Output | undefined =>
+  report === undefined ? undefined : openOutput(report, fileKinds.exerciseReport);
+
 function calculate(name: CalculationName, input: Input, [word]: readonly string[], flags: Flags): void {
   if (word !== undefined)
     throw usageFailure(`${word} belongs to no flag, and ${name} runs no program: put a value with spaces in quotes`);
@@ -207,16 +211,16 @@ function calculate(name: CalculationName, input: Input, [word]: readonly string[
       : 'on';
   if (needless !== undefined) throw usageFailure(`${name} only calculates, and runs no nodes: leave out --${needless}`);
   const solution = readInput(() => calculations[name].solve(input));
-  printSolution(name, solution, undefined, flags.report === undefined ? undefined : openOutput(flags.report), flags);
+  printSolution(name, solution, undefined, openReport(flags), flags);
 }
 
 async function runExercise(name: ExerciseName, input: Input, words: readonly string[], flags: Flags): Promise<void> {
-  const { on, report } = flags;
+  const { on } = flags;
   const program = programOf(words, flags);
   const task = readInput(() => exercises[name].prepare(input, on !== 'simulator'));
   if (program !== undefined)
     return (await import('../../exercise/own-program.ts')).runWithProgram(name, task, program, flags);
-  const output = report === undefined ? undefined : openOutput(report);
+  const output = openReport(flags);
   const run = await runTask(task, on);
   const answer = task.answer(run);
   if (answer === undefined)
@@ -231,14 +235,16 @@ function printSolution(
   name: Name,
   solution: Solution,
   run: Run | undefined,
-  output: ReturnType<typeof openOutput> | undefined,
+  output: Output | undefined,
   { on, report, json = false }: Flags,
 ): void {
   const { input, remarks, lines, working, result } = solution;
   const command = `${adaptCommands(formatCommand(name, input))}${on === 'simulator' ? '' : ` --on ${on}`}`;
-  const writeError = output?.write([
-    writeReport(all[name], solution, { command, runtime: run && runtimePhrases[on], release: version }),
-  ]);
+  const writeError =
+    output &&
+    tryToWrite(output, [
+      writeReport(all[name], solution, { command, runtime: run && runtimePhrases[on], release: version }),
+    ]);
   const { difference } = all[name];
   const notice = report === undefined || writeError !== undefined ? [] : ['', describeReport(report)];
   console.log(

@@ -5,10 +5,12 @@ import { elapsed } from '../../../../shared/core/time.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { type Scenario, withoutParts } from '../../../../shared/simulation/scenario/scenario.ts';
 import { withSmallHeap } from '../../../common/engine.ts';
+import { listProgramFiles } from '../../check/inputs.ts';
 import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../failure.ts';
+import { fileKinds } from '../../file-kinds.ts';
 import { runLongTask } from '../../long-task.ts';
 import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
-import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
+import { type Output, openOutput, printLines } from '../../output.ts';
 import { HistoryWriter } from '../../runner/history-writer.ts';
 import { cutRun, formatPartialNotice } from '../../runner/partial.ts';
 import { startPlayback } from '../../runner/play.ts';
@@ -72,19 +74,23 @@ export function registerRun(program: Command): void {
       await withSmallHeap(() => {
         const loaded = loadScenario(name);
         const scenario = applyProgramFlags(loaded, flags);
-        if (flags.history !== undefined && !scenarios.includes(loaded)) refuseToOverwrite(name, flags.history);
-        return runAndReport(scenario, flags);
+        const inputs = [
+          ...(scenarios.includes(loaded) ? [] : [name]),
+          ...listProgramFiles({ command: flags.program ?? '' }),
+        ];
+        const output =
+          flags.history === undefined ? undefined : openOutput(flags.history, fileKinds.history, { inputs });
+        return runAndReport(scenario, output, flags);
       });
       if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab')
         console.error(formatNpmHint(name));
     });
 }
 
-async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
+async function runAndReport(scenario: Scenario, output: Output | undefined, flags: Flags): Promise<void> {
   const { on, seed = scenario.seed, json = false, stamps = false } = flags;
   const withTranscript = !json && (flags.transcript === true || stamps);
   const program = flags.program === undefined ? undefined : { command: flags.program, answerMs: flags.timeout };
-  const output = flags.history === undefined ? undefined : openOutput(flags.history);
   const writer = output && new HistoryWriter(output, scenario);
   const printed = new Spool();
   const onPrinted = (line: string): void => {

@@ -4,7 +4,6 @@
  * fencing token.
  */
 
-import { writeFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
@@ -26,10 +25,12 @@ import { searchRegister } from '../../../../shared/simulation/model-check/regist
 import type { Timeline } from '../../../../shared/simulation/model-check/replay.ts';
 import { reproduce } from '../../../../shared/simulation/model-check/reproduce.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { exitCodes, Failure, lackOf, reasonOf, usageFailure } from '../../failure.ts';
+import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
+import { addChecksum, uneditedFile } from '../../file-kinds.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
 import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';
 import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
+import { type FileKind, openOutput } from '../../output.ts';
 
 const examples = `
 Examples:
@@ -110,6 +111,7 @@ export function registerSearch(program: Command): void {
     .action(async (name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
       const flags = planted === undefined ? given : { ...given, mutant: planted };
       const search = startSearch(name, flags);
+      if (flags.scenario !== undefined) openOutput(flags.scenario, counterexampleFile());
       const { outcome, interruptedAtDepth } = await runLongTask(flags, (task) => runSearch(search, flags.states, task));
       const { states, complete, violation, timelines } = outcome;
       const isPartial = interruptedAtDepth !== undefined;
@@ -218,6 +220,17 @@ function quorumsFor(
 const isOneOf = (names: readonly string[], name: string): boolean => names.includes(name);
 
 /**
+ * Older releases wrote no checksum. Whether such a file was edited is known only once there is a new `text` to compare
+ * it with.
+ */
+function counterexampleFile(text?: string): FileKind {
+  const opening = /^lockstep: 1\nname: search-/;
+  const { noun, matches } = uneditedFile('counterexample', opening, text);
+  const mayBeOlder = (start: string): boolean => text === undefined && opening.test(start) && !start.includes('#');
+  return { noun, matches: (start, path) => matches(start, path) || mayBeOlder(start) };
+}
+
+/**
  * Writes the counterexample as a scenario file, but only if a run of that scenario violates `invariant`. The verdicts
  * of that run become the expected verdicts in the file.
  */
@@ -240,17 +253,11 @@ function writeScenario(
     throw new Failure(`${path} was not written, because no scenario reproduces this violation: ${found}`);
   const violations = found.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
   const verdicts = Object.fromEntries(violations.map((each) => [each.rule, each.verdict]));
-  try {
-    writeFileSync(
-      path,
-      stringify(
-        { ...toScenarioFile(name, flags, invariant, found.timeline), seed: found.seed, expect: { verdicts } },
-        { lineWidth: 160 },
-      ),
-    );
-  } catch (error) {
-    throw new Failure(`${path} cannot be written: ${reasonOf(error)}`, exitCodes.failed, lackOf(error));
-  }
+  const text = stringify(
+    { ...toScenarioFile(name, flags, invariant, found.timeline), seed: found.seed, expect: { verdicts } },
+    { lineWidth: 160 },
+  );
+  openOutput(path, counterexampleFile(text)).write([addChecksum(text)]);
 }
 
 function toScenarioFile(

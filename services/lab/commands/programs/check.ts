@@ -1,5 +1,6 @@
 /** `lockstep check`: checks a user's program against an assignment, stage by stage, and explains the first failure. */
 
+import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
 import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
@@ -18,6 +19,7 @@ import type { BuildResult } from '../../check/build.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
 import { feedInput } from '../../check/feed-input.ts';
+import { listAssignmentFiles, listProgramFiles } from '../../check/inputs.ts';
 import { stageToJson } from '../../check/json.ts';
 import {
   addSharedOptions,
@@ -26,7 +28,6 @@ import {
   programSettingsOf,
   type SharedFlags,
 } from '../../check/options.ts';
-import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
 import { formatGradescope, formatJunit, formatOutput } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult, scoreOf } from '../../check/stages.ts';
@@ -41,9 +42,11 @@ import {
 } from '../../check/text.ts';
 import { startTimeLimit } from '../../check/time-limit.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
+import { fileKinds } from '../../file-kinds.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { findInvocation } from '../../invocation.ts';
 import { parseTimeoutOption } from '../../options.ts';
+import { type FileKind, locateOutputFolder, type Output, openOutput } from '../../output.ts';
 import { jobsOf } from '../../parallel/threads.ts';
 import { createProgressLine } from '../../terminal/progress.ts';
 
@@ -155,31 +158,44 @@ function selectStages({ name, stages }: Assignment, typed: string | undefined): 
 }
 
 /** A failure is still printed if its files cannot be written, as in a read-only container. */
-function createFailureWriter(folder: string): (failure: Failure) => FailureFiles | undefined {
+function createFailureWriter(
+  folder: string,
+  inputs: readonly string[],
+): (failure: Failure) => FailureFiles | undefined {
   const refuse = (reason: string) => (): undefined =>
     void console.error(`${reason}. Choose another folder with --failures.`);
-  let realFolder: string;
+  let realParent: string;
   try {
-    realFolder = locateReportFolder(folder, process.cwd());
+    realParent = locateOutputFolder(folder, process.cwd());
   } catch (error) {
     return refuse(reasonOf(error));
   }
   return (failure) => {
     try {
-      return writeFailureFiles(failure, folder, realFolder);
+      return writeFailureFiles(failure, folder, { realParent, inputs });
     } catch (error) {
       return refuse(`The files of the failure cannot be written to ${folder}: ${reasonOf(error)}`)();
     }
   };
 }
 
+function describeKeptScenario({ scenario }: FailureFiles): readonly string[] {
+  const name = basename(scenario);
+  return name === 'scenario.yaml' ? [] : [`The new scenario is ${name}, because scenario.yaml may have your edits.`];
+}
+
 async function check(opened: OpenedAssignment, words: readonly string[], flags: Flags): Promise<void> {
   const { assignment, path } = opened;
   const { json = false, timeLimit } = flags;
-  const [junit, gradescope] = [flags.junit, flags.gradescope].map((path) =>
-    path === undefined ? undefined : locateReportFile(path, process.cwd()),
-  );
-  const writeFiles = createFailureWriter(flags.failures);
+  const program = programSettingsOf(words, flags, process.cwd());
+  const inputs = [...listAssignmentFiles(opened), ...listProgramFiles(program)];
+  const openReport = (file: string | undefined, kind: FileKind): Output | undefined =>
+    file === undefined ? undefined : openOutput(file, kind, { inputs, submitted: process.cwd() });
+  const junit = openReport(flags.junit, fileKinds.junit);
+  const gradescope = openReport(flags.gradescope, fileKinds.gradescope);
+  if (junit !== undefined && junit.realPath === gradescope?.realPath)
+    throw usageFailure(`--junit and --gradescope both name ${junit.path}. Give each a file of its own.`);
+  const writeFiles = createFailureWriter(flags.failures, inputs);
   // A report shows the run of a failure only if the seed is public: the default seed, or any seed with --reveal.
   const isPublic = flags.seed === undefined || flags.reveal === true;
   const keepsGoing = junit !== undefined || gradescope !== undefined;
@@ -192,12 +208,13 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     // A smaller run that no report shows must not use up the time of the later stages.
     shrinks: isPublic || !keepsGoing || timeLimit === undefined,
   };
-  const program = programSettingsOf(words, flags, process.cwd());
   const lockstep = findInvocation();
   const showProgress = createProgressLine(json);
   const filesByStage = new Map<Stage, FailureFiles | undefined>();
   let results = initialResults(plan);
   let build: BuildResult | undefined;
+  // An earlier report stays until this check has something to put in its place.
+  let hasBegun = false;
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
     // The command has no path, because the student has installed Lockstep in a different place than the grader.
@@ -211,8 +228,8 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
       buildOutput: build?.output ?? '',
       replayCommandOf,
     };
-    if (junit !== undefined) writeReportFile(junit, formatJunit(report));
-    if (gradescope !== undefined) writeReportFile(gradescope, formatGradescope(report));
+    if (hasBegun || !junit?.hadContent) junit?.write([formatJunit(report)]);
+    if (hasBegun || !gradescope?.hadContent) gradescope?.write([formatGradescope(report)]);
   }
 
   function formatFailure(failure: Failure, { stage }: StageResult): readonly string[] {
@@ -229,8 +246,17 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
       ...formatUsualMistakes(assignment, failure),
       ...formatStep('Replay it', formatReplayCommand(lockstep, failure, program, path)),
       ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files, path)),
+      ...(files === undefined ? [] : describeKeptScenario(files)),
       '',
     ];
+  }
+
+  /** After the build, there is progress only if the command can be started. */
+  function onProgress(text: string): void {
+    showProgress(text);
+    if (hasBegun || (program.build !== undefined && build === undefined)) return;
+    hasBegun = true;
+    writeReports();
   }
 
   function onBuild(result: BuildResult): void {
@@ -267,7 +293,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     const hasFinished = await runCheck(plan, program, {
       jobs: jobsOf(flags),
       signal,
-      onProgress: showProgress,
+      onProgress,
       onBuild,
       onStage,
     });
@@ -278,6 +304,8 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   } finally {
     showProgress('');
   }
+  // A failed build and the time limit are results too.
+  hasBegun ||= stopReason !== undefined;
   // A program may have changed a report since the last stage. Now all programs have ended.
   writeReports(stopReason);
   const ok = countPassed(results) === results.length && stopReason === undefined;

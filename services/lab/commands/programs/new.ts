@@ -3,8 +3,8 @@
  * folder. It never overwrites a file.
  */
 
-import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { isAbsolute, join, relative, sep } from 'node:path';
 import { type Command, Option } from 'commander';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
@@ -14,8 +14,9 @@ import { formatCommand, quoteArgument } from '../../../common/program/command.ts
 import { libraryOf, programOf, taskOf } from '../../../starter/kit.ts';
 import { type Language, languages } from '../../../starter/languages.ts';
 import { type OpenedAssignment, openAssignment, readStarterFile } from '../../check/assignment.ts';
-import { lackOf, reasonOf, usageFailure } from '../../failure.ts';
+import { reasonOf, usageFailure } from '../../failure.ts';
 import { findInvocation } from '../../invocation.ts';
+import { type FileKind, openOutput } from '../../output.ts';
 
 const examples = `
 Examples:
@@ -77,7 +78,7 @@ function writeCopy(
   } catch (error) {
     throw usageFailure(reasonOf(error));
   }
-  for (const [name, text] of copy) createFile(dirname(join(folder, name)), name.replace(/.*\//, ''), text);
+  for (const [name, text] of copy) createFile(join(folder, name), text);
   const hidden = assignment.stages.filter(({ isHidden }) => isHidden).length;
   const command = (name: string): string => `  ${formatCommand([...findInvocation(), name, asPath(folder)])}`;
   return [
@@ -119,7 +120,7 @@ function writeStarterFiles(
     ...libraryOf(language).map(({ name, source }) => ({ name, purpose: 'the library', text: readStarterFile(source) })),
   ];
   const rows = files.map(({ name, purpose, text }) =>
-    createFile(folder, name, text)
+    createFile(join(folder, name), text)
       ? ['wrote', join(folder, name), purpose]
       : ['kept', join(folder, name), 'it exists already'],
   );
@@ -192,19 +193,12 @@ function exists(path: string): boolean {
   }
 }
 
+/** These files are there to be edited, so none is ever replaced. */
+const newFile: FileKind = { noun: 'a new file', matches: () => false };
+
 /** Returns false if the file exists already. */
-function createFile(folder: string, name: string, text: string): boolean {
-  const path = join(folder, name);
+function createFile(path: string, text: string): boolean {
   if (exists(path)) return false;
-  try {
-    mkdirSync(folder, { recursive: true });
-  } catch (error) {
-    throw usageFailure(`cannot create the folder ${folder}: ${reasonOf(error)}`, lackOf(error));
-  }
-  try {
-    writeFileSync(path, text, { flag: 'wx' });
-    return true;
-  } catch (error) {
-    throw usageFailure(`cannot write ${path}: ${reasonOf(error)}`, lackOf(error));
-  }
+  openOutput(path, newFile).write([text]);
+  return true;
 }

@@ -1,23 +1,7 @@
 /** Reports for graders: their formats, what they keep secret, and text from a program that could break them. */
-import {
-  chmodSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  realpathSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { locateReportFile, writeReportFile } from '../../../../services/lab/check/report-file.ts';
+import { expect, test } from 'vitest';
 import { formatGradescope, formatJunit, formatTextReport } from '../../../../services/lab/check/reports.ts';
 import { formatCsvHeader, formatCsvRow } from '../../../../services/lab/grade/scores.ts';
-import { hasFileModes, hasSymbolicLinks } from '../../../helpers/platform.ts';
 
 const stages = ['easy', 'hard', 'last'].map((name) => ({
   name,
@@ -44,12 +28,6 @@ const results = [
 ];
 const secret = { assignment: 'bully', results, stopReason: 'time is up', replayCommandOf: undefined };
 const revealed = { ...secret, replayCommandOf: ({ trial }) => `check --seed ${trial.seed}` };
-
-function temporaryFolder() {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-reports-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
 
 test.each([formatGradescope, formatJunit, formatTextReport])(
   '%o shows the seed, the trace and the output only if they are revealed',
@@ -92,51 +70,6 @@ test('a spreadsheet reads no cell of the scores as a formula', () => {
   expect(formatCsvRow({ submission: '=1+1', results, stopReason: '@a, "b"' }, 7)).toBe(
     `'=1+1,1,3,1,0,,7,"'@a, ""b"""\n`,
   );
-});
-
-test.runIf(process.platform === 'linux')('a folder that cannot be created is an error', () => {
-  expect(() => writeReportFile('/proc/missing/report', '')).toThrow('cannot be written');
-});
-
-test.runIf(hasSymbolicLinks)(
-  'a report replaces the target of the user’s link, leaves no other file, and replaces no folder',
-  () => {
-    const folder = temporaryFolder();
-    writeReportFile(join(folder, 'new', 'report'), 'old');
-    symlinkSync('new/report', join(folder, 'link'));
-    writeReportFile(locateReportFile(join(folder, 'link'), join(folder, 'class')), 'new');
-    expect([readlinkSync(join(folder, 'link')), readFileSync(join(folder, 'link'), 'utf8')]).toEqual([
-      join('new', 'report'),
-      'new',
-    ]);
-    expect(readdirSync(join(folder, 'new'))).toEqual(['report']);
-    expect(() => writeReportFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
-  },
-);
-
-test.runIf(hasSymbolicLinks)('a report is not written into a folder that has become a link', () => {
-  const [folder, other] = [temporaryFolder(), temporaryFolder()];
-  const path = locateReportFile(join(folder, 'feedback', 'new', 'report'), join(folder, 'class'));
-  symlinkSync(other, join(folder, 'feedback'));
-  expect(() => writeReportFile(path, '')).toThrow('feedback is a link');
-  expect(readdirSync(other)).toEqual([]);
-});
-
-test.runIf(hasFileModes)('a report keeps the mode of the old file, and a new one has the usual mode', () => {
-  const [secret, usual, created] = ['secret', 'usual', 'created'].map((name) => join(temporaryFolder(), name));
-  writeFileSync(secret, 'old', { mode: 0o600 });
-  writeFileSync(usual, '');
-  for (const path of [secret, created]) writeReportFile(path, 'new');
-  expect([statSync(secret).mode & 0o777, statSync(created).mode]).toEqual([0o600, statSync(usual).mode]);
-});
-
-test.runIf(hasFileModes)('a report is written in place if its folder is read-only', () => {
-  const folder = temporaryFolder();
-  writeFileSync(join(folder, 'report'), 'longer');
-  chmodSync(folder, 0o500);
-  onTestFinished(() => chmodSync(folder, 0o700));
-  writeReportFile(join(folder, 'report'), 'new');
-  expect(readFileSync(join(folder, 'report'), 'utf8')).toBe('new');
 });
 
 test('the reports have uneven points, and show nothing else of a hidden stage', () => {

@@ -106,7 +106,7 @@ it('refuses an unknown assignment or language, and a folder that is a file', asy
   });
   expect(await lockstep('new', 'bully', file)).toMatchObject({
     code: 2,
-    err: expect.stringContaining(`cannot create the folder ${file}`),
+    err: expect.stringContaining('cannot be written'),
   });
   expect(filesIn(folder)).toEqual(['file']);
 });
