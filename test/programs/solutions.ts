@@ -16,7 +16,7 @@ export interface Solution {
 const cwd = fileURLToPath(new URL('.', import.meta.url));
 const library = fileURLToPath(new URL('../../services/starter/python', import.meta.url));
 /** The interpreter behind any version manager, which `env` would hide from the launcher. */
-export const python = planSpawn(['python3'], cwd, process.env).file;
+export const python = planSpawn(['python3'], { cwd }).file;
 
 /** Python prefers a module beside the script, so the prototype's programs use their own library. */
 export const toSolution = (name: string): Solution => ({

@@ -48,12 +48,8 @@ export class Child {
   constructor(plan: SpawnPlan, guard: Guard) {
     this.#plan = plan;
     try {
-      this.#process = spawnProgram(plan.file, plan.args, {
-        ...ownGroup,
-        shell: plan.shell,
-        cwd: plan.cwd,
-        env: { ...plan.env, ...guard.variables },
-      });
+      const { file, args, env, ...options } = plan;
+      this.#process = spawnProgram(file, args, { ...ownGroup, ...options, env: { ...env, ...guard.variables } });
       this.#watch(this.#process, guard);
     } catch (error) {
       this.#handleSpawnError(error as Error);

@@ -20,6 +20,17 @@ export interface SpawnPlan {
   readonly shell: boolean;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
+  readonly uid?: number;
+  readonly gid?: number;
+}
+
+/** Where and as whom a program runs. */
+export interface ProgramContext {
+  readonly cwd: string;
+  /** By default, the variables of this process. */
+  readonly env?: NodeJS.ProcessEnv;
+  /** The id of another user, and of its group. Only root can start a program as another user. */
+  readonly uid?: number | undefined;
 }
 
 const plainWord = /^[\p{L}\p{N}_@%+:,./-]+$/u;
@@ -61,8 +72,12 @@ export function commandFromWords(words: readonly string[]): ProgramCommand {
  */
 const fixedVariables = { PYTHONHASHSEED: '0', PYTHONUTF8: '1', NO_COLOR: '1', FORCE_COLOR: undefined };
 
-export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJS.ProcessEnv): SpawnPlan {
+export function planSpawn(
+  command: ProgramCommand,
+  { cwd, env: variables = process.env, uid }: ProgramContext,
+): SpawnPlan {
   const env = { ...variables, ...fixedVariables, ...(hasSignals ? {} : stackDumpVariables) };
+  const context = { cwd, env, ...(uid !== undefined && { uid, gid: uid }) };
   const words = typeof command === 'string' ? command.trim().split(/ +/) : command;
   const [file = '', ...args] = words;
   // A line without special characters is run without a shell. The result is the same, and it saves one process for each
@@ -71,8 +86,10 @@ export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJ
     typeof command === 'string' &&
     (file === 'exec' || !words.every((word) => plainWord.test(withForwardSlashes(word))))
   )
-    return { file: withSystemPython(command, cwd, env), args: [], shell: true, cwd, env };
-  return { file: findPython(file, cwd, env) ?? resolveShim(file, cwd, env) ?? file, args, shell: false, cwd, env };
+    return { file: withSystemPython(command, cwd, env), args: [], shell: true, ...context };
+  // A shim obeys files in the program's folder, so root must not run it for another user.
+  const interpreter = uid === undefined ? (findPython(file, cwd, env) ?? resolveShim(file, cwd, env)) : undefined;
+  return { file: interpreter ?? file, args, shell: false, ...context };
 }
 
 /** Replaces the first word of a line for the shell, if it is a name of Python that this system may not have. */

@@ -6,14 +6,11 @@ import { extname } from 'node:path';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { type Launch, ProgramError, type ProgramProcess } from '../../../shared/runtime/program/process.ts';
 import type { Outcome } from './child.ts';
-import { type ProgramCommand, planSpawn } from './command.ts';
+import { type ProgramCommand, type ProgramContext, planSpawn } from './command.ts';
 import { planForkServer } from './fork-server.ts';
 import type { Request, ThreadData } from './thread.ts';
 
-export interface LauncherOptions {
-  /** The programs' working directory. */
-  readonly cwd?: string;
-  readonly env?: NodeJS.ProcessEnv;
+export interface LauncherOptions extends Partial<ProgramContext> {
   /** Polled while `ask` waits. Once it returns true, every program is ended and `ask` throws. */
   readonly isCancelled?: () => boolean;
 }
@@ -35,10 +32,10 @@ const threadTimeoutMs = 30_000;
 
 /** If the command cannot be started, the first `ask` throws an error with `wrongCommand`. */
 export function createProgramLauncher(command: ProgramCommand, options: LauncherOptions = {}): ProgramLauncher {
-  const { cwd = process.cwd(), env = process.env, isCancelled = () => false } = options;
+  const { cwd = process.cwd(), isCancelled = () => false } = options;
   const replies = new Int32Array(new SharedArrayBuffer(4));
   const { port1: port, port2 } = new MessageChannel();
-  const plan = planSpawn(command, cwd, env);
+  const plan = planSpawn(command, { ...options, cwd });
   const forkPlan = planForkServer(plan);
   const workerData: ThreadData = { plan, forkPlan, port: port2, replies };
   const file = new URL(`./thread${extname(import.meta.url)}`, import.meta.url);

@@ -19,7 +19,7 @@ export interface CheckMeasurement {
 
 /** The version and the path of Python or Node, whose start takes much of the time. `null` for another command. */
 export function describeInterpreter(command: readonly string[]): string | null {
-  const { file, shell } = planSpawn(commandFromWords(command), process.cwd(), process.env);
+  const { file, shell } = planSpawn(commandFromWords(command), { cwd: process.cwd() });
   if (shell || !/^(?:python[\d.]*|node)(?:\.exe)?$/.test(basename(file))) return null;
   const { status, stdout } = spawnSync(file, ['--version'], { encoding: 'utf8', timeout: 10_000, windowsHide: true });
   return status === 0 ? `${stdout.trim()} (${file})` : null;

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ownGroup } from '../../common/platform.ts';
-import { planSpawn, withSystemPython } from '../../common/program/command.ts';
+import { type ProgramContext, planSpawn, withSystemPython } from '../../common/program/command.ts';
 import { killTree, startGuard } from '../../common/program/process-group.ts';
 import { reasonOf } from '../failure.ts';
 
@@ -18,14 +18,16 @@ const maxOutputLength = 16_000;
 const graceMs = 500;
 
 /** `command` is a line for the shell. Every process of the build has ended when the promise resolves. */
-export async function runBuild(command: string, cwd: string, signal: AbortSignal): Promise<BuildResult> {
+export async function runBuild(command: string, context: ProgramContext, signal: AbortSignal): Promise<BuildResult> {
   const guard = startGuard();
-  const env = { ...planSpawn([], cwd, process.env).env, ...guard.variables };
+  const { cwd, env, uid, gid } = planSpawn([], context);
   const child = spawn(withSystemPython(command, cwd, env), {
     ...ownGroup,
     shell: true,
     cwd,
-    env,
+    env: { ...env, ...guard.variables },
+    uid,
+    gid,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   const { pid } = child;

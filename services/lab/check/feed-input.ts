@@ -14,7 +14,7 @@ export async function feedInput(file: string, command: ProgramCommand): Promise<
   } catch (error) {
     throw usageFailure(`${file} cannot be read: ${reasonOf(error)}`);
   }
-  const plan = planSpawn(command, process.cwd(), process.env);
+  const plan = planSpawn(command, { cwd: process.cwd() });
   const { shell, cwd, env } = plan;
   try {
     const child = spawnProgram(plan.file, plan.args, { shell, cwd, env, stdio: ['pipe', 'inherit', 'inherit'] });

@@ -37,12 +37,12 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
     text.replaceAll(`${pathToFileURL(cwd).href}/`, '').replaceAll(cwd + sep, '');
   if (program.build !== undefined && !signal.aborted) {
     options.onProgress?.('building');
-    const { problem, output } = await runBuild(program.build, cwd, signal);
+    const { problem, output } = await runBuild(program.build, program, signal);
     options.onBuild?.({ problem: signal.aborted ? undefined : problem && shorten(problem), output: shorten(output) });
     if (problem !== undefined) return false;
   }
   if (signal.aborted) return false;
-  const spawnPlan = planSpawn(program.command, cwd, process.env);
+  const spawnPlan = planSpawn(program.command, program);
   const start = await startOnce(spawnPlan, plan.assignment.workload, signal);
   if (signal.aborted) return false;
   if ('reason' in start && start.wrongCommand !== undefined) throw new StartFailure(start);

@@ -9,12 +9,11 @@ import { shrinkFailure } from '../../../shared/teaching/assignments/shrink.ts';
 import { findBuiltInDraw } from '../../../shared/teaching/assignments/stages/built-in.ts';
 import { playTrial } from '../../../shared/teaching/assignments/trial.ts';
 import type { Failure, Trial, TrialOptions, TrialResult } from '../../../shared/teaching/assignments/types.ts';
-import type { ProgramCommand } from '../../common/program/command.ts';
+import type { ProgramCommand, ProgramContext } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 
-export interface ProgramSettings extends TrialOptions {
+export interface ProgramSettings extends TrialOptions, ProgramContext {
   readonly command: ProgramCommand;
-  readonly cwd: string;
 }
 
 export interface ThreadData {
@@ -44,7 +43,7 @@ const maxMegabytesPerProcess = 16;
 
 const { program, closing } = workerData as ThreadData;
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
-const launcher = createProgramLauncher(program.command, { cwd: program.cwd, isCancelled });
+const launcher = createProgramLauncher(program.command, { ...program, isCancelled });
 
 const withLimits =
   (start: Launch): Launch =>

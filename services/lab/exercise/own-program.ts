@@ -131,7 +131,7 @@ const formatProgram = ({ command, build: line, answerMs }: Program, sources: rea
 
 async function build({ build: line, cwd }: Program): Promise<void> {
   if (line === undefined) return;
-  const { problem, output } = await runBuild(line, cwd, new AbortController().signal);
+  const { problem, output } = await runBuild(line, { cwd }, new AbortController().signal);
   if (problem !== undefined)
     throw new Failure(
       [...formatOutput('The output of the build:', output), printable(`Stopped: ${problem}`)].join('\n'),

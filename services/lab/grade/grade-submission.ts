@@ -119,7 +119,7 @@ async function runProgram(
       onStage: (_, all) => (results = all),
     });
     const outputs = results.flatMap(({ failure }) => failure?.output ?? []);
-    olderPython = findOlderPythonError(outputs, inCopy.command, inCopy.cwd);
+    olderPython = findOlderPythonError(outputs, inCopy.command, inCopy);
     if (hasFinished) return { outcome: 'checked', stopReason: undefined };
     return build?.problem === undefined ? timedOut : { outcome: 'not-started', stopReason: build.problem };
   }

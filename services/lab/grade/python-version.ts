@@ -1,6 +1,6 @@
 /** A program that passes in the web UI can end with an error under the lecturer's older Python. */
 import { spawnSync } from 'node:child_process';
-import { type ProgramCommand, planSpawn } from '../../common/program/command.ts';
+import { type ProgramCommand, type ProgramContext, planSpawn } from '../../common/program/command.ts';
 import { pagePython } from '../../starter/languages.ts';
 
 export interface OlderPythonError {
@@ -27,12 +27,12 @@ export const describeVersions = (version: string): string =>
   `the command has Python ${version}, but the web UI has Python ${pagePython}`;
 
 /** Runs the command with `--version` in place of the program, so that it chooses its Python in the same way. */
-function askVersion(command: ProgramCommand, cwd: string): string | undefined {
+function askVersion(command: ProgramCommand, context: ProgramContext): string | undefined {
   const words = typeof command === 'string' ? command.split(' ') : command;
   const index = words.findLastIndex((word) => /\.py['"]?$/.test(word));
   if (index < 1) return undefined;
   const query = words.with(index, '--version');
-  const { file, args, ...options } = planSpawn(typeof command === 'string' ? query.join(' ') : query, cwd, process.env);
+  const { file, args, ...options } = planSpawn(typeof command === 'string' ? query.join(' ') : query, context);
   const { stdout } = spawnSync(file, args, {
     ...options,
     encoding: 'utf8',
@@ -47,12 +47,12 @@ function askVersion(command: ProgramCommand, cwd: string): string | undefined {
 export function findOlderPythonError(
   outputs: readonly string[],
   command: ProgramCommand,
-  cwd: string,
+  context: ProgramContext,
 ): OlderPythonError | undefined {
   const lines = outputs.flatMap((output) => output.match(/^[\w.]*(?:Error|Exception)\b.{0,300}/gm)?.at(-1) ?? []);
   const line = lines.find(mayComeFromVersion) ?? lines[0];
   if (line === undefined) return undefined;
-  const version = askVersion(command, cwd);
+  const version = askVersion(command, context);
   if (version === undefined || version.localeCompare(pagePython, 'en', { numeric: true }) >= 0) return undefined;
   return { version, line, mayBeVersion: mayComeFromVersion(line) };
 }

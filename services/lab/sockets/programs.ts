@@ -74,11 +74,14 @@ const pythonFolder = join(dockerFolder, 'services', 'lab', 'sockets', 'python');
 const probe = `import sys; print('%d.%d.%d %s' % (sys.version_info[:3] + (hasattr(sys.modules.get('sitecustomize'), 'run_hidden_sitecustomize'),)))`;
 
 export function findPython(command: string): Python {
-  const { file, env } = planSpawn([command], process.cwd(), {
-    ...process.env,
-    PYTHONPATH: [pythonFolder, process.env.PYTHONPATH || []].flat().join(delimiter),
-    PYTHONDONTWRITEBYTECODE: '1',
-    PYTHONUNBUFFERED: '1',
+  const { file, env } = planSpawn([command], {
+    cwd: process.cwd(),
+    env: {
+      ...process.env,
+      PYTHONPATH: [pythonFolder, process.env.PYTHONPATH || []].flat().join(delimiter),
+      PYTHONDONTWRITEBYTECODE: '1',
+      PYTHONUNBUFFERED: '1',
+    },
   });
   const stdout = file && spawnSync(file, ['-c', probe], { env, encoding: 'utf8', timeout: 60_000 }).stdout;
   const [, version, major, minor, isPrepared] = /^((\d+)\.(\d+)\.\d+) (\w+)/m.exec(stdout ?? '') ?? [];

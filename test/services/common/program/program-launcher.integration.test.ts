@@ -175,7 +175,7 @@ test('a formatted command has the same arguments in a shell', () => {
 test('the shim of a version manager is replaced by its interpreter', () => {
   mkdirSync(join(folder, 'shims'));
   writeFileSync(join(folder, 'shims', 'python3'), '#!/bin/sh\necho /bin/sh\n', { mode: 0o755 });
-  expect(planSpawn('python3 a.py', folder, { PATH: join(folder, 'shims') })).toMatchObject({
+  expect(planSpawn('python3 a.py', { cwd: folder, env: { PATH: join(folder, 'shims') } })).toMatchObject({
     file: '/bin/sh',
     args: ['a.py'],
     shell: false,

@@ -42,7 +42,7 @@ it.skipIf(process.platform === 'win32').each([
 ])('asks Python %s for its version, through the command %j', (version, command, isOlder) => {
   const cwd = temporaryFolder();
   writeFiles(cwd, { 'python.sh': `test "$1" = --version && echo Using Python 2.7 && echo Python ${version}.1` });
-  const find = (...outputs) => findOlderPythonError(outputs, command, cwd);
+  const find = (...outputs) => findOlderPythonError(outputs, command, { cwd });
   const found = (line, mayBeVersion) => (isOlder ? { version, line, mayBeVersion } : undefined);
   expect(find('KeyError: 1', 'KeyError: 2\nKeyError: 3\nSyntaxError: a\n  Error')).toEqual(
     found('SyntaxError: a', true),
