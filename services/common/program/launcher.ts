@@ -26,6 +26,9 @@ export interface ProgramLauncher {
   close(): void;
 }
 
+/** The program gave no answer in time. It may be stuck, or the computer may have been busy. */
+export class LateAnswerError extends ProgramError {}
+
 const sliceMs = 50;
 /** How long to wait for the worker thread, which needs about a second to explain a timeout or to close. */
 const threadTimeoutMs = 30_000;
@@ -78,7 +81,8 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
           throw new Error(`the thread that runs the programs has failed: ${threadError.message}`);
         send({ type: 'ask', id, line });
         let outcome = receive(timeoutMs);
-        if (outcome === undefined) send({ type: 'time-out', id, timeoutMs });
+        const isLate = outcome === undefined;
+        if (isLate) send({ type: 'time-out', id, timeoutMs });
         outcome ??= receive(threadTimeoutMs);
         if (isCancelled()) {
           close();
@@ -87,7 +91,8 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
         if (typeof outcome !== 'object') throw new Error('the thread that runs the programs does not reply');
         if (!('reason' in outcome)) return outcome;
         const { reason, secretReason = reason, output, wrongCommand } = outcome;
-        throw new ProgramError((quote) => quote(reason, secretReason), output, undefined, wrongCommand);
+        const Kind = isLate ? LateAnswerError : ProgramError;
+        throw new Kind((quote) => quote(reason, secretReason), output, undefined, wrongCommand);
       },
       end: () => send({ type: 'end', id, isFork }),
     };

@@ -22,8 +22,8 @@ export interface Pool extends TrialPlayer {
   close(): Promise<void>;
 }
 
-export function createPool(program: ProgramSettings, size: number): Pool {
-  const workerData: ThreadData = { program, closing: new Int32Array(new SharedArrayBuffer(4)) };
+export function createPool(program: ProgramSettings, size: number, retriesLate: boolean): Pool {
+  const workerData: ThreadData = { program, retriesLate, closing: new Int32Array(new SharedArrayBuffer(4)) };
   const options = { workerData, resourceLimits: { maxYoungGenerationSizeMb: 12 } };
   const pool = createThreadPool<Task, TaskReply>(() => startWorker('trial-thread', import.meta.url, options), size);
 

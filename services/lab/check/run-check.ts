@@ -62,6 +62,7 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
   const pool = createPool(
     { ...program, command: spawnPlan.shell ? program.command : [spawnPlan.file, ...spawnPlan.args] },
     jobs,
+    plan.keepsGoing,
   );
   const aborted = Promise.withResolvers<undefined>();
   const abort = (): void => aborted.resolve(undefined);

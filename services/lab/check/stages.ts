@@ -13,7 +13,7 @@ export interface CheckPlan {
   readonly firstSeed: number;
   /** The number of seeds in each stage. If it is `undefined`, each stage uses its own default. */
   readonly seeds: number | undefined;
-  /** Whether the stages after a failed one are checked too. */
+  /** Whether the check gives a score: it goes on after a failed stage, and tries again after a late answer. */
   readonly keepsGoing: boolean;
   readonly shrinks: boolean;
 }

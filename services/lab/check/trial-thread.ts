@@ -10,7 +10,7 @@ import { findBuiltInDraw } from '../../../shared/teaching/assignments/stages/bui
 import { playTrial } from '../../../shared/teaching/assignments/trial.ts';
 import type { Failure, Trial, TrialOptions, TrialResult } from '../../../shared/teaching/assignments/types.ts';
 import type { ProgramCommand, ProgramContext } from '../../common/program/command.ts';
-import { createProgramLauncher } from '../../common/program/launcher.ts';
+import { createProgramLauncher, LateAnswerError } from '../../common/program/launcher.ts';
 
 export interface ProgramSettings extends TrialOptions, ProgramContext {
   readonly command: ProgramCommand;
@@ -18,6 +18,8 @@ export interface ProgramSettings extends TrialOptions, ProgramContext {
 
 export interface ThreadData {
   readonly program: ProgramSettings;
+  /** Whether a late answer counts only if the program is late at the same step again. */
+  readonly retriesLate: boolean;
   /**
    * Becomes 1 when the pool closes. It is shared memory, because a thread cannot receive messages while it plays a
    * trial.
@@ -41,9 +43,12 @@ class Cancelled extends Error {}
  */
 const maxMegabytesPerProcess = 16;
 
-const { program, closing } = workerData as ThreadData;
+const { program, retriesLate, closing } = workerData as ThreadData;
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
 const launcher = createProgramLauncher(program.command, { ...program, isCancelled });
+
+/** The node and the input of the step that was late in the current trial. */
+let lateStep: string | undefined;
 
 const withLimits =
   (start: Launch): Launch =>
@@ -60,6 +65,7 @@ const withLimits =
           return reply;
         } catch (error) {
           if (isCancelled()) throw new Cancelled();
+          if (error instanceof LateAnswerError) lateStep = `${node} ${line}`;
           throw error instanceof ProgramError && error.wrongCommand?.isRefused
             ? new CannotStart(error.secretReason)
             : error;
@@ -76,14 +82,21 @@ let fork = launcher.fork && withLimits(launcher.fork);
  * Only a pass or an endless run counts with forks. After another failure, this trial and all later ones get ordinary
  * starts. The second run of the test of determinism always does: forks share their memory addresses, on which the order
  * of a set can depend.
+ *
+ * An endless loop is late at the same step in every run, and a busy computer is not.
  */
 async function play(trial: Trial): Promise<Failure | undefined> {
-  if (fork !== undefined) {
-    const { failure, isEndless } = await playWith(trial, fork);
+  const lateSteps = new Set<string>();
+  for (;;) {
+    const start = fork ?? launch;
+    lateStep = undefined;
+    const { failure, isEndless } = await playWith(trial, start);
     if (failure === undefined || isEndless) return failure;
     fork = undefined;
+    const mayBeBusy = retriesLate && lateStep !== undefined && !lateSteps.has(lateStep);
+    if (start === launch && !mayBeBusy) return failure;
+    if (lateStep !== undefined) lateSteps.add(lateStep);
   }
-  return (await playWith(trial, launch)).failure;
 }
 
 /** Only a lecturer's stage needs the reader of scenario files, which would nearly double the start time of a thread. */
