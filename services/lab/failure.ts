@@ -25,10 +25,20 @@ export class Failure extends Error {
   }
 }
 
+interface StartProblem {
+  readonly reason: string;
+  readonly secretReason?: string;
+  readonly wrongCommand?: WrongCommand | undefined;
+}
+
 /** The command of a user's program is wrong. */
 export class StartFailure extends Failure {
-  constructor({ reason, wrongCommand }: { readonly reason: string; readonly wrongCommand?: WrongCommand | undefined }) {
+  /** The message without anything that the program chose. */
+  readonly secretReason: string;
+
+  constructor({ reason, secretReason = reason, wrongCommand }: StartProblem) {
     super(printable(reason), exitCodes.usage, wrongCommand?.lacks);
+    this.secretReason = printable(secretReason);
   }
 }
 

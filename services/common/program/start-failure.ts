@@ -7,6 +7,7 @@ import { isUtf8 } from 'node:buffer';
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { WrongCommand } from '../../../shared/runtime/program/process.ts';
+import type { Wording } from '../../../shared/runtime/program/wording.ts';
 import { isCommandError, withForwardSlashes } from '../platform.ts';
 import { findMissingSource, type ProgramCommand, type SpawnPlan } from './command.ts';
 import { splitWords } from './words.ts';
@@ -85,7 +86,7 @@ export function findUtf16([first, second, third, fourth]: Uint8Array): 'utf-16le
 
 export interface StartError {
   /** A clause that follows "because", if the error is of a known kind. */
-  readonly cause?: string;
+  readonly cause?: Wording;
   /** The line of the output that names the error. */
   readonly line?: string;
   readonly hint?: string;
@@ -106,15 +107,18 @@ export function explainStartError(plan: SpawnPlan, output: string): StartError {
   const isSyntaxError = /^(?:Syntax|Indentation|Tab)Error(?!.*JSON)|: error: /.test(line);
   const names = [file ?? [], listWords(plan.shell ? plan.file : plan.args)].flat();
   const misencoded = isSyntaxError || line.includes('null bytes') ? describeEncoding(names, plan.cwd, line) : undefined;
-  if (misencoded !== undefined) return { cause: misencoded, hint: 'Save the file with the encoding UTF-8.', output };
-  if (isSyntaxError)
-    return { cause: `of a syntax error${file === undefined ? '' : ` in ${file}, line ${number}`}: ${line}`, output };
+  if (misencoded !== undefined) {
+    const cause: Wording = (quote) => quote(misencoded, 'the encoding of a file is not UTF-8.');
+    return { cause, hint: 'Save the file with the encoding UTF-8.', output };
+  }
+  const place = file === undefined ? '' : ` in ${file}, line ${number}`;
+  if (isSyntaxError) return { cause: (quote) => `of a syntax error${quote(`${place}: ${line}`, '.')}`, output };
   const [, module] = /(?:No module named|Cannot find (?:module|package)) '(.+?)'/.exec(line) ?? [];
   if (module === undefined) return { line, output };
   const hint = /\blockstep\b[.\w]*$/.test(module)
     ? 'Put the library into the folder of your program. `lockstep new` writes it.'
     : 'A module must be part of the language, or one of your own files. A package that you have installed may be missing on another computer.';
-  return { cause: `the module ${module} is missing.`, hint, output };
+  return { cause: (quote) => `${quote(`the module ${module}`, 'a module')} is missing.`, hint, output };
 }
 
 /** Describes the first of the files whose encoding explains the error in `line`. */

@@ -14,7 +14,7 @@ import { formatDetails, formatStep, formatSummary } from './text.ts';
 export interface Report {
   readonly assignment: string;
   readonly results: readonly StageResult[];
-  /** Why the remaining stages have not been run. */
+  /** Why the remaining stages have not been run. If the seeds are secret, it must not quote the program. */
   readonly stopReason: string;
   /** What was done to the submission before the check, as clauses without a full stop. */
   readonly remarks?: readonly string[];
@@ -45,15 +45,11 @@ function concealHiddenStages(report: Report): Report {
   return { ...report, results };
 }
 
-/** The paragraphs about the whole submission. None of them depends on a seed. */
-function describeSubmission({ remarks = [], buildOutput, results, replayCommandOf }: Report): readonly string[] {
-  // With public seeds, each stage shows the output of the program.
-  const startOutput =
-    replayCommandOf === undefined ? results.find((result) => result.startOutput !== undefined)?.startOutput : undefined;
+/** The paragraphs about the whole submission. A build runs the student's code too, so its output may be secret. */
+function describeSubmission({ remarks = [], buildOutput, replayCommandOf }: Report): readonly string[] {
   return [
     formatOutput('About the submission:', remarks.join('\n')),
-    formatOutput('The output of the build:', buildOutput),
-    formatOutput('The output of the program at its start:', startOutput),
+    formatOutput('The output of the build:', replayCommandOf === undefined ? '' : buildOutput),
   ].flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')]));
 }
 
@@ -75,11 +71,12 @@ function describeStage({ stage, seeds, status, failure, startOutput }: StageResu
   if (failure === undefined)
     return `${stage.description}\n${status === 'passed' ? `Seeds passed: ${seeds}.` : `Not run: ${printable(stopReason)}`}`;
   const advice =
-    'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.';
-  const secretDetails = startOutput === undefined ? ['', advice] : [];
+    startOutput === undefined
+      ? 'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.'
+      : 'To see the whole error, run lockstep check with the files that you submitted.';
   const details =
     replayCommandOf === undefined
-      ? secretDetails
+      ? ['', advice]
       : [...formatDetails(failure), '', ...formatStep('Replay it', replayCommandOf(failure))];
   return [
     stage.description,

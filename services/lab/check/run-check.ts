@@ -6,8 +6,8 @@ import { sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseAnswer } from '../../../shared/runtime/program/answer.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
-import { type ProgramAction, programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
-import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
+import { programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
+import { withoutQuotes, withQuotes } from '../../../shared/runtime/program/wording.ts';
 import { createExplanation } from '../../../shared/teaching/assignments/hint.ts';
 import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { Child, type ChildFailure } from '../../common/program/child.ts';
@@ -45,17 +45,13 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
   const spawnPlan = planSpawn(program.command, program);
   const start = await startOnce(spawnPlan, plan.assignment.workload, signal);
   if (signal.aborted) return false;
-  if ('reason' in start && start.wrongCommand !== undefined) throw new StartFailure(start);
+  if (start?.wrongCommand !== undefined) throw new StartFailure(start);
 
   function explain(result: StageResult): StageResult {
     if (result.failure === undefined) return result;
     const failure = isCopy ? { ...result.failure, output: shorten(result.failure.output) } : result.failure;
-    if ('reason' in start)
-      return addStartError(result, failure, start.reason, explainStartError(spawnPlan, shorten(start.output)));
-    return {
-      ...result,
-      failure: { ...failure, secret: addWarnings(start.actions, failure.secret) },
-    };
+    if (start === undefined) return { ...result, failure };
+    return addStartError(result, failure, explainStartError(spawnPlan, shorten(start.output)));
   }
 
   // The threads get the command of `spawnPlan`, so that they need not ask a version manager for the interpreter again.
@@ -79,14 +75,11 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
   }
 }
 
-/** The actions of the first answer, or why there is no valid one. */
-type FirstStart = { readonly actions: readonly ProgramAction[] } | ChildFailure;
-
 /**
- * Starts the program once. No seed has been played yet, and the input is always the same, so a report may show what the
- * program prints here even if the seeds are secret. A timeout or a malformed answer is left to the stages.
+ * Starts the program once, and returns why it gave no valid answer. A timeout or a malformed answer is left to the
+ * stages.
  */
-async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSignal): Promise<FirstStart> {
+async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSignal): Promise<ChildFailure | undefined> {
   const guard = startGuard();
   const child = new Child(plan, guard);
   const givenUp = Promise.withResolvers<undefined>();
@@ -101,11 +94,10 @@ async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSigna
   child.end();
   await child.exited;
   await guard.close();
-  if (outcome === undefined) return { actions: [] };
-  if ('reason' in outcome) return outcome;
+  if (outcome === undefined || 'reason' in outcome) return outcome;
   try {
-    const printed = outcome.printed.map((text): ProgramAction => ({ type: 'log', text }));
-    return { actions: [...printed, ...parseAnswer(outcome.answer, { step: 1, workload, nodes: probeNodes })] };
+    parseAnswer(outcome.answer, { step: 1, workload, nodes: probeNodes });
+    return undefined;
   } catch (error) {
     if (error instanceof ProgramError) return { reason: error.reason, output: '' };
     throw error;
@@ -113,21 +105,17 @@ async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSigna
 }
 
 /** The error of the first start explains each failure of a node that has never answered. */
-function addStartError(
-  result: StageResult,
-  failure: Failure,
-  reason: string,
-  { cause, line, hint, output }: StartError,
-): StageResult {
+function addStartError(result: StageResult, failure: Failure, { cause, line, hint, output }: StartError): StageResult {
   if (failure.invariant !== 'program.protocol' || failure.steps.some(({ node }) => failure.nodes.includes(node)))
     return { ...result, failure };
-  function explain(own: Explanation): Explanation {
+  function explain(own: Explanation, isSecret: boolean): Explanation {
+    const fillIn = isSecret ? withoutQuotes : withQuotes;
     const message =
       cause === undefined
-        ? [own.message, ...(line === undefined ? [] : [line])].join(' ')
-        : `The program cannot start, because ${cause}`;
+        ? [own.message, ...(line === undefined || isSecret ? [] : [line])].join(' ')
+        : `The program cannot start, because ${fillIn(cause)}`;
     return createExplanation(message, hint === undefined ? own.facts : [{ text: hint }], own.advice);
   }
-  const secret = explain({ ...failure.secret, message: endSentence(`At the start, ${reason}`) });
-  return { ...result, failure: { ...failure, ...explain(failure), secret }, startOutput: output };
+  const secret = explain(failure.secret, true);
+  return { ...result, failure: { ...failure, ...explain(failure, false), secret }, startOutput: output };
 }
