@@ -1,6 +1,8 @@
-# One image for every container that we build: node, console, key and the command line differ only in their command.
+# One image for every container of a cluster: node, console, key and the command line differ only in their command.
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
 ARG NODE_IMAGE=node:24.22.3-trixie-slim
+# `grade --image` replaces this.
+ARG GRADER_IMAGE=${NODE_IMAGE}
 
 # The build tools stay in this stage and the next two. BuildKit runs those two side by side.
 FROM ${NODE_IMAGE} AS tools
@@ -23,6 +25,19 @@ FROM tools AS programs
 RUN node --run build:programs
 COPY grafana ./grafana
 RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX grafana
+
+# `grade` builds this stage, and starts one container for each program. The checker is in root's folder, which no program can open.
+FROM ${GRADER_IMAGE} AS grader
+USER root
+ARG LANGUAGES=""
+RUN test -z "$LANGUAGES" || (apt-get update && apt-get install --yes --no-install-recommends $LANGUAGES && rm -rf /var/lib/apt/lists/*)
+RUN find / -xdev -type f -perm /6000 -exec chmod a-s {} + && chmod 700 /root
+COPY --from=tools /usr/local/bin/node /usr/local/bin/node
+WORKDIR /root/lockstep
+COPY package.json ./
+COPY --from=programs /app/dist ./dist
+ENV LANG=C.UTF-8
+ENTRYPOINT ["/usr/local/bin/node", "dist/program/services/lab/grade/container/main.js"]
 
 FROM ${NODE_IMAGE} AS runtime
 # Debian packages for users' own programs, such as python3 (docs/deploy/own-program.md). The default image has none.

@@ -16,7 +16,12 @@ const bundles: Readonly<Record<string, readonly string[]>> = {
   node: ['services/node/main.ts'],
   console: ['services/console/main.ts'],
   setup: ['services/node/{key,targets}.ts'],
-  lab: ['services/lab/main.ts', 'services/{lab,common}/**/*thread.ts', 'services/lab/parallel/*-job.ts'],
+  lab: [
+    'services/lab/main.ts',
+    'services/lab/grade/container/main.ts',
+    'services/{lab,common}/**/*thread.ts',
+    'services/lab/parallel/*-job.ts',
+  ],
 };
 
 const withoutExtension = (path: string): string => normalizePath(path).replace(/\.ts$/, '');

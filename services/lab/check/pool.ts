@@ -22,7 +22,7 @@ export interface Pool extends TrialPlayer {
   close(): Promise<void>;
 }
 
-export function createPool(program: ProgramSettings, size: number, retriesLate: boolean): Pool {
+export function createPool(program: ProgramSettings, size: number, retriesLate: boolean = false): Pool {
   const workerData: ThreadData = { program, retriesLate, closing: new Int32Array(new SharedArrayBuffer(4)) };
   const options = { workerData, resourceLimits: { maxYoungGenerationSizeMb: 12 } };
   const pool = createThreadPool<Task, TaskReply>(() => startWorker('trial-thread', import.meta.url, options), size);

@@ -37,14 +37,19 @@ export function findInterpreter(name: string): 'python3' | 'node' | undefined {
   return /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
 }
 
+const isInterpreter = (word = ''): boolean => /^(?:python[\d.]*|py|node)(?:\.exe)?$/i.test(posix.basename(word));
+
+/** Whether the commands need no compiler. */
+export const isPythonOrNode = ({ command, build }: Commands): boolean =>
+  build === undefined && isInterpreter(listWords(command)[0]);
+
 /**
  * Returns a command for the file `name`, if the lecturer's command is only Python or Node and a file. Any other word may
  * start a sandbox or restrict the program, and no program must run without that. Python's `-u` and `-3` restrict nothing.
  */
 export function commandInOtherLanguage(name: string, { command, build }: Commands): ProgramCommand | undefined {
-  const [executable = '', file = '-', ...others] = listWords(command).filter((word) => !/^-(?:u|3[\d.]*)$/.test(word));
-  const isInterpreter = /^(?:python[\d.]*|py|node)(?:\.exe)?$/i.test(posix.basename(executable));
-  if (!isInterpreter || !isLocal(file) || others.length > 0 || build !== undefined) return undefined;
+  const [executable, file = '-', ...others] = listWords(command).filter((word) => !/^-(?:u|3[\d.]*)$/.test(word));
+  if (!isInterpreter(executable) || !isLocal(file) || others.length > 0 || build !== undefined) return undefined;
   const interpreter = findInterpreter(name);
   return interpreter && [interpreter === 'node' ? process.execPath : interpreter, `./${name}`];
 }

@@ -93,10 +93,14 @@ export async function copySubmission(
     const path = findFreePath(parent.path, entry.name, entry.kind === 'file' ? extname(entry.name) : '');
     const { target } = entry;
     const isInnerLink = target !== undefined && submission.folder !== undefined && isInside(submission.folder, target);
-    if (isInnerLink && (entry.kind === 'folder' || !parent.isOwn)) {
+    // Only a link that is the submission itself is the lecturer's. Any other could lead to a classmate's program.
+    const isLecturers = entry.kind === 'file' && submission.folder === undefined && parent.path === '';
+    if (target !== undefined && !isInnerLink && !isLecturers) {
+      // A virtual environment links to its Python.
+      if (parent.isOwn) throw new Error(`it is a link to a ${entry.kind} outside the submission`);
+    } else if (isInnerLink && (entry.kind === 'folder' || !parent.isOwn)) {
       links.push({ path, target: join(root, relative(submission.folder, target)) });
     } else if (entry.kind === 'folder') {
-      if (target !== undefined) throw new Error('it is a link to a folder outside the submission');
       mkdirSync(join(root, path));
       const isOwn =
         parent.isOwn && !isPackageFolder(entry.name) && !entry.list().some(({ name }) => name === 'pyvenv.cfg');

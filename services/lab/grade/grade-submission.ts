@@ -1,33 +1,32 @@
 /** Checks one submission in a temporary copy, so that neither its build nor its program changes the original. */
 import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { formatStartFailure } from '../../common/program/start-failure.ts';
-import type { BuildResult } from '../check/build.ts';
 import { describeTimeLimit, type Program } from '../check/options.ts';
-import { runCheck } from '../check/run-check.ts';
 import { type CheckPlan, initialResults } from '../check/stages.ts';
 import { startTimeLimit } from '../check/time-limit.ts';
-import { reasonOf, StartFailure } from '../failure.ts';
+import { reasonOf } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
-import { type Arranged, arrangeCopy, type NextProgram } from './arrange.ts';
+import { arrangeCopy, type NextProgram } from './arrange.ts';
 import { maxSourceBytes } from './by-name.ts';
 import { maxPrograms } from './candidates.ts';
+import type { Checker, Update } from './check-copy.ts';
 import { commandInOtherLanguage, resolveOuterPaths } from './commands.ts';
+import { CannotIsolate } from './container/image.ts';
 import { copySubmission } from './copy.ts';
 import { type Attempt, type Comparisons, decide, isFull } from './decision.ts';
 import type { FileEntry } from './entries.ts';
-import { isArchive, isDocument, simplifyName } from './file-names.ts';
+import { isArchive, isDocument, isLibrary, simplifyName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
-import { findOlderPythonError, type OlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
 import type { Listing } from './source-files.ts';
-
-type Ending = Pick<Grade, 'outcome' | 'stopReason'>;
 
 interface GradeOptions {
   readonly plan: CheckPlan;
   readonly program: Program;
-  readonly jobs: number;
+  readonly checker: Checker;
+  /** Whether a program may use the lecturer's files. */
+  readonly isTrusted: boolean;
   /** For each candidate, and for all alternatives together. */
   readonly timeLimitMs: number;
   readonly interrupted: AbortSignal;
@@ -37,13 +36,13 @@ interface GradeOptions {
   onProgress(text: string): void;
 }
 
-/** A class may share a file beside its submissions, such as `../lockstep.mjs`. */
-const canBeShared = ({ name, bytes }: FileEntry): boolean =>
-  bytes <= maxSourceBytes && !isArchive(name) && !isDocument(name);
+/** A class may share a file beside its submissions. But any file there except the library may be a submission too. */
+const canBeShared = ({ name, bytes }: FileEntry, isTrusted: boolean): boolean =>
+  bytes <= maxSourceBytes && (isTrusted ? !isArchive(name) && !isDocument(name) : isLibrary(name));
 
 /**
- * Takes the best score of the candidates, and compares it with the alternatives. Never rejects: an error in one submission
- * ends only the check of that submission.
+ * Takes the best score of the candidates, and compares it with the alternatives. An error in one submission ends only
+ * the check of that submission. Rejects only if no container can be started.
  */
 export async function gradeSubmission(submission: Submission, options: GradeOptions): Promise<Grade> {
   const { attempt, listing } = await runProgram(submission, options);
@@ -85,62 +84,56 @@ async function runProgram(
   options: GradeOptions,
   next?: NextProgram,
 ): Promise<{ readonly attempt: Attempt; readonly listing: Listing | undefined }> {
-  const { plan, program, jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
+  const { plan, program, checker, isTrusted, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
   const timeLimit = startTimeLimit(timeLimitMs);
   const signal = AbortSignal.any([interrupted, timeLimit.signal]);
-  const timedOut: Ending = { outcome: 'timed-out', stopReason: describeTimeLimit(timeLimitMs) };
-  const remarks = [...submission.remarks];
-  let results = initialResults(plan);
-  let build: BuildResult | undefined;
-  let found: Arranged | undefined;
-  let olderPython: OlderPythonError | undefined;
+  let listing: Listing | undefined;
+  let attempt: Attempt = {
+    submission: submission.name,
+    results: initialResults(plan),
+    remarks: submission.remarks,
+    changes: [],
+    // This stays unless the check reports another outcome.
+    outcome: 'timed-out',
+    stopReason: describeTimeLimit(timeLimitMs),
+  };
 
-  async function check(root: string): Promise<Ending> {
-    mkdirSync(root);
-    await copySubmission({ list: () => looseFiles.filter(canBeShared) }, dirname(root), signal);
-    const copy = await copySubmission(submission, root, signal);
-    remarks.push(...copy.remarks);
-    if (signal.aborted) return timedOut;
-    found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, next);
-    if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
-    const { folder } = submission;
-    const { command = program.command } = found;
-    const commands = folder !== undefined && {
-      command: resolveOuterPaths(command, folder),
-      ...(program.build !== undefined && { build: resolveOuterPaths(program.build, folder) }),
-    };
-    const inCopy = { ...program, command, ...commands, cwd: found.cwd };
-    const hasFinished = await runCheck(plan, inCopy, {
-      jobs,
-      signal,
-      onProgress,
-      isCopy: true,
-      onBuild: (result) => (build = result),
-      onStage: (_, all) => (results = all),
-    });
-    const outputs = results.flatMap(({ failure }) => failure?.output ?? []);
-    olderPython = findOlderPythonError(outputs, inCopy.command, inCopy);
-    if (hasFinished) return { outcome: 'checked', stopReason: undefined };
-    return build?.problem === undefined ? timedOut : { outcome: 'not-started', stopReason: build.problem };
+  function update({ progress, ...found }: Update & Partial<Attempt>): void {
+    attempt = { ...attempt, ...(found.outcome === 'checked' && { stopReason: undefined }), ...found };
+    if (progress !== undefined) onProgress(progress);
   }
 
-  const ending = await withTemporaryFolder('grade', (parent) => check(join(parent, submission.name))).catch(
-    (error: unknown): Ending => {
-      const reason = reasonOf(error);
-      return error instanceof StartFailure
-        ? { outcome: 'not-started', stopReason: reason }
-        : { outcome: 'broke-off', stopReason: `Lockstep failed: ${reason}` };
-    },
-  );
-  timeLimit.cancel();
-  const attempt = {
-    submission: submission.name,
-    results,
-    remarks,
-    changes: found?.remarks ?? [],
-    olderPython,
-    ...(build !== undefined && { buildOutput: build.output }),
-    ...ending,
-  };
-  return { attempt, listing: found?.listing };
+  async function check(folder: string): Promise<void> {
+    const root = join(folder, submission.name);
+    mkdirSync(root);
+    await copySubmission({ list: () => looseFiles.filter((file) => canBeShared(file, isTrusted)) }, folder, signal);
+    const copy = await copySubmission(submission, root, signal);
+    update({ remarks: [...submission.remarks, ...copy.remarks] });
+    if (signal.aborted) return;
+    const found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, next);
+    listing = found.listing;
+    update({ changes: found.remarks });
+    if ('problem' in found) return update({ outcome: 'not-started', stopReason: formatStartFailure(found.problem) });
+    const { command = program.command, cwd } = found;
+    const original = isTrusted ? submission.folder : undefined;
+    const commands = original !== undefined && {
+      command: resolveOuterPaths(command, original),
+      ...(program.build !== undefined && { build: resolveOuterPaths(program.build, original) }),
+    };
+    await checker({ plan, program: { ...program, command, ...commands, cwd }, folder }, signal, update);
+  }
+
+  try {
+    await withTemporaryFolder('grade', check);
+  } catch (error) {
+    if (error instanceof CannotIsolate) throw error;
+    update({
+      outcome: 'broke-off',
+      stopReason: 'Lockstep failed',
+      fullStopReason: `Lockstep failed: ${reasonOf(error)}`,
+    });
+  } finally {
+    timeLimit.cancel();
+  }
+  return { attempt, listing };
 }

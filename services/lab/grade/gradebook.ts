@@ -57,6 +57,7 @@ export interface Filled {
 export interface Gradebook {
   readonly platform: Sheet['platform'];
   readonly title: string;
+  readonly titles: readonly string[];
   /** The separator of the gradebook and of the filled file. */
   readonly separator: string;
   readonly maximum: number;
@@ -172,7 +173,7 @@ export async function readGradebook(
     const counts = { entered: entered.size, kept: students.length - entered.size - empty, empty };
     return { csv: formatTable(table, cells), zip: zipSync(files), counts, unchanged, dropsEarlier, problems, notices };
   }
-  return { platform, title: cellOf(header, column), separator: table.separator, maximum, fill };
+  return { platform, title: cellOf(header, column), titles: header.cells, separator: table.separator, maximum, fill };
 }
 
 function explainUnknownTable({ rows }: Table): string {

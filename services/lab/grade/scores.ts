@@ -11,8 +11,10 @@ export interface Grade {
   readonly results: readonly StageResult[];
   /** `broke-off` is a failure of Lockstep or of the machine, and not of the submission. */
   readonly outcome: 'checked' | 'timed-out' | 'not-started' | 'broke-off';
-  /** Why the check ended before its last stage. */
+  /** Why the check ended before its last stage. It quotes nothing that the program chose. */
   readonly stopReason: string | undefined;
+  /** The same with the program's own words, if there are any. */
+  readonly fullStopReason?: string;
   /** Why the score is not certain enough for a gradebook, as a clause. */
   readonly whyNoMark?: string | undefined;
   /** False if the score may be that of a program for another task. */
@@ -25,11 +27,12 @@ export interface Grade {
 }
 
 /** The reason why the check stopped, or else the first failure. The remarks on the submission follow in brackets. */
-export function noteOf({ results, stopReason, olderPython, whyNoMark, remarks = [] }: Grade): string {
+export function noteOf(grade: Grade): string {
+  const { results, stopReason, fullStopReason = stopReason, olderPython, whyNoMark, remarks = [] } = grade;
   const failed = results.find((result) => result.failure !== undefined);
   const failure = failed?.failure;
   const finding =
-    stopReason ??
+    fullStopReason ??
     (failure && `${failure.trial.stage}, seed ${failure.trial.seed}: ${failure.invariant}: ${failure.message}`);
   // The failure of a program that cannot start already names its error.
   const isNamed = stopReason === undefined && failed?.startOutput !== undefined;

@@ -1,10 +1,11 @@
 /** The two files that go back to Moodle or Canvas. They are written beside the gradebook, which stays as it is. */
-import { lstatSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { pluralise } from '../../../shared/core/text/plural.ts';
-import { locateReportFile, writeReportFile } from '../check/report-file.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { readStart } from '../input.ts';
+import { type FileKind, type Output, type OutputOptions, openOutput } from '../output.ts';
 import { stemOf } from './entries.ts';
+import { feedbackKind, filledGradebookKind } from './file-kinds.ts';
 import { type Filled, type GradebookOptions, type Mark, readGradebook } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
 
@@ -20,34 +21,16 @@ const advice = {
 /** Moodle's form assumes commas. */
 const moodleSeparators: Readonly<Record<string, string>> = { ';': 'Semicolon', '\t': 'Tab' };
 
-type Paths = Readonly<Record<'gradebook' | 'csv' | 'zip' | 'oldCsv' | 'oldZip', string>>;
+const endings = { csv: '-filled.csv', zip: '-feedback.zip', oldCsv: '-filled-old.csv', oldZip: '-feedback-old.zip' };
 
-interface UploadPaths {
-  readonly typed: Paths;
-  readonly real: Paths;
-}
+/** The gradebook, and the files that may be written beside it. */
+export const listUploadPaths = (gradebook: string): readonly string[] => [
+  gradebook,
+  ...Object.values(endings).map((ending) => stemOf(gradebook) + ending),
+];
 
-/** `submitted` is the real path of the students' files. */
-export function locateUploads(gradebook: string, submitted: string): UploadPaths {
-  const stem = stemOf(gradebook);
-  const listPaths = (locate: (path: string) => string): Paths => ({
-    gradebook: locate(gradebook),
-    csv: locate(`${stem}-filled.csv`),
-    zip: locate(`${stem}-feedback.zip`),
-    oldCsv: locate(`${stem}-filled-old.csv`),
-    oldZip: locate(`${stem}-feedback-old.zip`),
-  });
-  return { typed: listPaths((path) => path), real: listPaths((path) => locateReportFile(path, submitted)) };
-}
-
-/** `path` is a real path, so a link in its place may come from a submission. */
-function readEarlierFile(path: string): Buffer | undefined {
-  try {
-    return lstatSync(path, { throwIfNoEntry: false })?.isFile() ? readFileSync(path) : undefined;
-  } catch (error) {
-    throw usageFailure(`${path} cannot be read: ${reasonOf(error)}`);
-  }
-}
+const readEarlierFile = ({ hadContent, realPath }: Output): Buffer | undefined =>
+  hadContent ? readFileSync(realPath) : undefined;
 
 interface Uploads {
   /** Returns sentences for the lecturer. Each of the `problems` is about a score that was not entered. */
@@ -58,24 +41,32 @@ interface Uploads {
 
 /** Reads the gradebook before any program runs, so that a wrong file is refused at once. */
 export async function openUploads(
-  { typed, real }: UploadPaths,
+  gradebook: string,
   options: GradebookOptions,
   submissions: readonly Submission[],
+  outputOptions: OutputOptions,
 ): Promise<Uploads> {
   let bytes: Buffer;
   try {
-    bytes = readStart(typed.gradebook, maxGradebookBytes + 1);
+    bytes = readStart(gradebook, maxGradebookBytes + 1);
     if (bytes.length > maxGradebookBytes) throw new Error(`it has more than ${maxGradebookBytes / 1e6} MB`);
   } catch (error) {
-    throw usageFailure(`${typed.gradebook} cannot be read: ${reasonOf(error)}`);
+    throw usageFailure(`${gradebook} cannot be read: ${reasonOf(error)}`);
   }
-  const { platform, title, separator, maximum, fill } = await readGradebook(
+  const { platform, title, titles, separator, maximum, fill } = await readGradebook(
     bytes,
-    typed.gradebook,
+    gradebook,
     options,
     submissions,
   );
-  const [oldCsv, oldZip] = [real.csv, real.zip].map(readEarlierFile);
+  const open = (ending: string, kind: FileKind): Output => openOutput(stemOf(gradebook) + ending, kind, outputOptions);
+  const files = {
+    csv: open(endings.csv, filledGradebookKind(titles)),
+    zip: open(endings.zip, feedbackKind),
+    oldCsv: open(endings.oldCsv, filledGradebookKind(titles)),
+    oldZip: open(endings.oldZip, feedbackKind),
+  };
+  const [oldCsv, oldZip] = [files.csv, files.zip].map(readEarlierFile);
   const option = platform === 'Moodle' ? moodleSeparators[separator] : undefined;
   const choice = option === undefined ? '' : ` (choose the separator "${option}")`;
   return {
@@ -84,19 +75,21 @@ export async function openUploads(
         marks,
         oldCsv && { csv: oldCsv, zip: oldZip },
       );
-      if (dropsEarlier && oldCsv) writeReportFile(real.oldCsv, oldCsv);
-      if (dropsEarlier && oldZip) writeReportFile(real.oldZip, oldZip);
-      writeReportFile(real.csv, csv);
-      writeReportFile(real.zip, zip);
+      if (dropsEarlier && oldCsv) files.oldCsv.write([oldCsv]);
+      if (dropsEarlier && oldZip) files.oldZip.write([oldZip]);
+      files.csv.write([csv]);
+      files.zip.write([zip]);
       const summary = [
         ...(dropsEarlier
-          ? [`The last run wrote marks that the new ${typed.csv} does not have. Its file is now ${typed.oldCsv}.`]
+          ? [
+              `The last run wrote marks that the new ${files.csv.path} does not have. Its file is now ${files.oldCsv.path}.`,
+            ]
           : []),
         `Column "${title}" (${pluralise(maximum, 'point')}): ${pluralise(counts.entered, 'mark')} entered, ${counts.kept} kept, ${counts.empty} left empty.`,
         ...(counts.entered === 0
           ? ['There is no new mark to upload.']
           : [
-              `Upload to ${platform}: first ${typed.csv} with the marks${choice}, and then ${typed.zip} with the reports.`,
+              `Upload to ${platform}: first ${files.csv.path} with the marks${choice}, and then ${files.zip.path} with the reports.`,
               advice[platform],
             ]),
       ];

@@ -1,0 +1,39 @@
+/** Recognises the files of an earlier run of `grade`, also after a spreadsheet has saved them. */
+import { readFileSync } from 'node:fs';
+import { strFromU8, unzipSync } from 'fflate';
+import type { FileKind } from '../output.ts';
+import { isZipName } from './file-names.ts';
+
+const isReport = (text: string): boolean => /^.+?: (?:\d+ of \d+ stages? passed|no mark, because )/.test(text);
+
+/** Canvas gets a report in a zip file of its own, if the student has submitted one. */
+const hasOnlyReports = (zip: Uint8Array): boolean =>
+  Object.entries(unzipSync(zip)).every(([name, bytes]) =>
+    isZipName(name) ? hasOnlyReports(bytes) : isReport(strFromU8(bytes.subarray(0, 1_000))),
+  );
+
+export const scoresKind: FileKind = {
+  noun: 'a table of scores',
+  matches: (start) => /^"?submission\W+score\W+max_score\W/.test(start),
+};
+
+export const reportKind: FileKind = { noun: 'a report', matches: isReport };
+
+export const feedbackKind: FileKind = {
+  noun: 'a zip file of reports',
+  matches(_, path) {
+    try {
+      return hasOnlyReports(readFileSync(path));
+    } catch {
+      return false;
+    }
+  },
+};
+
+const findFirstWord = (text: string): string | undefined => /\p{L}+/u.exec(text)?.[0];
+
+/** A filled gradebook begins with the same title as `header`, the first row of the gradebook. */
+export const filledGradebookKind = (header: readonly string[]): FileKind => ({
+  noun: 'a filled gradebook',
+  matches: (start) => findFirstWord(start) === findFirstWord(header.join()),
+});
