@@ -20,7 +20,7 @@ import {
 import { InputError } from './reader/form.ts';
 import { readQuestion } from './reader/index.ts';
 import { type NtpQuestion, readNtp, type Times } from './reader/ntp.ts';
-import { ntpOrder } from './sentences/mistakes.ts';
+import { ntpOrder } from './sentences/questions.ts';
 import { restateNtp } from './sentences/readings.ts';
 import type { Calculation } from './types.ts';
 
@@ -86,7 +86,7 @@ export const ntp: Calculation = {
     "NTP's offset is the server's clock minus the client's, so the client adds it. Some courses use the opposite sign, or give the delay of one message, which is half.",
   solve(typed) {
     const { question, input, remarks } = readQuestion(readNtp, typed);
-    const { exchanges, texts } = question;
+    const { exchanges, texts, hasLabels, isSymmetric } = question;
     const estimates = exchanges.map(estimate);
     const best = estimates.reduce((a, b) => (b.delay < a.delay ? b : a));
     const { delay, adjustment, accuracy } = best;
@@ -98,12 +98,12 @@ export const ntp: Calculation = {
         kind: 'negative-delay',
         times: texts[estimates.indexOf(best)] ?? [],
         delay: signed(delay),
-        remarks,
       });
+    if (isSymmetric && !hasLabels) throw new InputError('times', { kind: 'ntp-order', meanings: [input] });
     const newTime = withoutBrackets(format.time(corrected));
     const combined = combine(estimates, best);
     const isTable = exchanges.length > 1;
-    const warnings = exchanges.some(([t1, t2, t3, t4]) => t3 < t2 || t4 < t1)
+    const warnings = isSymmetric
       ? [
           'A reply is earlier than its request.',
           `That is possible only in symmetric mode, so check the order: ${ntpOrder}.`,

@@ -5,6 +5,7 @@ import { InputError } from './reader/form.ts';
 import { normalise } from './reader/list.ts';
 import { rewriteComma, rewritePairs } from './rewrites.ts';
 import type { Mistake } from './sentences/mistakes.ts';
+import { questions } from './sentences/questions.ts';
 
 /** Words in brackets after a name or a value. The brackets of `send(m)` and `V(a)` have a meaning. */
 const notes = /(?<=[\p{L}\d%])(?<!\b(?:sends?|snd|rece?ives?|recv|rcv|V)) ?[([]\p{L}[^()[\],\n]*[)\]]/giu;
@@ -29,7 +30,7 @@ export function attempt<T>(
 }
 
 /** These refusals only ask the student to go on, so the reading may be the right one. */
-const nextSteps: readonly unknown[] = [undefined, 'comma', 'count', 'no-sign'];
+const nextSteps: readonly unknown[] = [undefined, 'comma', 'count', 'no-sign', ...Object.keys(questions)];
 
 /** Tries each reading that a refusal would offer. If none is accepted, the question has another mistake, and all stay. */
 function markRefusedReadings<T>(mistake: Mistake, read: (input: Input) => T, input: Input): Mistake {

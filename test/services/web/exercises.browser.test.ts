@@ -48,10 +48,10 @@ it('refuses what the command refuses, and drops a long run for a newer question'
   }
 });
 
-it('shows a doubt and a default beside their fields, and only the fields that a task can use', async () => {
+it('shows a question and a default beside their fields, and only the fields that a task can use', async () => {
   await open('exercise=ring&order=14,9,27,3&initiator=9');
-  expect(await answerOn(page)).toContain('Process 14 wins');
-  expect(await page.locator('#field-down + .remark:visible').textContent()).toContain('27');
+  expect(await answerOn(page)).not.toContain('wins');
+  expect(await page.locator('#field-down + .mistake:visible').textContent()).toMatch(/write none.*write 27/);
   await fieldOf(page, 'Crashed').fill('none');
   expect(await answerOn(page)).toContain('Process 27 wins');
   expect(await page.locator('.remark').count()).toBe(0);

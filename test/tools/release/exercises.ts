@@ -3,6 +3,7 @@ import { formatUrlState, parseUrlState } from '../../../services/web/data/state/
 import { answerQuestion } from '../../../services/web/views/exercises/answer.ts';
 import { examples, sheetTasks } from '../../../shared/teaching/exercises/examples.ts';
 import { type ExerciseUrl, formatExerciseUrl, parseExerciseUrl } from '../../../shared/teaching/exercises/url.ts';
+import { askedCommands } from '../../helpers/asked-commands.ts';
 import { lockstep } from '../../helpers/run-command.ts';
 import type { RecordFolder } from './folder.ts';
 
@@ -15,7 +16,9 @@ export async function askCommand({ exercise, input }: ExerciseUrl): Promise<{ co
 
 export async function recordExercises(folder: RecordFolder): Promise<void> {
   const results: string[] = [];
-  for (const line of folder.lines('exercise/commands.txt')) {
+  const lines = folder.lines('exercise/commands.txt').filter((line) => !askedCommands.includes(line));
+  folder.write('exercise/commands.txt', `${lines.join('\n')}\n`);
+  for (const line of lines) {
     const { code, out } = await lockstep(...line.split(' '), '--json');
     if (code !== 0) throw new Error(`lockstep ${line} printed ${out}`);
     results.push(out);

@@ -1,29 +1,34 @@
 /** Reads clocks such as `3:00,3:25`, `203,195` or `KMC=3:00,MIT=+25min`, with their round trips and their limit. */
 import { type Duration, half, microseconds, sum } from '../../../core/time.ts';
 import { chooseLimit, type Limit } from '../clock-limit.ts';
+import type { Input } from '../fields.ts';
 import { dayUs, halfDay } from '../format.ts';
+import { unitsOf } from '../units.ts';
 import { parseLength, parseOffset, parsePlainNumber } from './duration.ts';
 import { type Form, InputError, maxNodes, mismatch, type Read, requireCount, textOr } from './form.ts';
 import {
+  askAboutNoon,
   differenceOf,
   findMidnight,
   isTimeOfDayText,
   type Notation,
   notationOf,
   parseTime,
-  remarkOnNoon,
+  type Time,
 } from './times.ts';
 import {
   arePlain,
+  askAboutDecimals,
   isCalledSlow,
   isNumber,
+  joinEntries,
   joinValues,
   matchLabels,
   parseNames,
   readValue,
   readValues,
   refuseOffsetInName,
-  remarkOnDecimals,
+  rewriteLists,
   splitNumberError,
   toName,
   withoutSpaces,
@@ -56,18 +61,16 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
   const typed = textOr(form, 'clocks', 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55');
   const { entries, texts } = readValues(form, 'clocks', typed);
   requireCount('clocks', entries.length, 'clocks', 2, maxNodes);
-  // Without a clock at 0, plain numbers are no offsets.
-  const areReadings = texts.every((text) => /^\d/.test(text) && Number(text) > 0);
-  for (const entry of entries) {
-    if (areReadings && isCalledSlow(entry)) form.remark('clocks', { kind: 'signed-clock', found: entry.text });
-    else refuseOffsetInName('clocks', entry);
-  }
+  // A number that is closer to the first clock than to 0 is no offset.
+  const isReading = (text: string): boolean => /^\d/.test(text) && Number(text) > Number(texts[0]) / 2;
+  const areReadings = Number(texts[0]) > 0 && texts.every(isReading);
+  for (const entry of entries) if (!areReadings || !isCalledSlow(entry)) refuseOffsetInName('clocks', entry);
   const unnamed = entries.find(({ label }) => label === undefined);
   if (unnamed !== undefined && /^\d/.test(unnamed.text) && entries.some(({ label }) => label !== undefined))
     throw new InputError('clocks', { kind: 'unnamed', found: unnamed.text });
   if (unnamed !== undefined && entries.some(({ label }) => label !== undefined))
     throw mismatch('clocks', unnamed.text, 'named-clock');
-  remarkOnDecimals(form, 'clocks', texts);
+  askAboutDecimals('clocks', texts, rewriteLists(form, ['clocks']));
   const labels = entries.map(({ label }, i) => label ?? `${String.fromCodePoint(65 + (i % 26))}${i < 26 ? '' : 2}`);
   return parseNames('clocks', labels.map(toName)).map((name, i) => ({ name, text: texts[i] ?? '' }));
 }
@@ -82,29 +85,70 @@ function lastOffsetBeforeGap(offsets: readonly number[]): number {
   return sorted[gaps.lastIndexOf(Math.max(...gaps))] ?? 0;
 }
 
+interface TypedClock {
+  readonly name: string;
+  readonly text: string;
+  /** Set if the clock has a time of day. */
+  readonly time: Time | undefined;
+  readonly us: number;
+}
+
+const toField = (clocks: readonly TypedClock[]): Input => ({
+  clocks: joinEntries(clocks.map(({ name, text }) => ({ label: name, text }))),
+});
+
+/** Asks if another clock than the first has a name such as COORDINATOR. */
+function askAboutMaster(master: TypedClock, others: readonly TypedClock[]): void {
+  const isRole = ({ name }: TypedClock): boolean =>
+    /^(?:MASTER|COORDINATOR|LEADER|(?:TIME-?)?(?:DAEMON|SERVER$))/.test(name);
+  // Beside times of day, an offset counts from the master's clock, so it cannot be that clock.
+  const named = others.find((each) => isRole(each) && (each.time !== undefined || master.time === undefined));
+  if (named === undefined || isRole(master)) return;
+  const meanings = [
+    toField([named, master, ...others.filter((each) => each !== named)]),
+    toField([{ ...master, name: 'MASTER' }, ...others]),
+  ];
+  throw new InputError('clocks', { kind: 'master', named: named.name, first: master.name, meanings });
+}
+
+/** In `100, +5, -3`, a sign may mark an offset. It does not if the master's clock is 0, or has a sign too. */
+function askAboutSigns(master: TypedClock, others: readonly TypedClock[], isPlain: boolean): void {
+  const hasSign = ({ text }: TypedClock): boolean => /^[+-]/.test(text);
+  const signed = others.find(hasSign);
+  if (signed === undefined || master.time !== undefined || master.us === 0 || hasSign(master)) return;
+  // In `100, 5, -3`, no offset has a plus sign.
+  const hasPlus = others.some(({ text }) => text.startsWith('+'));
+  const { signed: format } = unitsOf({ isPlain });
+  const added = others.map((each) =>
+    hasPlus && !hasSign(each) ? each : { ...each, text: format(master.us + each.us).replace('+', '') },
+  );
+  const withSign = { ...master, text: `+${master.text}` };
+  const meanings = [toField([added.some(hasSign) ? withSign : master, ...added]), toField([withSign, ...others])];
+  throw new InputError('clocks', { kind: 'signed-clock', text: signed.text, meanings });
+}
+
 /** The master's clock is the one named MASTER, or else the first. */
 function readClocks(form: Form): BerkeleyQuestion {
   const items = readNamedClocks(form);
   const isPlain = arePlain(items.map(({ text }) => text));
   // A plain number lacks a unit only if the other values are right, so their mistakes come first.
   for (const { text } of items) if (!isNumber(text) && !isTimeOfDayText(text)) parseOffset('clocks', text, 'clock');
-  const typed = items.map(({ name, text }) => {
+  const typed = items.map(({ name, text }): TypedClock => {
     if (isPlain) return { name, text, time: undefined, us: parsePlainNumber('clocks', text) };
     const time = isTimeOfDayText(text) ? parseTime(form, 'clocks', text) : undefined;
     return { name, text, time, us: time?.us ?? parseOffset('clocks', text, 'clock') };
   });
   const times = typed.flatMap(({ time }) => time ?? []);
-  // Beside times of day, an offset counts from the master's clock, so it cannot be that clock.
-  const named = typed.find(({ name, time }) => name === 'MASTER' && (time !== undefined || times.length === 0));
-  const readings = named === undefined ? typed : [named, ...typed.filter((each) => each !== named)];
-  const { name: first = '', us: masterUs = 0, time: master } = readings[0] ?? {};
-  const likely = readings.find(({ name }) => /^(?:MASTER|COORDINATOR|LEADER|(?:TIME-?)?(?:DAEMON|SERVER$))/.test(name));
-  if (likely !== undefined && likely.name !== first)
-    form.remark('clocks', { kind: 'master', first, likely: likely.name });
-  const signed = readings.slice(1).find(({ text }) => /^[+-]/.test(text));
-  if (signed !== undefined && master === undefined && masterUs !== 0 && /^\d/.test(readings[0]?.text ?? ''))
-    form.remark('clocks', { kind: 'signed-clock', found: signed.text });
+  const readings = typed.toSorted((a, b) => Number(b.name === 'MASTER') - Number(a.name === 'MASTER'));
+  const [first, ...others] = readings as [TypedClock, ...TypedClock[]];
+  const { us: masterUs, time: master } = first;
+  const timed = others.find(({ time }) => time !== undefined);
+  if (master === undefined && timed !== undefined)
+    throw new InputError('clocks', { kind: 'master-offset', name: timed.name });
   const notation = notationOf(times);
+  askAboutNoon([times.map((time) => [time])], rewriteLists(form, ['clocks']));
+  askAboutMaster(first, others);
+  askAboutSigns(first, others, isPlain);
   const nearest = readings.map(({ time, us }) => (time && master ? differenceOf(time, master) : us));
   const midnightUs = master && findMidnight(master, times);
   // A limit needs close times to have close offsets.
@@ -113,11 +157,10 @@ function readClocks(form: Form): BerkeleyQuestion {
   const unwrap = (us: number): Duration => microseconds(us + dayUs * (Number(us <= cut) - Number(cut >= 0)));
   const clocks = readings.map(({ name, text, time, us }): Clock => {
     if (isPlain && Math.abs(us - masterUs) > halfDay) throw mismatch('clocks', text, 'near-master');
-    if (time === undefined) return { name, text, offset: master ? unwrap(us) : microseconds(us - masterUs) };
-    if (master === undefined) throw new InputError('clocks', { kind: 'master-offset', name });
+    if (master === undefined) return { name, text, offset: microseconds(us - masterUs) };
+    if (time === undefined) return { name, text, offset: unwrap(us) };
     const offset = unwrap(differenceOf(time, master));
-    if (!remarkOnNoon(form, time, master) && offset !== us - masterUs)
-      form.remark('clocks', { kind: 'midnight', name, found: text, offset });
+    if (offset !== us - masterUs) form.remark('clocks', { kind: 'midnight', name, found: text, offset });
     return { name, text, offset };
   });
   return { clocks, masterUs, midnightUs, notation, isPlain };
@@ -126,9 +169,7 @@ function readClocks(form: Form): BerkeleyQuestion {
 /** A reading is half a round trip old when it reaches the master. The master's own round trip may be given as 0. */
 function addRoundTrips(form: Form, text: string, { clocks, isPlain }: BerkeleyQuestion) {
   const values = readValues(form, 'round-trip', text, { count: clocks.length - 1 });
-  const doubt = clocks.length === 2 ? values.doubt : undefined;
-  if (doubt !== undefined && values.texts[0] !== '0') throw splitNumberError('round-trip', doubt);
-  if (doubt !== undefined) form.remark('round-trip', { kind: 'comma', count: 2 });
+  if (clocks.length === 2 && values.doubt !== undefined) throw splitNumberError('round-trip', values.doubt);
   const names = clocks.map(({ name }) => name);
   const [own = '0', ...others] =
     matchLabels('round-trip', values, names) ??

@@ -11,25 +11,25 @@ import { parseLength, parseOffset } from './duration.ts';
 import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
 import { isTimeLabel, matchRows } from './rows.ts';
 import {
+  askAboutNoon,
   differenceOf,
   findMidnight,
-  findNoonDoubt,
   isTimeOfDayText,
   type Notation,
   notationOf,
   parseTime,
-  remarkOnNoon,
   type Time,
 } from './times.ts';
 import {
   arePlain,
+  askAboutDecimals,
   isNumber,
   joinValues,
   matchLabels,
   parseNames,
   readValues,
   refuseOffsetInName,
-  remarkOnDecimals,
+  rewriteLists,
   splitNumberError,
   toName,
   type Values,
@@ -114,18 +114,12 @@ function readColumn(form: Form, flag: Flag, typed: string, names: readonly strin
   return { ...values, texts };
 }
 
-/** `40,1` may be one number or two rows. It is two rows if every column has two, and every round trip takes time. */
-function settleCommas(form: Form, columns: ReadonlyMap<Flag, Values>): void {
+/** `40,1` may be one number or two rows. It is two rows if another column clearly has as many. */
+function askAboutCommas(columns: ReadonlyMap<Flag, Values>): void {
   const [flag, values] = [...columns].find(([, { doubt }]) => doubt !== undefined) ?? [];
   if (flag === undefined || values?.doubt === undefined) return;
-  const all = [...columns.values()];
-  if (all.some(({ texts, doubt }) => doubt === undefined && texts.length === values.texts.length)) return;
-  const [sent = [], received = [], trips = []] = columnFlags.map((each) => columns.get(each)?.texts.map(Number));
-  const isTable =
-    all.every(({ texts }) => texts.length === values.texts.length) &&
-    [...trips, ...sent.map((time, i) => (received[i] ?? Infinity) - time)].every((trip) => trip > 0);
-  if (!isTable) throw splitNumberError(flag, values.doubt);
-  form.remark(flag, { kind: 'comma', count: values.texts.length });
+  const isClear = ({ texts, doubt }: Values): boolean => doubt === undefined && texts.length === values.texts.length;
+  if (![...columns.values()].some(isClear)) throw splitNumberError(flag, values.doubt);
 }
 
 /** `stated` is the round trip, if the student gave it as well. */
@@ -134,7 +128,7 @@ function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duratio
   const us = differenceOf(t1, t0);
   const sent = t0.text;
   const received = t1.text;
-  if (us < 0) throw new InputError('t1', { kind: 'early-reply', sent, received, noon: findNoonDoubt(t0, t1) });
+  if (us < 0) throw new InputError('t1', { kind: 'early-reply', sent, received });
   if (stated !== undefined && stated !== us)
     throw new InputError('round-trip', { kind: 'two-round-trips', stated, sent, received, us, isPlain });
   return us;
@@ -143,6 +137,9 @@ function roundTripOf(t0: Time | undefined, t1: Time | undefined, stated: Duratio
 const isRequestLabel = (label: string): boolean =>
   /req|(?<!(?:server|master|leader|coordinator).*)send|forward|\b(?:out|up)|^client\b.*\bserver/i.test(label);
 const isReplyLabel = (label: string): boolean => /rep|resp|return|back|\bdown|^server\b.*\bclient/i.test(label);
+/** In "host receives", the host may be the client or the server. */
+const namesEitherSide = (label: string): boolean =>
+  /^(?!client|server|master|leader|coordinator)\S+ (?:sends|receives)$/i.test(label);
 /** Such a label only says what the field is. */
 const namesNoDirection = (label: string): boolean => /^(?:t?[ _]?min\w*)? ?(?:delay)?$/i.test(label);
 
@@ -155,15 +152,23 @@ function orderMinDelays(form: Form, values: Values, clients: readonly string[] =
   const isSameForAll = clients.every((client) => owners.includes(client)) && new Set(values.texts).size === 1;
   if (name !== undefined && isSameForAll) return values;
   if (name !== undefined) throw new InputError('min-delay', { kind: 'delay-of-client', name });
+  const leanOf = (label: string): number => Number(isReplyLabel(label)) - Number(isRequestLabel(label));
+  const [one = '', other = '0'] = values.texts;
+  const forRequest = { 'min-delay': `request=${one}, reply=${other}` };
+  const forReply = { 'min-delay': `request=${other}, reply=${one}` };
   if (second === undefined) {
-    if (!namesNoDirection(first) && !clients.includes(owners[0] ?? ''))
-      form.remark('min-delay', { kind: 'both-directions', label: first });
+    if (namesNoDirection(first) || clients.includes(owners[0] ?? '')) return values;
+    if (leanOf(first) !== 0) {
+      const meanings = [leanOf(first) > 0 ? forReply : forRequest, { 'min-delay': one }];
+      throw new InputError('min-delay', { kind: 'one-direction', label: first, meanings });
+    }
+    form.remark('min-delay', { kind: 'both-directions', label: first });
     return values;
   }
-  const leanOf = (label: string): number => Number(isReplyLabel(label)) - Number(isRequestLabel(label));
+  if (labels.every(namesEitherSide))
+    throw new InputError('min-delay', { kind: 'whose-delay', label: first, meanings: [forRequest, forReply] });
   const entries = leanOf(first) > leanOf(second) ? values.entries.toReversed() : values.entries;
   const [request, reply] = entries.map(({ label, text }) => label ?? text);
-  // In "host receives", the host may be the client or the server.
   const isClear = (label: string): boolean => leanOf(label) !== 0 || /^(?:receives?)?$/i.test(label);
   const isUnderstood = leanOf(first) !== leanOf(second) && labels.every(isClear);
   if (labels.some(Boolean) && !isUnderstood && request !== undefined && reply !== undefined)
@@ -175,13 +180,13 @@ function readMinDelays(form: Form, shortest: number, isPlain: boolean, clients: 
   if (form.typed['min-delay'] === undefined) return undefined;
   const typed = readValues(form, 'min-delay', form.typed['min-delay']);
   requireCount('min-delay', typed.texts.length, 'delays', 1, 2);
+  if (typed.doubt !== undefined) throw splitNumberError('min-delay', typed.doubt);
   const values = orderMinDelays(form, typed, clients);
-  const { texts, doubt } = values;
-  const [request = none, reply = request] = texts.map((text) => parseLength('min-delay', text, isPlain, 'min-delay'));
-  const fits = request + reply <= shortest;
-  if (doubt !== undefined && !fits) throw splitNumberError('min-delay', doubt);
-  if (!fits) throw new InputError('min-delay', { kind: 'long-delays', request, reply, shortest, isPlain });
-  if (doubt !== undefined) form.remark('min-delay', { kind: 'comma', count: 2 });
+  const [request = none, reply = request] = values.texts.map((text) =>
+    parseLength('min-delay', text, isPlain, 'min-delay'),
+  );
+  if (request + reply > shortest)
+    throw new InputError('min-delay', { kind: 'long-delays', request, reply, shortest, isPlain });
   return { delays: [request, reply] as const, text: joinValues(values) };
 }
 
@@ -194,7 +199,7 @@ function readTimes(form: Form): Read<GivenTimes> {
   const typedColumns = new Map(
     columnFlags.flatMap((flag) => (typed[flag] ? [[flag, readColumn(form, flag, typed[flag], names)]] : [])),
   );
-  settleCommas(form, typedColumns);
+  if (names === undefined) askAboutCommas(typedColumns);
   const [other = 't0', { texts: rows } = { texts: [] }] = [...typedColumns].at(-1) ?? [];
   for (const [flag, { texts }] of typedColumns)
     if (texts.length !== rows.length)
@@ -204,7 +209,10 @@ function readTimes(form: Form): Read<GivenTimes> {
   const textsOf = (flag: (typeof columnFlags)[number]): readonly string[] => columns.get(flag)?.texts ?? [];
   const isPlain = arePlain(columnFlags.flatMap(textsOf));
   const timeFlags = (['t0', 't1', 'server-time'] as const).filter((flag) => columns.has(flag));
-  if (timeFlags[0] !== undefined) remarkOnDecimals(form, timeFlags[0], timeFlags.flatMap(textsOf));
+  const rewrite = rewriteLists(form, ['clients', ...timeFlags]);
+  const clientClocks = (clients ?? []).flatMap(({ text = '' }) => (/^\d/.test(text) ? text : []));
+  if (timeFlags[0] !== undefined)
+    askAboutDecimals(timeFlags[0], [...timeFlags.flatMap(textsOf), ...clientClocks], rewrite);
   const [sent = [], received = [], server = []] = (['t0', 't1', 'server-time'] as const).map((flag) =>
     textsOf(flag).map((text) => parseTime(form, flag, text, isPlain)),
   );
@@ -220,6 +228,8 @@ function readTimes(form: Form): Read<GivenTimes> {
     return { offset: isPlain ? parseTime(form, 'clients', text, true).us : parseOffset('clients', text, 'offset') };
   });
   const notation = notationOf([...sent, ...received, ...own.flatMap(({ clock }) => clock ?? []), ...server]);
+  const clocks = rows.map((_, i) => [[sent[i], received[i] ?? own[i]?.clock], [server[i]]]);
+  askAboutNoon(clocks, rewrite);
   const roundTrips = rows.map((_, i) => roundTripOf(sent[i], received[i], trips[i], isPlain));
   const min = readMinDelays(form, Math.min(...roundTrips), isPlain, names);
   const { shift } = splitMinDelays(min?.delays);
@@ -231,7 +241,6 @@ function readTimes(form: Form): Read<GivenTimes> {
     if (reply === undefined)
       return { sentUs: t0?.us ?? (t1 && t1.us - roundTrip), roundTrip, serverUs: 0, midnightUs: undefined };
     const client = t1 ?? t0;
-    if (client !== undefined) remarkOnNoon(form, client, reply);
     const ahead = offset === undefined ? client && differenceOf(client, reply) : offset + half(roundTrip) + shift;
     const sentUs = ahead === undefined ? undefined : reply.us + ahead - (t0 && !t1 ? 0 : roundTrip);
     return { sentUs, roundTrip, serverUs: reply.us, midnightUs: findMidnight(reply, [t1, t0, ...server]) };

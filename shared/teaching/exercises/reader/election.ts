@@ -1,7 +1,7 @@
 /** Reads an election: its processes, those that crash or recover, and those that start it. */
 import type { NodeId } from '../../../core/protocol.ts';
 import type { Flag, Input } from '../fields.ts';
-import { ascending, formatNodes, type Processes, processNamer } from '../processes.ts';
+import { ascending, formatNodes, isRange, type Processes, processNamer } from '../processes.ts';
 import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
 import { type Item, kindOf, splitList } from './list.ts';
 import { checkProcesses, parseAlgorithm, parseCount, parseIds, readProcesses, requireKnown } from './processes.ts';
@@ -20,6 +20,7 @@ export interface ElectionQuestion<Algorithm = 'bully' | (typeof ringAlgorithms)[
   readonly recovering: readonly NodeId[];
 }
 
+const labSheetNodes = '10';
 const labSheetInitiator = 5;
 /** With more elections, the diagram cannot be read. */
 const maxRecoveries = 3;
@@ -66,6 +67,9 @@ function readElection<Algorithm extends ElectionQuestion['algorithm']>(
   const list = (ids: readonly NodeId[]): string => ids.map(nameOf).join();
   const known = (flag: Flag, found: Processes): readonly NodeId[] => requireKnown(flag, found, all, source);
   const typed = parseMentions(form.typed, algorithm === 'bully');
+  // Only a list of the processes can show that 0 is an id.
+  if (form.typed.down === '0' && source === 'nodes' && !all.areLetters && parseCount(form.typed.nodes ?? labSheetNodes))
+    throw new InputError('down', { kind: 'zero-down', meanings: [{ down: 'none' }, { down: 'P0' }] });
   const highest = ascending(all.ids).slice(-1);
   const isAssumed = form.typed.down === undefined && ['bully', 'ring'].includes(algorithm);
   const down = isAssumed ? highest : ascending(known('down', typed.down));
@@ -79,6 +83,11 @@ function readElection<Algorithm extends ElectionQuestion['algorithm']>(
   const [name] = initiators.filter((id) => down.includes(id)).map(nameOf);
   if (name !== undefined)
     throw new InputError('initiator', { kind: 'initiator-down', name, running: running.map(nameOf), isAssumed });
+  // A question that gives a ring in an order of its own often has no crash.
+  if (isAssumed && algorithm === 'ring' && !isRange(all.ids)) {
+    const meanings = [{ down: 'none' }, { down: list(down) }];
+    throw new InputError('down', { kind: 'highest-down', name: list(down), meanings });
+  }
   const crashing = ascending(known('down', typed.crashing));
   const recovering = known('recover', typed.recovering);
   for (const id of crashing) {
@@ -103,7 +112,7 @@ function readElection<Algorithm extends ElectionQuestion['algorithm']>(
 }
 
 export function readBully(form: Form): Read<ElectionQuestion<'bully'>> {
-  const all = readProcesses(form, textOr(form, 'nodes', '10'), Object.values(parseMentions(form.typed, true)));
+  const all = readProcesses(form, textOr(form, 'nodes', labSheetNodes), Object.values(parseMentions(form.typed, true)));
   return readElection(form, 'bully', { ...all, ids: ascending(all.ids) }, 'nodes');
 }
 

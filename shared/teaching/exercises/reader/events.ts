@@ -1,4 +1,5 @@
 /** Reads the events of each process: `P1: a b c`, `P2: d . . e`, `P3: e1 to e4` or `X: send M1, receive M2`. */
+import type { Input } from '../fields.ts';
 import { type Form, InputError, mismatch, requireCount, requireDistinct } from './form.ts';
 import { groupItems, type Item, splitRows, splitWords } from './list.ts';
 
@@ -48,10 +49,40 @@ function listNamesBetween(first: string, last: string): readonly string[] | unde
   return listBetween(Number(from), Number(to), (n) => `${stem}${`${n}`.padStart(from.length, '0')}`);
 }
 
-/**
- * Writes out `e1..e4` and `e1 to e4`. Dots that stand alone are ticks. But `e1 ... e4` is a range if it skips numbers
- * that no other event has, and if the question has no rates: questions with rates are those that need ticks.
- */
+/** The events that the dots in `a ... d` may stand for. No other event may have one of their names. */
+function listSkipped(words: readonly string[], i: number, named: readonly string[]): readonly string[] {
+  const names = /^\.{2,3}$/.test(words[i] ?? '') ? listNamesBetween(words[i - 1] ?? '', words[i + 1] ?? '') : undefined;
+  return names === undefined || names.some((name) => named.includes(name)) ? [] : names;
+}
+
+/** `e1 ... e4` is a range, unless the question has rates: questions with rates are those that need ticks. */
+const isNumberedRange = (form: Form, words: readonly string[], i: number): boolean =>
+  words[i] === '...' && /\d$/.test(words[i - 1] ?? '') && form.typed.rates === undefined;
+
+interface Row {
+  readonly process: string;
+  readonly words: readonly string[];
+}
+
+/** Asks about the other dots that may stand for events. */
+function askAboutDots(form: Form, rows: readonly Row[], named: readonly string[]): void {
+  const isUnclear = (words: readonly string[], i: number): boolean =>
+    listSkipped(words, i, named).length > 0 && !isNumberedRange(form, words, i);
+  const [text] = rows.flatMap(({ words }) =>
+    words.flatMap((_, i) => (isUnclear(words, i) ? words.slice(i - 1, i + 2).join(' ') : [])),
+  );
+  if (text === undefined) return;
+  const rewrite = (change: (dots: string) => string): Input => {
+    const lines = rows.map(({ process, words }) =>
+      [`${process}:`, ...words.map((word, i) => (isUnclear(words, i) ? change(word) : word))].join(' '),
+    );
+    return { events: lines.join('; ') };
+  };
+  const meanings = [rewrite(() => 'to'), rewrite((dots) => [...dots].join(' '))];
+  throw new InputError('events', { kind: 'dots', text, meanings });
+}
+
+/** Writes out `e1..e4`, `e1 to e4` and `e1 ... e4`. Other dots are ticks. */
 function expandWord(form: Form, words: readonly string[], i: number, named: readonly string[]): readonly string[] {
   const [first, word = '', last] = [words[i - 1], words[i], words[i + 1]];
   const [, from, to = ''] = /^([^.]+(?:\.[^.]+)?)\.{2,3}([^.]+(?:\.[^.]+)?)$/.exec(word) ?? [];
@@ -60,13 +91,12 @@ function expandWord(form: Form, words: readonly string[], i: number, named: read
     if (between === undefined) throw mismatch('events', word, 'event-range');
     return [from, ...between, to];
   }
-  if (first === undefined || last === undefined || !['to', '...'].includes(word)) return [word];
-  const names = listNamesBetween(first, last);
-  const areTicks =
-    form.typed.rates || !/\d$/.test(first) || !names?.length || names.some((name) => named.includes(name));
-  if (word === '...' && areTicks) return [word];
-  form.remark('events', { kind: 'range', name: first, word, between: names, last });
-  return names ?? [word];
+  if (first === undefined || last === undefined) return [word];
+  const between = word === 'to' ? listNamesBetween(first, last) : listSkipped(words, i, named);
+  if (between === undefined) throw mismatch('events', `${first} to ${last}`, 'event-range');
+  if (word !== 'to' && between.length === 0) return [word];
+  form.remark('events', { kind: 'range', name: first, word, between, last });
+  return between;
 }
 
 /** Beside commas, a space separates only what cannot be one name: `a2 a3`, but not `event p` or `read x`. */
@@ -87,7 +117,7 @@ export function readEvents(form: Form, text: string) {
   let unnamed = 0;
   const typed = splitRows(joinActions(text));
   requireCount('events', typed.length, 'processes', 0, maxProcesses);
-  const rows = typed.map((row) => {
+  const rows = typed.map((row): Row => {
     const [, name, list = ''] = /^([^:=\t]*?)(?:[:=\t]| has(?: the)?(?: events?)?\b:?)(.*)$/s.exec(row) ?? [];
     if (name === undefined) throw mismatch('events', row, 'process-events');
     const process = parseName(name.trim().replaceAll(/^(?:process|node) (?=\p{L})| (?=\d+$)/giu, ''));
@@ -95,6 +125,7 @@ export function readEvents(form: Form, text: string) {
   });
   const all = rows.flatMap(({ words }) => words).filter((word) => !/^(?:\.+|to)$/.test(word));
   requireCount('events', all.length, 'events', 1, maxEvents);
+  askAboutDots(form, rows, all);
   const events: LogicalEvent[] = [];
   for (const [processIndex, { process, words }] of rows.entries()) {
     let ticks = 1;

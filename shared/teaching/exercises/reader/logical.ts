@@ -68,8 +68,8 @@ function readMessages(text: string, events: readonly LogicalEvent[]): LogicalQue
   return senders;
 }
 
-/** Names such as `s1` and `r1` suggest a message. It is not assumed, because they may be the events of processes S and R. */
-function remarkOnMessages(form: Form, { events, senders }: Pick<LogicalQuestion, 'events' | 'senders'>): void {
+/** Names such as `s1` and `r1` suggest a message. But they may also be the events of processes S and R. */
+function checkMessages(form: Form, { events, senders }: Pick<LogicalQuestion, 'events' | 'senders'>): void {
   const sent = new Set(senders.values());
   for (const { name } of events.filter((event) => actionOf(event)?.isSend && !sent.has(event)))
     form.remark('events', { kind: 'not-received', name });
@@ -80,7 +80,13 @@ function remarkOnMessages(form: Form, { events, senders }: Pick<LogicalQuestion,
   const pairs = local
     .flatMap((a) => local.filter((b) => b.processIndex !== a.processIndex).map((b) => `${a.name}>${b.name}`))
     .filter((pair) => /^(?:s|snd|send)(.*)>(?:r|rcv|recv?|receive)\1$/i.test(pair));
-  if (pairs.length > 0) form.remark('messages', { kind: 'named-like-messages', pairs });
+  const [from, to] = pairs[0]?.split('>') ?? [];
+  if (from === undefined || to === undefined) return;
+  if (form.typed.messages === undefined) {
+    const meanings = [{ messages: pairs.join() }, { messages: 'none' }];
+    throw new InputError('messages', { kind: 'named-like-messages', from, to, meanings });
+  }
+  form.remark('messages', { kind: 'named-like-messages', pairs });
 }
 
 /** A number for each process: `6,8,10`, `P2=8` or one number for all. A process that is not named gets `min`. */
@@ -162,7 +168,7 @@ export function readLogical(form: Form): Read<LogicalQuestion> {
   const rates = readClockValues(form, 'rates', processes, 1);
   const compared = readCompared(form, events);
   const question = { processes, events, senders, starts: starts.numbers, rates: rates.numbers, compared };
-  remarkOnMessages(form, question);
+  checkMessages(form, question);
   const rows = listEvents(question).map((list, i) => `${processes[i]}: ${list}`.trim());
   return {
     question,

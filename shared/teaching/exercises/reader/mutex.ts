@@ -74,6 +74,19 @@ function startAtLowest(ring: readonly NodeId[]): readonly NodeId[] {
   return [...ring.slice(start), ...ring.slice(0, start)];
 }
 
+/** Only timestamps can put requests in an order. The coordinator of `central` also serves them as they were typed. */
+function checkTurns(form: Form, algorithm: BuiltInLock, names: readonly string[], highest: string): void {
+  if (ordered.includes(algorithm)) {
+    const inTurn = names.map((name, i) => `${name}=${i + 1}`);
+    const meanings = [inTurn, names].map((requests) => ({ requests: requests.join(', ') }));
+    throw new InputError('requests', { kind: 'in-turn', meanings });
+  }
+  // The coordinator's own request overtakes the others.
+  if (algorithm !== 'central' || names.indexOf(highest) > 0)
+    throw new InputError('requests', { kind: 'no-turns', algorithm, names });
+  form.remark('requests', { kind: 'same-time' });
+}
+
 function readLockQuestion(form: Form): Read<MutexQuestion> {
   const { nodes, requests: typed } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ricart-agrawala'), lockNames);
@@ -91,7 +104,8 @@ function readLockQuestion(form: Form): Read<MutexQuestion> {
   if (timestamps === undefined && ordered.includes(algorithm) && requesters.length > 1)
     form.remark('requests', { kind: 'no-timestamps', names: requesters.map(nameOf) });
   const isInTurn = splitList(unwrap(typed ?? '')).some(({ joiner }) => isArrow(joiner) || /then/i.test(joiner));
-  if (isInTurn && timestamps === undefined) form.remark('requests', { kind: 'same-time' });
+  if (isInTurn && timestamps === undefined)
+    checkTurns(form, algorithm, requesters.map(nameOf), nameOf(Math.max(...all.ids)));
   const arrows = splitList(unwrap(nodes ?? '')).filter(({ joiner }) => isArrow(joiner));
   const isLine = algorithm === 'raymond' && arrows.length > 0;
   if (isLine && (arrows.length !== all.ids.length - 1 || `${unsorted.ids}` !== `${all.ids}`))
@@ -117,11 +131,24 @@ function swapPairs(typed: string): string | undefined {
   return areNumbers ? pairs.map((pair) => pair.join('=')).join() : undefined;
 }
 
+/** If no field lists the processes, `(1, 8), (3, 12)` would need twelve of them, and only three with the id first. */
+function askAboutPairs(form: Form, { question, input }: Read<MutexQuestion>): void {
+  const swapped = swapPairs(form.typed.requests ?? '');
+  if (swapped === undefined || form.typed.nodes !== undefined) return;
+  const firsts = [...(question.timestamps?.values() ?? [])];
+  if (new Set(firsts).size < firsts.length || Math.max(...question.requesters) <= Math.max(minSize, ...firsts)) return;
+  const meanings = [{ requests: swapped }, { requests: input.requests ?? '' }];
+  throw new InputError('requests', { kind: 'pair-order', meanings });
+}
+
 /** Books write a pair in either order. So a refusal of pairs names the order, and offers the other one if it fits. */
 export function readMutex(form: Form): Read<MutexQuestion> {
   const read = (typed: Form['typed']): Read<MutexQuestion> => readLockQuestion({ ...form, typed });
   const outcome = attempt(read, form.typed);
-  if (outcome.mistake === undefined) return outcome.value;
+  if (outcome.mistake === undefined) {
+    askAboutPairs(form, outcome.value);
+    return outcome.value;
+  }
   const { mistake } = outcome;
   const isAboutIds = mistake.flag === 'requests' && mistake.kind !== 'unordered-lock';
   const requests = isAboutIds ? swapPairs(form.typed.requests ?? '') : undefined;

@@ -2,11 +2,10 @@
 import { type Duration, microseconds } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
 import { dayUs, halfDay } from '../format.ts';
-import type { NoonDoubt } from '../sentences/remarks.ts';
 import { parseLength, parsePlainNumber } from './duration.ts';
 import { type Form, InputError } from './form.ts';
 import { type CalendarDate, expandTimestamp, isTimestamp, splitDate } from './timestamp.ts';
-import { withoutSpaces } from './values.ts';
+import { type Rewrite, withoutSpaces } from './values.ts';
 
 export interface Time {
   readonly flag: Flag;
@@ -49,9 +48,9 @@ export function parseTime(form: Form, flag: Flag, text: string, isPlain = false)
   return { flag, text, us, notation: half === undefined ? '24-hour' : '12-hour', date };
 }
 
-/** A time from 1:00 to 12:59 without AM or PM could also come from a 12-hour clock. */
-const couldBeEitherHalf = ({ text, us, notation }: Time): boolean =>
-  notation === '24-hour' && !isTimestamp(text) && us >= hourUs && us < 13 * hourUs;
+/** A time from 1:00 to 12:59 without AM, PM or a time zone could also come from a 12-hour clock. */
+const couldBeEitherHalf = ({ us, notation, date }: Time): boolean =>
+  notation === '24-hour' && !date?.zone && us >= hourUs && us < 13 * hourUs;
 
 /** Refuses a duration beside a time of day, and a time that could be in either half of the day beside AM or PM. */
 export function notationOf(times: readonly Time[]): Notation {
@@ -88,21 +87,35 @@ export function findMidnight(time: Time, others: readonly (Time | undefined)[]):
   return dated?.date && dated.date.midnightUs + dated.us + differenceOf(time, dated) - time.us;
 }
 
-/**
- * 12:50 and 1:10 are almost 12 hours apart, but a student who copies them from a 12-hour clock means 20 minutes. Finds
- * that doubt in two times that would be at most three hours apart on such a clock.
- */
-export function findNoonDoubt(a: Time, b: Time): (NoonDoubt & { readonly flag: Flag }) | undefined {
-  const [early, late] = a.us < b.us ? [a, b] : [b, a];
-  const apartUs = late.us - early.us;
-  if (a.date && b.date && a.date.midnightUs !== b.date.midnightUs) return undefined;
-  if (!couldBeEitherHalf(a) || !couldBeEitherHalf(b) || apartUs < 9 * hourUs) return undefined;
-  return { flag: early.flag, early: early.text, earlyUs: early.us, late: late.text, apartUs };
+/** 12:50 and 1:10 are almost 12 hours apart, but only 20 minutes on a 12-hour clock. Up to three hours are likely. */
+function mayCrossNoon(late: Time, early: Time): boolean {
+  if (late.date && early.date && late.date.midnightUs !== early.date.midnightUs) return false;
+  return couldBeEitherHalf(late) && couldBeEitherHalf(early) && late.us - early.us >= 9 * hourUs;
 }
 
-/** Returns whether there was a doubt. */
-export function remarkOnNoon(form: Form, a: Time, b: Time): boolean {
-  const doubt = findNoonDoubt(a, b);
-  if (doubt !== undefined) form.remark(doubt.flag, { kind: 'noon', ...doubt });
-  return doubt !== undefined;
+/** The readings of one clock, in the order in which they were taken. */
+type Readings = readonly (Time | undefined)[];
+
+/** Asks if times may come from a 12-hour clock. Each group has the clocks that are compared with each other. */
+export function askAboutNoon(groups: readonly (readonly Readings[])[], rewrite: Rewrite): void {
+  const timesOf = (clocks: readonly Readings[]): readonly Time[] => clocks.flat().filter((time) => time !== undefined);
+  const pairs = groups.map(timesOf).flatMap((times) => times.flatMap((a) => times.map((b) => [a, b] as const)));
+  const [late, early] = pairs.find((pair) => mayCrossNoon(...pair)) ?? [];
+  if (late === undefined || early === undefined) return;
+  const unclear = timesOf(groups.flat()).filter(couldBeEitherHalf);
+  const rewriteHours = (write: (text: string, hour: number) => string) =>
+    rewrite((text) => {
+      const time = unclear.find((each) => each.text === text);
+      return time === undefined ? text : write(text, Math.floor(time.us / hourUs));
+    });
+  const acrossNoon = rewriteHours((text, hour) => (hour < 7 ? text.replace(/\d+(?=:)/, `${hour + 12}`) : text));
+  const asTyped = rewriteHours((text, hour) => `${text}${hour < 12 ? 'AM' : 'PM'}`);
+  const wouldRunBackwards = groups.flat().some(([first, second]) => first && second && mayCrossNoon(first, second));
+  throw new InputError(early.flag, {
+    kind: 'noon',
+    early: early.text,
+    late: late.text,
+    apartUs: late.us - early.us,
+    meanings: [acrossNoon, wouldRunBackwards ? undefined : asTyped],
+  });
 }

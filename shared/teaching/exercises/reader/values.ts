@@ -1,7 +1,7 @@
 /** Reads lists of numbers, times and durations. In these, a comma may also be meant as part of a number. */
 import { matchName } from '../../../core/text/names.ts';
 import { isTimeUnit } from '../../../core/time.ts';
-import type { Flag } from '../fields.ts';
+import type { Flag, Input } from '../fields.ts';
 import type { Expected } from '../sentences/expected.ts';
 import { type Form, InputError, mismatch, requireDistinct } from './form.ts';
 import { type Entry, findLinesOfTwo, findPairs, groupItems, isArrow, splitEntries, unwrap } from './list.ts';
@@ -55,17 +55,16 @@ function findSharedUnit(entries: readonly Entry[]): string | undefined {
 
 /**
  * Lines of two numbers may be a list that runs over several lines, or a table whose labels start anywhere. They are
- * refused if the first numbers count the lines, or if an arrow leads from each to a number that may have a sign.
+ * refused if the first numbers count the lines, or if an arrow leads from each to the second.
  */
-function checkLinesOfTwo(form: Form, flag: Flag, items: readonly Entry[]): void {
+function checkLinesOfTwo(flag: Flag, items: readonly Entry[]): void {
   const entries = findLinesOfTwo(items);
   if (entries === undefined) return;
   const hasArrows = entries.every(({ joiner }) => isArrow(joiner));
   const hasSigns = entries.some(({ text }) => /^[+-]/.test(text));
   const countsLines = entries.every(({ label }, i) => Number(label) === Number(entries[0]?.label) + i);
-  if (hasSigns ? hasArrows || countsLines : hasArrows && countsLines && entries.length > 2)
+  if (hasArrows || (countsLines && (hasSigns || entries.length > 2)))
     throw new InputError(flag, { kind: 'pairs', entries });
-  if (hasArrows || (countsLines && entries.length > 2)) form.remark(flag, { kind: 'no-labels', entries });
 }
 
 /** With `isWhole`, the numbers have no decimals. If a field needs `count` values, that many items are those values. */
@@ -80,7 +79,7 @@ export function readValues(form: Form, flag: Flag, text: string, { isWhole = fal
   if (pairs?.isCertain === false) throw new InputError(flag, { kind: 'pairs', entries: pairs.entries });
   if (typed.some(({ joiner }) => /^ ?\t[\t ]*$/.test(joiner)) && typed.some(({ joiner }) => joiner.includes('\n')))
     throw mismatch(flag, text, 'one-column');
-  if (pairs === undefined && !isWhole && items.length !== count) checkLinesOfTwo(form, flag, items);
+  if (pairs === undefined && !isWhole && items.length !== count) checkLinesOfTwo(flag, items);
   for (const { label = '', text: found } of typed) {
     // `10 : 30` may be a time of day.
     if (!isWhole && /^\d/.test(label) && (!isNumber(label) || /\d ?: /.test(text))) throw mismatch(flag, label, 'name');
@@ -109,6 +108,24 @@ export function joinValues({ texts, doubt }: Pick<Values, 'texts' | 'doubt'>): s
   const short = texts.map(withoutSpaces);
   return short.join(doubt === undefined && findSplitNumber(splitEntries(short.join()), false) ? ', ' : ',');
 }
+
+export const joinEntries = (entries: readonly Pick<Entry, 'label' | 'text'>[]): string =>
+  entries.map(({ label, text }) => (label === undefined ? text : `${label}=${text}`)).join(', ');
+
+/** Gives each value of a question another text, and returns the fields that have changed. */
+export type Rewrite = (change: (text: string) => string) => Input;
+
+/** Rewrites the lists in the fields `flags`. */
+export const rewriteLists =
+  (form: Form, flags: readonly Flag[]): Rewrite =>
+  (change) =>
+    Object.fromEntries(
+      flags.flatMap((flag) => {
+        const entries = form.typed[flag] === undefined ? [] : readValues(form, flag, form.typed[flag]).entries;
+        const changed = joinEntries(entries.map(({ label, text }) => ({ label, text: change(text) })));
+        return changed === joinEntries(entries) ? [] : [[flag, changed]];
+      }),
+    );
 
 /** The value for each of `names`, if the values have labels. */
 export function matchLabels(flag: Flag, { entries }: Values, names: readonly string[]) {
@@ -165,9 +182,12 @@ export function parseInteger(flag: Flag, found: string, min: number, max: number
 export const arePlain = (texts: readonly string[]): boolean =>
   texts.every((text) => isNumber(text) && !isTimestamp(text)) && texts.some(Number);
 
-/** Some countries write the time 3:25 as 3.25. */
-export function remarkOnDecimals(form: Form, flag: Flag, texts: readonly string[]): void {
-  const found = texts.find((text) => text.includes('.'));
-  if (found !== undefined && texts.every((text) => /^(?:[01]?\d|2[0-3])(?:\.[0-5]\d)?$/.test(text)))
-    form.remark(flag, { kind: 'decimal-time', found });
+/** Some countries write the time 3:25 as 3.25. But `0.10` is a number of seconds, unless it stands beside `23.50`. */
+export function askAboutDecimals(flag: Flag, texts: readonly string[], rewrite: Rewrite): void {
+  const text = texts.find((each) => each.includes('.'));
+  if (text === undefined || !texts.every((each) => /^(?:[01]?\d|2[0-3])(?:\.[0-5]\d)?$/.test(each))) return;
+  if (texts.some((each) => Number(each) < 1) && texts.every((each) => Number(each) < 23)) return;
+  const asTime = (each: string): string => (texts.includes(each) ? Number(each).toFixed(2).replace('.', ':') : each);
+  const asNumber = (each: string): string => (texts.includes(each) && each.includes('.') ? `${each}0` : each);
+  throw new InputError(flag, { kind: 'decimal-time', text, meanings: [rewrite(asTime), rewrite(asNumber)] });
 }

@@ -8,7 +8,8 @@ import { describeIds, isRange, type Processes, processNamer } from '../processes
 import { omitRefused, type Pairs, rewriteComma, rewritePairs } from '../rewrites.ts';
 import { unitsOf } from '../units.ts';
 import { type Expected, expectations } from './expected.ts';
-import { describeNoon, describeRemark, type NoonDoubt, type OtherLabels, type Remark } from './remarks.ts';
+import { ntpOrder, questions } from './questions.ts';
+import type { OtherLabels } from './remarks.ts';
 import { type DetailOf, quote, type Voice } from './voice.ts';
 
 type Found = { found: string };
@@ -153,8 +154,8 @@ const onClocks = {
     `${m.name} is a client, but the minimum delay is the same for all clients: give one value, or one for the request and one for the reply`,
   'offset-in-name': ({ found }: Found) =>
     `${quote(found)} looks like a name and an offset: write NAME=+3s for a clock that is ahead, and NAME=-3s for one that is behind`,
-  'early-reply': (m: { sent: string; received: string; noon: NoonDoubt | undefined }, { field }: Voice) =>
-    `the reply arrives at ${m.received}, before the request is sent at ${m.sent}. ${m.noon ? describeNoon(m.noon).join(' ') : `Give the time of the request in ${field('t0')}, and the time of the reply in ${field('t1')}.`}`,
+  'early-reply': (m: { sent: string; received: string }, { field }: Voice) =>
+    `the reply arrives at ${m.received}, before the request is sent at ${m.sent}. Give the time of the request in ${field('t0')}, and the time of the reply in ${field('t1')}.`,
   'two-round-trips': (m: Plain & { stated: number; sent: string; received: string; us: number }, { omit }: Voice) =>
     `found ${unitsOf(m).length(m.stated)}, but ${m.received} - ${m.sent} = ${unitsOf(m).length(m.us)}: correct it, or ${omit('round-trip')}`,
   'long-run-time': (m: Plain & { total: number; max: number }) =>
@@ -183,12 +184,8 @@ const onClocks = {
         : `${formatAll(rival)} are ${within}, but so are ${formatAll(chosen)}, so no set is the largest`;
     return `${cause}. The next limit that gives one answer is ${setting('limit', m.isPlain ? length(m.next) : formatLimit(m.next))}`;
   },
-  'negative-delay': (m: { times: readonly string[]; delay: string; remarks: readonly Remark[] }, voice: Voice) =>
-    [
-      `${m.times} gives the delay ${m.delay}, but a delay cannot be negative.`,
-      ...m.remarks.map((remark) => describeRemark(remark, voice)),
-      `${ntpOrder}.`,
-    ].join(' '),
+  'negative-delay': (m: { times: readonly string[]; delay: string }) =>
+    `${m.times} gives the delay ${m.delay}, but a delay cannot be negative. ${ntpOrder}.`,
   'no-nominal': (m: Found) =>
     `if ${m.found} is a number of ticks, give the number that an exact clock has. If it is a drift, give it a unit, such as ppm`,
   'no-sign': ({ found }: Found) =>
@@ -198,9 +195,6 @@ const onClocks = {
   'large-residual': (_: unknown, { field }: Voice) =>
     `this must be less than ${field('limit')}, or no interval is short enough`,
 };
-
-export const ntpOrder =
-  'T1 is when the client sends, T2 when the server receives, T3 when it replies, and T4 when the reply arrives';
 
 const onProcesses = {
   request: describeRequests,
@@ -215,6 +209,7 @@ const onProcesses = {
   'unknown-process'(
     { id, isLetter, all, source, pairs }: { id: number; isLetter: boolean; all: Processes; source: Flag } & InPairs,
     { setting }: Voice,
+    flag: Flag,
   ) {
     const problem = `there is no process ${processNamer({ areLetters: isLetter })(id)}: the processes are ${describeIds(all)}`;
     if (isLetter !== all.areLetters || pairs?.swapped !== undefined) return problem;
@@ -222,7 +217,8 @@ const onProcesses = {
     const lowest = Math.min(id, ...all.ids);
     const highest = Math.max(id, ...all.ids);
     const isShort = isRange(all.ids) && highest - lowest < 50;
-    return `${problem}. To add it, write ${setting(source, isShort ? `${nameOf(lowest)}-${nameOf(highest)}` : [...all.ids, id].map(nameOf).join())}`;
+    const forNone = flag === 'down' && id === 0 ? `. If no process has crashed, write ${setting(flag, 'none')}` : '';
+    return `${problem}. To add it, write ${setting(source, isShort ? `${nameOf(lowest)}-${nameOf(highest)}` : [...all.ids, id].map(nameOf).join())}${forNone}`;
   },
   'other-processes': (_: unknown, { field, omit }: Voice) =>
     `the ring does not agree with ${field('nodes')}: list each process, or ${omit('nodes')}`,
@@ -237,6 +233,8 @@ const onProcesses = {
     `process ${m.name} has not crashed, so it cannot recover: add it to ${field('down')}`,
   'high-id': (m: { first: number; last: number; ids: readonly number[]; max: number }, { setting }: Voice) =>
     `the processes ${m.first} to ${m.last} are more than ${m.max}: list the ones that exist, as in ${setting('nodes', [...new Set([m.first, ...m.ids])].join())}`,
+  'no-turns': (m: Names & { algorithm: string }, { literal }: Voice) =>
+    `${m.algorithm} cannot be given requests that are made one after another. For requests at the same time, write ${literal(m.names.join(', '))}`,
   'unordered-lock': (m: { algorithm: string; ordered: readonly string[] }) =>
     `${m.algorithm} does not let processes enter in the order of timestamps: leave them out, or use the algorithm ${listChoices(m.ordered)}`,
   'not-sent': (m: Named) => `${m.name} receives a message that no event sends`,
@@ -272,7 +270,7 @@ const onRuntimes = {
     `your program has its own Lamport clock, so it cannot be given timestamps: use ${setting('requests', m.names.join())}`,
 };
 
-const writers = { ...onLists, ...onTimes, ...onClocks, ...onProcesses, ...onRuntimes };
+const writers = { ...onLists, ...onTimes, ...onClocks, ...onProcesses, ...onRuntimes, ...questions };
 
 export type MistakeDetail = DetailOf<typeof writers> & InPairs;
 export type Mistake = MistakeDetail & { readonly flag: Flag };

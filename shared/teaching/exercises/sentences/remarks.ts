@@ -2,54 +2,24 @@
 
 import { formatAll } from '../../../core/text/plural.ts';
 import type { Flag } from '../fields.ts';
-import { formatClock, formatLength, formatSigned, halfDay } from '../format.ts';
+import { formatSigned } from '../format.ts';
 import { describeIds, type Processes } from '../processes.ts';
 import type { DetailOf, Voice } from './voice.ts';
-
-export interface NoonDoubt {
-  readonly early: string;
-  readonly earlyUs: number;
-  readonly late: string;
-  readonly apartUs: number;
-}
-
-/** What Lockstep has done, and what to write for another reading. */
-type Advised = readonly [fact: string, advice: string];
-
-export function describeNoon({ early, earlyUs, late, apartUs }: NoonDoubt): Advised {
-  const meant = early.replace(/\d+(?=:)/, formatClock(earlyUs + halfDay).slice(0, 2));
-  return [
-    `Times are on the 24-hour clock, so ${early} is ${formatLength(apartUs)} before ${late}.`,
-    `If you mean ${formatLength(halfDay - apartUs)} after it, write ${meant}.`,
-  ];
-}
 
 type Found = { found: string };
 /** The labels of a field, and those of another field that they do not match. */
 export type OtherLabels = { labels: string; other: Flag; otherLabels: string };
 
+/** A writer gives what Lockstep has done, and may add what to write for another reading. */
 const writers = {
   default: (r: { value: string }, { literal }: Voice) => `Lockstep assumes ${literal(r.value)}.`,
-  comma: (r: { count: number }) => [
-    `A comma separates values, so these are ${r.count} values.`,
-    'A decimal number needs a point.',
-  ],
-  'decimal-time': (r: Found) => [
-    `${r.found} is read as a decimal number.`,
-    `A time of day needs a colon, as in ${r.found.replace('.', ':')}.`,
-  ],
   'decimal-point': (r: Found) => `The point in ${r.found} is read as a decimal point.`,
   'shared-unit': (r: { unit: string }) => `A value without a unit is read in ${r.unit}.`,
   timestamp: (r: Found & { name: string; time: string }) =>
     `${r.found} is read as the ${r.name} timestamp of ${r.time}.`,
   rounded: () => 'The times are rounded to a microsecond.',
-  noon: describeNoon,
   midnight: (r: Found & { name: string; offset: number }) =>
     `${r.name}'s ${r.found} is ${r.offset > 0 ? 'after' : 'before'} midnight, so its offset is ${formatSigned(r.offset)}.`,
-  master: (r: { first: string; likely: string }) => [
-    `${r.first} is the master, because its clock is the first.`,
-    `If ${r.likely} is the master, write its time first.`,
-  ],
   label: (r: { label: string }, { field }: Voice, flag: Flag) =>
     `Your ${r.label} is read as the value of ${field(flag)}.`,
   rows: (r: { names: readonly string[] }) => `The requests are numbered from 1, in this order: ${r.names.join(', ')}.`,
@@ -61,27 +31,15 @@ const writers = {
     `The value of "${r.label}" is used for both directions.`,
     'If the request and the reply differ, give two values.',
   ],
-  'no-labels': (r: { entries: readonly { label: string | undefined; text: string }[] }, { literal }: Voice) => [
-    `Each line is read as two values, so these are ${2 * r.entries.length} values.`,
-    `If each line begins with a label, write ${literal(r.entries.map(({ label, text }) => `${label}=${text}`).join(', '))}.`,
-  ],
   bullets: (r: Found) => [
     'The dash at the start of each line is read as a bullet, not as a minus sign.',
     `For a negative value, write -${r.found} without a space.`,
-  ],
-  'signed-clock': (r: Found) => [
-    `${r.found} is read as the value of a clock, not as its offset from the master.`,
-    "For offsets, write 0 as the master's clock.",
   ],
   'same-time': () => 'All requests are made at the same time, not one after another.',
   'for-all': () => 'This value is used for every client.',
   'client-clock': () => "A time is read as the client's clock when the reply arrives.",
   'client-offset': () => "An offset is read as the client's clock minus its new time.",
   'from-t0': () => 'Your T0, T1, T2 and T3 are called T1, T2, T3 and T4 here.',
-  epochs: (r: { seconds: number }) => [
-    'One clock seems to count from 1900, as NTP does, and the other from 1970, as Unix does.',
-    `If so, add ${r.seconds} to the smaller times.`,
-  ],
   numbered: (r: Processes) => [
     `The processes are ${describeIds(r)}.`,
     r.ids[0] === 1 && !r.areLetters ? `To count from 0, write 0-${r.ids.length - 1}.` : '',
@@ -105,21 +63,11 @@ const writers = {
     `The lowest process, ${r.names[0]}, has the token when the requests are made. The token travels in ${r.isAscending ? 'the order of the ids' : 'your order'}: ${[...r.names, r.names[0]].join(' -> ')}.`,
   grid: (r: { width: number }) => `A quorum is a row and a column of a grid with ${r.width} columns.`,
   permissions: () => 'At first, each process has the permission of every higher process.',
-  range: ({
-    name,
-    word,
-    between,
-    last,
-  }: {
-    name: string;
-    word: string;
-    between: readonly string[] | undefined;
-    last: string;
-  }) =>
+  range: ({ name, word, between, last }: { name: string; word: string; between: readonly string[]; last: string }) =>
     word === 'to'
-      ? `${name} to ${last} is read as the events ${[name, ...(between ?? ['"to"']), last].join(', ')}.`
+      ? `${name} to ${last} is read as the events ${[name, ...between, last].join(', ')}.`
       : [
-          `${name} ... ${last} is read as ${(between?.length ?? 0) + 2} events.`,
+          `${name} ... ${last} is read as ${between.length + 2} events.`,
           `For three ticks without an event, write ${name} . . . ${last}.`,
         ],
   dots: () => [
@@ -142,11 +90,9 @@ export type Remark = RemarkDetail & { readonly flag: Flag };
 /** The reading of a field already gives the fact of these remarks. */
 const inReading: readonly Remark['kind'][] = [
   'default',
-  'comma',
   'shared-unit',
   'for-all',
   'rows',
-  'no-labels',
   'same-time',
   'numbered',
   'highest-down',

@@ -21,6 +21,7 @@ import { withParsedFile } from '../../../../services/web/data/simulation/scenari
 import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
 import { scenarios as catalogue } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { askedCommands } from '../../../helpers/asked-commands.ts';
 import { stableKeyPaths } from '../../../helpers/interface/key-paths.ts';
 import { missingFrom } from '../../../helpers/interface/records.ts';
 import { baseEnvironments } from '../../../helpers/interface/variables.ts';
@@ -264,11 +265,15 @@ describe('an export of 0.2.0', () => {
   });
 });
 
+it.each(askedCommands)('says what to write instead of %s', async (line) =>
+  expect(await lockstep(...line.split(' '))).toMatchObject({ code: 2, err: expect.stringContaining('write') }),
+);
+
 describe.each(commitsSince('0.2.0'))('an exercise of %s', (commit) => {
   const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
   const commands = readReleased(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
 
-  it.each(commands.map((line, i) => [line, results[i]]))(
+  it.each(commands.map((line, i) => [line, results[i]]).filter(([line]) => !askedCommands.includes(line)))(
     'has the same result and lab sheet lines: %s',
     async (line, recorded) => {
       const { exercise, runtime, input, lines, result } = recorded;

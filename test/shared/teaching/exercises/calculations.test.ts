@@ -137,7 +137,7 @@ describe('ntp', () => {
   });
 
   it('remarks on a reply that is earlier than its request', () =>
-    expect(ntp.solve({ times: '10,50,40,30' }).lines.join(' ')).toMatch(
+    expect(ntp.solve({ times: 'T1=10,T2=50,T3=40,T4=30' }).lines.join(' ')).toMatch(
       /^A reply is earlier.*check the order.*Offset/,
     ));
 

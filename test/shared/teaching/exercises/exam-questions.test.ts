@@ -23,7 +23,7 @@ describe('NTP', () => {
   it('six messages, of which the best two belong to different exchanges', () => {
     const { combined } = solve('24s,44s,47s,55s; 57s,73s,77s,97s; 101s,104s,110s,123s').result;
     expect(combined).toMatchObject({ request: 3, reply: 1, offsetUs: 2.5e6, accuracyUs: 5.5e6 });
-    expect(solve('101,104,47,55').result).toMatchObject({ offsetUs: 2.5e6, accuracyUs: 5.5e6 });
+    expect(solve('T1=101,T2=104,T3=47,T4=55').result).toMatchObject({ offsetUs: 2.5e6, accuracyUs: 5.5e6 });
   });
 
   // Illinois, Homework 1 Solutions, question 3(b) and (c): hw/hw1/hw1_solutions.pdf

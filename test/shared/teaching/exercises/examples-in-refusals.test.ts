@@ -6,7 +6,8 @@ import { flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
 import { calculations, exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { InputError } from '../../../../shared/teaching/exercises/reader/form.ts';
 import { normalise } from '../../../../shared/teaching/exercises/reader/list.ts';
-import { describeMistake, ntpOrder } from '../../../../shared/teaching/exercises/sentences/mistakes.ts';
+import { describeMistake } from '../../../../shared/teaching/exercises/sentences/mistakes.ts';
+import { ntpOrder } from '../../../../shared/teaching/exercises/sentences/questions.ts';
 import { optionVoice } from '../../../../shared/teaching/exercises/sentences/voice.ts';
 import { parseFields } from '../../../helpers/unit/describe-question.ts';
 
@@ -41,13 +42,10 @@ function listExamples(mistake) {
 /** The example in place of the whole field, and in place of each value that the refusal names. */
 function listAttempts(typed, mistake, { flag, text }) {
   const field = normalise(typed[flag] ?? '');
-  const named = [mistake.found, mistake.received].filter(Boolean);
-  // The advice on an afternoon holds for all its times.
-  const afternoon = text.startsWith('13:') ? [field.replaceAll(/\b1:(?=\d\d:)/g, '13:')] : [];
-  return [text, ...afternoon, ...named.map((found) => field.replace(found, () => text))].map((each) => ({
-    ...typed,
-    [flag]: each,
-  }));
+  const inPlace = mistake.found ? [field.replace(mistake.found, () => text)] : [];
+  // One meaning may change several fields.
+  const others = mistake.meanings?.find((fields) => fields?.[flag] === text);
+  return [text, ...inPlace].map((each) => ({ ...typed, ...others, [flag]: each }));
 }
 
 /** With these refusals, the example was read, but its value does not suit the rest of the question. */
@@ -62,9 +60,11 @@ const aboutTheRest = [
   'not-crashed',
   'other-processes',
   'unknown-name',
+  'signed-clock',
+  'ntp-order',
 ];
-/** These values have a second mistake under each reading. */
-const wrongTwice = ['1,5ms', '140 134.25 -6', '3, 10s; 5, 16', '123.456.789,25; 5'];
+/** These values have a second mistake under a reading. The round trip beside the time of day 3.30 has no unit. */
+const wrongTwice = ['1,5ms', '140 134.25 -6', '3, 10s; 5, 16', '123.456.789,25; 5', '3.30'];
 
 it.each(Object.keys(flagsOf))('the examples in the refusals of %s are accepted', (name) => {
   const file = readFileSync(join(import.meta.dirname, 'questions', `${name}.txt`), 'utf8');

@@ -35,7 +35,7 @@ it.each([
   ['cristian', { 'min-delay': '2ms' }, '--round-trip: the round trip is not known'],
   ['cristian', { ...times, clients: 'A=+2s' }, 'already gives the clock of A'],
   ['cristian', { ...times, t0: '3:00:02' }, 'the reply arrives at 3:00:01, before the request is sent at 3:00:02'],
-  ['cristian', { ...times, t0: '12:59:59', t1: '1:00:01' }, 'If you mean 2 s after it, write 13:00:01'],
+  ['cristian', { ...times, t0: '12:59:59', t1: '1:00:01' }, 'For 2 s after it, write --t1 13:00:01'],
   ['cristian', { ...times, t1: '4:00' }, 'the round trips take 1 h'],
   ['cristian', { ...times, t1: '20ms' }, '20ms is a duration, but 3:00:00 is a time of day'],
   ['cristian', { ...times, t0: '3:00:00,100' }, 'write a decimal point, as in 3:00:00.100'],
@@ -77,7 +77,7 @@ it.each([
   ['berkeley', { clocks: 'A=3:00,B=5:01', limit: '3h' }, 'a limit of at most 1 h'],
   ['cristian', { clients: 'A=61min' }, 'at most 1 h off'],
   ['bully', { nodes: '1,100' }, 'reserves the id 100'],
-  ['ring', { order: '1,100' }, 'reserves the id 100'],
+  ['ring', { order: '1,100', down: 'none' }, 'reserves the id 100'],
 ])('%s refuses %j only on real nodes', (name, input, message) => {
   expect(() => readInput(() => exercises[name].prepare(input, true))).toThrow(message);
   expect(exercises[name].prepare(input, false).scenario.nodes).toHaveLength(2);
@@ -88,7 +88,7 @@ it.each([
   ['bully', { down: '5' }, { nodes: '10', down: '5', initiator: '1' }],
   ['bully', { nodes: '8', initiator: '0' }, { nodes: '0-7', down: '7', initiator: '0' }],
   ['mutex', { nodes: '0-2' }, { algorithm: 'ricart-agrawala', nodes: '0-2', requests: '0,2' }],
-  ['ring', { order: '30, 7, 5' }, { order: '30,7,5', down: '30', initiator: '5' }],
+  ['ring', { order: '5, 6, 7' }, { order: '5,6,7', down: '7', initiator: '5' }],
 ])('%s fills in the defaults of %j', (name, input, whole) =>
   expect(exercises[name].prepare(input, false).input).toEqual(whole),
 );

@@ -247,11 +247,9 @@ it.each(Object.entries(questions))(
               join,
               values.map((text) => separate(text) + unit),
             );
-            const { refusal, result, remarks } = attempt(name, input);
+            const { refusal, result } = attempt(name, input);
             if (refusal !== undefined) expect(refusal, JSON.stringify(input)).toMatch(/may be one number or several/);
-            // T0 = 10,25 and T1 = 12,75 are also a table in the documented notation, which keeps its answer.
-            else if (title !== 'cristian' || !remarks.some(({ kind }) => kind === 'comma'))
-              expect(result, JSON.stringify(input)).toEqual(expected.result);
+            else expect(result, JSON.stringify(input)).toEqual(expected.result);
             refusals += Number(refusal !== undefined);
           }
       }),

@@ -97,7 +97,7 @@ it('points out unusual ids if the program is wrong', () => {
 });
 
 it('refuses a ring that a program cannot know', () => {
-  expect(() => taskOf('ring', { order: '3,5,0,4,1' })).toThrow('use --order "0,1,3,4,5"');
+  expect(() => taskOf('ring', { order: '3,5,0,4,1', down: '5' })).toThrow('use --order "0,1,3,4,5"');
 });
 
 it('escapes every text of the program in the report, and has none of the built-in run', () => {

@@ -54,14 +54,6 @@ describe('berkeley', () => {
     },
   );
 
-  it.each(['KMC=3:00,MASTER=+10min', 'KMC=3:00,SERVER=3:10', 'KMC=3:00,Coordinator=3:10'])(
-    'says who the master is in %s',
-    (clocks) => {
-      const { task, result } = solve('berkeley', { clocks });
-      expect([remarksOf(task), result.endsAt]).toEqual([expect.stringContaining('KMC is the master'), '3:05']);
-    },
-  );
-
   it.each(['2024-02-28 23:50:00,2024-02-29 00:30:00', 'A=23:50,B=2024-02-29 0:30', '1709164200,1709166600000'])(
     'shows the date of %s',
     (clocks) => {
@@ -116,10 +108,8 @@ describe('ntp', () => {
     }
   });
 
-  it.each([
-    ['t0=10,t1=46,t2=48,t3=24', 'Your T0'],
-    ['1622555322,3831544123,3831544124,1622555325', 'add 2208988800'],
-  ])('remarks on %s', (times, remark) => expect(remarksOf(ntp.solve({ times }))).toContain(remark));
+  it('says what T0 is called', () =>
+    expect(remarksOf(ntp.solve({ times: 't0=10,t1=46,t2=48,t3=24' }))).toContain('Your T0'));
 });
 
 describe('logical', () => {
@@ -127,12 +117,9 @@ describe('logical', () => {
     [{ events: 'P1: e11 ... e17; P2: e21 ... e26', messages: 'e17>e26' }, 'e26 = 8 (7,6)', 'read as 7 events'],
     [{ events: 'P1: e11, e12, …, e17; P2: e21..e26', messages: 'e17>e26' }, 'e26 = 8 (7,6)', 'read as 6 events'],
     [{ events: 'P1: a to d; P2: e08 to e11', messages: 'c>e09' }, 'e11 = 6 (3,4)', 'sends to e09'],
-    [{ events: 'P1: req to ack; P2: x' }, 'ack = 3', 'the events req, "to", ack'],
     [{ events: 'P1: e1 . . . e7; P2: x' }, 'e7 = 5 (2,0)', 'dot is read as a tick'],
     [{ events: 'P1: e1 ... e2; P2: x' }, 'e2 = 5 (2,0)', 'dot is read as a tick'],
     [{ events: 'P1: e1 ... e3; P2: e2' }, 'e3 = 5 (2,0)', 'dot is read as a tick'],
-    [{ events: 'P1: a ... d; P2: x' }, 'd = 5 (2,0)', 'dot is read as a tick'],
-    [{ events: 'P1: e1 ... e7; P2: x', rates: '6,8' }, 'e7 = 30 (2,0)', 'dot is read as a tick'],
     [{ events: 'P1: a, b and c; P2: d, e', messages: 'c>e' }, 'e = 4 (3,2)', 'receives from c'],
     [
       { events: 'P1: a -> b, and then c; P2: d & e', messages: 'a>d and c>e', compare: 'b and d' },
@@ -148,12 +135,9 @@ describe('logical', () => {
     expect(logical.solve(input).lines).toEqual(lines);
   });
 
-  it('says that no messages were given, and advises those that the names suggest', () => {
-    const events = 'p0: a s1 r2 b; p1: r1 c s2';
-    const [remark, advice] = remarksOf(logical.solve({ events })).split('\n');
-    expect(remark).toContain('No messages were given');
-    const [, messages] = /--messages "(.*)"/.exec(advice);
-    expect(logical.solve({ events, messages }).lines[0]).toContain('b = 7');
-    for (const given of [messages, 'none']) expect(logical.solve({ events, messages: given }).remarks).toEqual([]);
+  it('says that no messages were given, unless the student has written none', () => {
+    const events = 'p0: a b; p1: c';
+    expect(remarksOf(logical.solve({ events }))).toContain('No messages were given');
+    expect(logical.solve({ events, messages: 'none' }).remarks).toEqual([]);
   });
 });

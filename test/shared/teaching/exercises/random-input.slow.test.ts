@@ -88,8 +88,11 @@ it.each(range(30))('Berkeley, seed %i', (seed) => {
   const random = stream(seed, 'berkeley');
   const master = integer(random, 0, 1_439);
   const offsets = [0, ...range(integer(random, 1, 7)).map(() => integer(random, -700, 700))];
-  const time = (minutes) =>
-    `${Math.floor(((minutes + 1_440) % 1_440) / 60)}:${`${(minutes + 1_440) % 60}`.padStart(2, '0')}`;
+  const time = (minutes) => {
+    const hour = Math.floor(((minutes + 1_440) % 1_440) / 60);
+    const half = hour < 1 || hour > 12 ? '' : hour < 12 ? 'AM' : 'PM';
+    return `${hour}:${`${(minutes + 1_440) % 60}`.padStart(2, '0')}${half}`;
+  };
   const { result, run } = solve('berkeley', {
     clocks: offsets.map((offset, i) => `C${i}=${time(master + offset)}`).join(),
   });

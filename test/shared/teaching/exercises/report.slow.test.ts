@@ -138,7 +138,7 @@ it.each([
 it.each([2, 3, 4, 5, 6, 7, 8, 9, 10])("Berkeley's diagram labels every reading and adjustment of %i clocks", (size) => {
   const random = stream(size, 'labels');
   for (const spread of [2, 60, 600, 600, 600]) {
-    const clocks = Array.from({ length: size }, () => formatClock(60e6 * (180 + randomInteger(random, 0, spread))));
+    const clocks = Array.from({ length: size }, () => formatClock(60e6 * (780 + randomInteger(random, 0, spread))));
     const { diagram, result } = solve('berkeley', { clocks: clocks.join() });
     const labels = readableLabelsOf(drawDiagram(diagram));
     expect(labels.filter((text) => text.startsWith('by '))).toEqual(
@@ -151,7 +151,7 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9, 10])("Berkeley's diagram labels every reading a
 });
 
 it('has the remarks between the input and the output', () =>
-  expect(textOf(reportOf('ring', { order: '14,9,27' }).html)).toMatch(/Input.*27, is taken as crashed.*’s output/s));
+  expect(textOf(reportOf('ring', { order: '25,26,27' }).html)).toMatch(/Input.*27, is taken as crashed.*’s output/s));
 
 it('makes space for a name and a timestamp at each of many events', () => {
   const lanes = [1, 2].map((id) => ({ id, label: `P${id}` }));

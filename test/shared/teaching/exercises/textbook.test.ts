@@ -4,7 +4,7 @@ import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
 import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';
-import { remarksOf, solve } from '../../../helpers/unit/solve.ts';
+import { solve } from '../../../helpers/unit/solve.ts';
 
 const integer = (random, min, max) => Math.floor(between(random, min, max + 1));
 const seeds = Array.from({ length: 12 }, (_, i) => i + 1);
@@ -108,14 +108,6 @@ describe('Berkeley', () => {
 
   it('answers in AM and PM if the question does', () =>
     expect(solve('berkeley', { clocks: '11:50 AM,12:30 PM' }).working.at(-1)).toBe('Every clock ends at 12:10 PM.'));
-
-  it.each(['A=12:50,B=1:10', '1:10,12:50'])('reads %s on the 24-hour clock, and says so', (clocks) => {
-    const { task, result } = solve('berkeley', { clocks });
-    expect(result.endsAt).toBe('7:00');
-    expect(remarksOf(task)).toBe(
-      '--clocks: Times are on the 24-hour clock, so 1:10 is 11 h 40 min before 12:50. If you mean 20 min after it, write 13:10.',
-    );
-  });
 });
 
 describe('elections', () => {

@@ -42,7 +42,11 @@ it.each([
     /^P1.1 happened before P2.1/,
     { order: ['P1.1', 'P1.2', 'P1.3', 'P2.1'] },
   ],
-  ['ntp&times=8:22:10.300,8:22:10.350,8:10:00.600,8:10:00.610', /^A reply is earlier/, { adjustmentUs: 20_000 }],
+  [
+    'ntp&times=T1=8:22:10.300,T2=8:22:10.350,T3=8:10:00.600,T4=8:10:00.610',
+    /^A reply is earlier/,
+    { adjustmentUs: 20_000 },
+  ],
 ])('answers %s', async (question, text, result) => {
   const { code, json, reply } = await ask(question);
   expect([code, json.result]).toMatchObject([0, result]);

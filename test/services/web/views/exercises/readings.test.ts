@@ -36,7 +36,7 @@ it.each([
     { 'round-trip': /A = 20 ms, B = 40 ms$/, 'server-time': /A = 10:00:01, B = 10:00:05$/ },
   ],
   ['drift', { rates: 'B=+20ppm, A=-5ppm', limit: '1s' }, { rates: /B = 20 ppm fast, A = 5 ppm slow$/ }],
-  ['mutex', { nodes: '5', requests: '4 then 2' }, { nodes: /1 to 5$/, requests: /process 2, all at the same time$/ }],
+  ['mutex', { nodes: '5', requests: '4, 2' }, { nodes: /1 to 5$/, requests: /process 2, all at the same time$/ }],
   ['ntp', { times: 'T3=4, T2=6, T1=5, T0=1' }, { times: /T1 = 1, T2 = 5, T3 = 6, T4 = 4$/ }],
   ['drift', { rates: '501, 498', nominal: '500', limit: '1s' }, { rates: /2000 ppm fast, 4000 ppm slow$/ }],
   [
@@ -49,7 +49,7 @@ it.each([
       recover: /^7 and 5/,
     },
   ],
-  ['ring', { order: 'C, A, B' }, { order: /C → A → B → C$/, down: /^Assumed: C is down/, initiator: /^Assumed: A/ }],
+  ['ring', { order: 'A, B, C' }, { order: /A → B → C → A$/, down: /^Assumed: C is down/, initiator: /^Assumed: A/ }],
   ['mutex', { requests: '(8, 1)' }, { nodes: /^Assumed: 5 processes/, requests: /process 1 with timestamp 8$/ }],
   [
     'logical',
