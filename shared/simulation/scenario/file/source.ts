@@ -8,14 +8,13 @@ import {
   isSeq,
   LineCounter,
   type Pair,
-  parseDocument,
   visit,
-  type YAMLError,
   type YAMLMap,
 } from 'yaml';
 import { decodeText } from '../../formats/text.ts';
 import { readScenario, type ScenarioReadResult } from './reader.ts';
 import { foldKey, type Mistake, type Path, quote } from './values.ts';
+import { parseYaml, YamlError } from './yaml.ts';
 
 const maxMebibytes = 4;
 export const maxScenarioBytes = maxMebibytes * 2 ** 20;
@@ -66,10 +65,8 @@ export function parseSource(
   const text = written
     .replaceAll(/\r\n?/g, '\n')
     .replace(/^(\s*)```\w* *(\n.*\n)```\s*$/s, '$1$2')
-    .replaceAll(/(?<=^[ \u00a0]*|[:,-])\u00a0/gm, ' ');
+    .replaceAll(/^[ \u00a0]+|[:,-]\u00a0/gm, (found) => found.replaceAll('\u00a0', ' '));
   const lineCounter = new LineCounter();
-  // The library's own check for repeated keys takes quadratic time.
-  const document = parseDocument(text, { lineCounter, prettyErrors: false, uniqueKeys: false, logLevel: 'error' });
   const format = (mistakes: readonly LocatedMistake[]): string => {
     const sorted = mistakes.toSorted((a, b) => a.offset - b.offset);
     const lines = sorted
@@ -79,8 +76,14 @@ export function parseSource(
     return [...lines, ...(more > 0 ? [`${path}: ${more} more mistakes`] : [])].join('\n');
   };
   const failure = (mistakes: readonly LocatedMistake[]) => ({ ok: false, error: format(mistakes) }) as const;
-  // Only the first syntax error is reported, because it usually causes the later ones.
-  if (document.errors[0] !== undefined) return failure([syntaxMistake(document.errors[0], text, subject)]);
+  let document: Document;
+  try {
+    // The library's own check for repeated keys takes quadratic time.
+    document = parseYaml(text, { lineCounter, uniqueKeys: false, logLevel: 'error' });
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
+    return failure([parseMistake(error, text, subject)]);
+  }
   const structural = structuralMistakes(document);
   if (structural.length > 0) return failure(structural);
   const offsetOf = createLocator(document);
@@ -118,14 +121,15 @@ function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-function syntaxMistake({ code, message, pos: [offset] }: YAMLError, text: string, subject: string): LocatedMistake {
+function parseMistake({ code, reason, offset }: YamlError, text: string, subject: string): LocatedMistake {
   if (text.includes('\0'))
     return { offset: 0, message: 'found binary data, expected YAML or JSON text in UTF-8 or UTF-16' };
+  if (code === 'TOO_DEEP') return { offset, message: reason };
   if (code === 'MULTIPLE_DOCS')
     return { offset, message: `found a second document, expected one ${subject} in a file` };
   const [line = ''] = text.slice(offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1);
   const context = line.trim() === '' ? '' : ` in ${quote(line.trim())}`;
-  return { offset, message: `found a syntax error${context}, expected YAML or JSON: ${message.slice(0, 200)}` };
+  return { offset, message: `found a syntax error${context}, expected YAML or JSON: ${reason.slice(0, 200)}` };
 }
 
 /**
