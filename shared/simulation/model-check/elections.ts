@@ -28,7 +28,7 @@ import {
   type InFlight,
   linkOf,
   type Model,
-  type ModelTransition,
+  type PossibleStep,
   removeMessage,
   type Search,
 } from './explore.ts';
@@ -124,22 +124,23 @@ export function* searchElection(
   });
   return { ...result, timelines };
 
-  function nodeTransitions(current: ModelState, id: NodeId, isQuiet: boolean): readonly ModelTransition<ModelState>[] {
+  function nodeTransitions(current: ModelState, id: NodeId, isQuiet: boolean): readonly PossibleStep<ModelState>[] {
     const node = current.nodeStates[id - 1] as NodeState;
     const soonest = Math.min(...current.nodeStates.flatMap(({ timers }) => timers.map(({ after }) => after)));
-    const detections: readonly ModelTransition<ModelState>[] = node.mayStart
+    const detections: readonly PossibleStep<ModelState>[] = node.mayStart
       ? [
           [
             { says: `${nameOf(id)} detects that ${nameOf(nodes)} is down`, acts: id },
-            applyInput(
-              { ...current, nodeStates: current.nodeStates.with(id - 1, { ...node, mayStart: false }) },
-              id,
-              electCommand,
-            ),
+            () =>
+              applyInput(
+                { ...current, nodeStates: current.nodeStates.with(id - 1, { ...node, mayStart: false }) },
+                id,
+                electCommand,
+              ),
           ],
         ]
       : [];
-    const expirations = node.timers.flatMap(({ timer, after }): readonly ModelTransition<ModelState>[] => {
+    const expirations = node.timers.flatMap(({ timer, after }): readonly PossibleStep<ModelState>[] => {
       const early = !isQuiet || after > soonest;
       if (early && current.timers === 0) return [];
       const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
@@ -149,28 +150,28 @@ export function* searchElection(
         ...(early && { timers: current.timers - 1, hasFault: true }),
       };
       const says = `${nameOf(id)} times out (${timer})${early ? ' early, before a pending message or timer' : ''}`;
-      return [[{ says, expires: { node: id, timer } }, applyInput(expired, id, { kind: 'timer', timer })]];
+      return [[{ says, expires: { node: id, timer } }, () => applyInput(expired, id, { kind: 'timer', timer })]];
     });
-    const restarts: readonly ModelTransition<ModelState>[] =
+    const restarts: readonly PossibleStep<ModelState>[] =
       current.crashes > 0
-        ? [[{ says: `${nameOf(id)} crashes and restarts`, crashes: id }, restartNode(current, id)]]
+        ? [[{ says: `${nameOf(id)} crashes and restarts`, crashes: id }, () => restartNode(current, id)]]
         : [];
     return [...detections, ...expirations, ...restarts];
   }
 
-  function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
-    return Object.entries(current.links).flatMap(([link, [message]]): readonly ModelTransition<ModelState>[] => {
+  function arrivals(current: ModelState): readonly PossibleStep<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, [message]]): readonly PossibleStep<ModelState>[] => {
       if (message === undefined) return [];
       const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
-      const rest = { ...current, links: removeMessage(current.links, link, 0) };
+      const rest = (): ModelState => ({ ...current, links: removeMessage(current.links, link, 0) });
       const input: Input<Election> = { kind: 'message', from, message, departed: 0 as RawTime };
-      const arrives: ModelTransition<ModelState> = [
+      const arrives: PossibleStep<ModelState> = [
         { says: `${nameOf(to)} receives ${message.kind} from ${nameOf(from)}`, arrives: { link, place: 0 } },
-        applyInput(rest, to, input),
+        () => applyInput(rest(), to, input),
       ];
-      const lost: ModelTransition<ModelState> = [
+      const lost: PossibleStep<ModelState> = [
         { says: `${message.kind} from ${nameOf(from)} to ${nameOf(to)} is lost`, loses: { link, place: 0 } },
-        { ...rest, losses: current.losses - 1, hasFault: true },
+        () => ({ ...rest(), losses: current.losses - 1, hasFault: true }),
       ];
       return current.losses > 0 ? [arrives, lost] : [arrives];
     });

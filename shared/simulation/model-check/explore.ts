@@ -1,11 +1,18 @@
-/** An explicit-state model checker. The search is breadth-first, so the first counterexample is a shortest one. */
+/**
+ * An explicit-state model checker. The search is breadth-first, so the first counterexample is a shortest one.
+ *
+ * It stores no state, but only a fingerprint and the step that led to it. When a state's turn comes, it is computed
+ * again from the initial state. So the steps of a model must be pure.
+ */
 import type { Sliced } from '../simulator/slices.ts';
+import { fingerprintOf } from './fingerprint.ts';
+import { VisitedStates } from './visited-states.ts';
 
 export interface Model<W> {
   readonly initial: W;
-  /** All transitions that are possible in this state. */
-  steps(state: W): readonly ModelTransition<W>[];
-  /** The invariant that this state violates, if any. `isFinal` means that no transition is possible. */
+  /** All steps that are possible in this state. */
+  steps(state: W): readonly PossibleStep<W>[];
+  /** The invariant that this state violates, if any. `isFinal` means that no step is possible. */
   findViolation(state: W, isFinal: boolean): string | undefined;
 }
 
@@ -26,6 +33,8 @@ export interface ModelStep {
   /** The node that crashes and restarts. */
   readonly crashes?: number;
 }
+/** `take` computes the state after the step. It is a function, because a search often needs only one of the steps. */
+export type PossibleStep<W> = readonly [by: ModelStep, take: () => W];
 export type ModelTransition<W> = readonly [by: ModelStep, state: W];
 
 export interface SearchResult {
@@ -49,32 +58,36 @@ export interface SearchProgress {
 }
 export type Search<Result> = Sliced<Result, SearchProgress>;
 
+/** A visited state, with all steps that are possible in it. */
+interface Expanded<W> {
+  readonly index: number;
+  readonly state: W;
+  readonly next: readonly PossibleStep<W>[];
+}
+
 const statesPerSlice = 64;
 
 export function* explore<W>(
   { initial, steps, findViolation }: Model<W>,
   maxStates: number,
 ): Search<SearchResultWithPath<W>> {
-  const visited = new Map<string, { readonly from: string; readonly by?: ModelTransition<W> }>([
-    [keyOf(initial), { from: '' }],
-  ]);
+  const visited = new VisitedStates(fingerprintOf(initial));
+  /** By depth, the latest state that was computed. Consecutive states share most of their ancestors. */
+  const latest: Expanded<W>[] = [];
   const noViolation = (complete: boolean): SearchResultWithPath<W> => ({
     states: visited.size,
     complete,
     violation: null,
     path: [],
   });
-  let frontier: readonly W[] = [initial];
-  let expanded = 0;
-  for (let depth = 0; frontier.length > 0; depth++) {
-    const nextFrontier: W[] = [];
-    for (const state of frontier) {
-      if (++expanded % statesPerSlice === 0 && (yield { states: visited.size, depth })) return noViolation(false);
-      const next = steps(state);
+  let index = 0;
+  for (let depth = 0; index < visited.size; depth++) {
+    for (const endOfDepth = visited.size; index < endOfDepth; index++) {
+      if ((index + 1) % statesPerSlice === 0 && (yield { states: visited.size, depth })) return noViolation(false);
+      const { state, next } = expand(index, depth);
       const rule = findViolation(state, next.length === 0);
-      const key = keyOf(state);
       if (rule !== undefined) {
-        const path = pathTo(key);
+        const path = pathTo(index, depth);
         return {
           states: visited.size,
           complete: true,
@@ -82,52 +95,53 @@ export function* explore<W>(
           path,
         };
       }
-      for (const transition of next) {
-        const reached = keyOf(transition[1]);
-        if (visited.has(reached)) continue;
-        visited.set(reached, { from: key, by: transition });
-        nextFrontier.push(transition[1]);
-      }
+      for (const [step, [, take]] of next.entries()) visited.add(fingerprintOf(take()), index, step);
       if (visited.size > maxStates) return noViolation(false);
     }
-    frontier = nextFrontier;
   }
   return noViolation(true);
 
-  function pathTo(state: string): readonly ModelTransition<W>[] {
-    const path: ModelTransition<W>[] = [];
-    for (let at = visited.get(state); at?.by !== undefined; at = visited.get(at.from)) path.unshift(at.by);
-    return path;
+  function expand(index: number, depth: number): Expanded<W> {
+    const known = latest[depth];
+    if (known?.index === index) return known;
+    const state = depth === 0 ? initial : stepTo(index, depth)[1]();
+    const expanded = { index, state, next: steps(state) };
+    latest[depth] = expanded;
+    return expanded;
+  }
+
+  function stepTo(index: number, depth: number): PossibleStep<W> {
+    return expand(visited.parentOf(index), depth - 1).next[visited.stepOf(index)] as PossibleStep<W>;
+  }
+
+  function pathTo(index: number, depth: number): readonly ModelTransition<W>[] {
+    if (depth === 0) return [];
+    const [by] = stepTo(index, depth);
+    return [...pathTo(visited.parentOf(index), depth - 1), [by, expand(index, depth).state]];
   }
 }
-
-/** A canonical key for a state, independent of the insertion order of its sets and maps. */
-const keyOf = (state: unknown): string =>
-  JSON.stringify(state, (_, value) =>
-    value instanceof Set
-      ? [...value].sort()
-      : value instanceof Map
-        ? [...value].sort(([a], [b]) => (a < b ? -1 : 1))
-        : value,
-  );
 
 /** The messages in flight by directed link, oldest first. An empty link has no entry. */
 export type InFlight<M> = Readonly<Record<string, readonly M[]>>;
 
 export const linkOf = (from: number, to: number): string => `${from}>${to}`;
-export const endsOf = (link: string): readonly [from: number, to: number] =>
-  link.split('>').map(Number) as [number, number];
+export const endsOf = (link: string): readonly [from: number, to: number] => {
+  const arrow = link.indexOf('>');
+  return [Number(link.slice(0, arrow)), Number(link.slice(arrow + 1))];
+};
 
 export const addMessage = <M>(links: InFlight<M>, link: string, message: M): InFlight<M> =>
-  normalise({ ...links, [link]: [...(links[link] ?? []), message] });
+  withMessages(links, link, [...(links[link] ?? []), message]);
 
 export const removeMessage = <M>(links: InFlight<M>, link: string, place: number): InFlight<M> =>
-  normalise({ ...links, [link]: (links[link] ?? []).toSpliced(place, 1) });
+  withMessages(links, link, (links[link] ?? []).toSpliced(place, 1));
 
-/** Sorts the links and drops empty ones, so that equal states get equal keys. */
-const normalise = <M>(links: InFlight<M>): InFlight<M> =>
-  Object.fromEntries(
-    Object.entries(links)
-      .filter(([, messages]) => messages.length > 0)
-      .sort(([a], [b]) => (a < b ? -1 : 1)),
-  );
+/** Replaces the messages on one link. The links stay sorted, and none is empty, so that equal states get equal fingerprints. */
+function withMessages<M>(links: InFlight<M>, link: string, messages: readonly M[]): InFlight<M> {
+  const names = Object.keys(links);
+  const result: Record<string, readonly M[]> = {};
+  for (const name of names) if (name < link) result[name] = links[name] as readonly M[];
+  if (messages.length > 0) result[link] = messages;
+  for (const name of names) if (name > link) result[name] = links[name] as readonly M[];
+  return result;
+}

@@ -17,7 +17,7 @@ import {
   explore,
   type InFlight,
   linkOf,
-  type ModelTransition,
+  type PossibleStep,
   removeMessage,
   type Search,
 } from './explore.ts';
@@ -150,12 +150,12 @@ function* search(
   });
   return { ...result, timelines };
 
-  function nodeTransitions(current: ModelState, id: NodeId): readonly ModelTransition<ModelState>[] {
+  function nodeTransitions(current: ModelState, id: NodeId): readonly PossibleStep<ModelState>[] {
     const node = nodeOf(current, id);
     const { state, phase, left, clock } = node;
-    const restarts: readonly ModelTransition<ModelState>[] =
+    const restarts: readonly PossibleStep<ModelState>[] =
       current.crashes > 0
-        ? [[{ says: `${nameOf(id)} crashes and restarts`, crashes: id }, restartNode(current, id)]]
+        ? [[{ says: `${nameOf(id)} crashes and restarts`, crashes: id }, () => restartNode(current, id)]]
         : [];
     const expirations = current.timers === 0 ? [] : node.timers.map(({ timer }) => expireTimer(current, id, timer));
     const faults = [...expirations, ...restarts];
@@ -163,7 +163,7 @@ function* search(
       return [
         [
           { says: `${nameOf(id)} leaves the critical section`, expires: { node: id, timer: leaveTimer.timer } },
-          applyMove(current, id, lock.release(state, contextOf({ ...node, phase: 'idle' })), { phase: 'idle' }),
+          () => applyMove(current, id, lock.release(state, contextOf({ ...node, phase: 'idle' })), { phase: 'idle' }),
         ],
         ...faults,
       ];
@@ -173,39 +173,39 @@ function* search(
     return [
       [
         { says: `${nameOf(id)} requests the lock`, acts: id },
-        applyMove(current, id, lock.request(state, requesting.clock, contextOf(requesting)), requesting),
+        () => applyMove(current, id, lock.request(state, requesting.clock, contextOf(requesting)), requesting),
       ],
       ...faults,
     ];
   }
 
-  function expireTimer(current: ModelState, id: NodeId, timer: string): ModelTransition<ModelState> {
+  function expireTimer(current: ModelState, id: NodeId, timer: string): PossibleStep<ModelState> {
     const node = nodeOf(current, id);
     const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
-    const move = lock.expire?.(node.state, timer, contextOf(node)) ?? [node.state];
+    const move = (): Move<unknown, Message> => lock.expire?.(node.state, timer, contextOf(node)) ?? [node.state];
     return [
       { says: `${nameOf(id)} times out (${timer})`, expires: { node: id, timer } },
-      { ...applyMove(current, id, move, rest), timers: current.timers - 1 },
+      () => ({ ...applyMove(current, id, move(), rest), timers: current.timers - 1 }),
     ];
   }
 
-  function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
+  function arrivals(current: ModelState): readonly PossibleStep<ModelState>[] {
     return Object.entries(current.links).flatMap(([link, messages]) =>
       messages
         .slice(0, reorder ? messages.length : 1)
-        .flatMap(({ at, message }, place): readonly ModelTransition<ModelState>[] => {
+        .flatMap(({ at, message }, place): readonly PossibleStep<ModelState>[] => {
           const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
-          const rest = { ...current, links: removeMessage(current.links, link, place) };
+          const rest = (): ModelState => ({ ...current, links: removeMessage(current.links, link, place) });
           const node = { ...nodeOf(current, to), clock: Math.max(nodeOf(current, to).clock, at) + 1 };
           const overtaken = messages[place - 1]?.message.kind;
           const says = `${nameOf(to)} receives ${message.kind} from ${nameOf(from)}${overtaken === undefined ? '' : `, which has overtaken ${overtaken}`}`;
-          const arrives: ModelTransition<ModelState> = [
+          const arrives: PossibleStep<ModelState> = [
             { says, arrives: { link, place } },
-            applyMove(rest, to, lock.receive(node.state, from, message, contextOf(node)), node),
+            () => applyMove(rest(), to, lock.receive(node.state, from, message, contextOf(node)), node),
           ];
-          const lost: ModelTransition<ModelState> = [
+          const lost: PossibleStep<ModelState> = [
             { says: `${message.kind} from ${nameOf(from)} to ${nameOf(to)} is lost`, loses: { link, place } },
-            { ...rest, losses: current.losses - 1 },
+            () => ({ ...rest(), losses: current.losses - 1 }),
           ];
           return current.losses > 0 ? [arrives, lost] : [arrives];
         }),

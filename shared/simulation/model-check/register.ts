@@ -13,7 +13,7 @@ import {
   explore,
   type InFlight,
   linkOf,
-  type ModelTransition,
+  type PossibleStep,
   removeMessage,
   type Search,
   type SearchResultWithPath,
@@ -74,19 +74,19 @@ export function searchRegister({
     mostStates,
   );
 
-  function writerTransitions(current: ModelState, id: NodeId): readonly ModelTransition<ModelState>[] {
+  function writerTransitions(current: ModelState, id: NodeId): readonly PossibleStep<ModelState>[] {
     const writer = current.writers[id - 1] as Writer;
     if (writer.phase === 'outside') {
       const granted = { ...current, grants: current.grants + 1 };
       return [
         [
           { says: `${id} enters with token ${granted.grants}` },
-          write(granted, id, { ...writer, phase: 'opening', token: granted.grants }),
+          () => write(granted, id, { ...writer, phase: 'opening', token: granted.grants }),
         ],
       ];
     }
     return writer.phase === 'inside'
-      ? [[{ says: `${id} writes ${writer.read + 1}` }, write(current, id, { ...writer, phase: 'closing' })]]
+      ? [[{ says: `${id} writes ${writer.read + 1}` }, () => write(current, id, { ...writer, phase: 'closing' })]]
       : [];
   }
 
@@ -109,20 +109,20 @@ export function searchRegister({
     };
   }
 
-  function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
-    return Object.entries(current.links).flatMap(([link, [message]]): readonly ModelTransition<ModelState>[] => {
+  function arrivals(current: ModelState): readonly PossibleStep<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, [message]]): readonly PossibleStep<ModelState>[] => {
       const [from, to] = endsOf(link);
-      const rest = { ...current, links: removeMessage(current.links, link, 0) };
+      const rest = (): ModelState => ({ ...current, links: removeMessage(current.links, link, 0) });
       if (message?.kind === 'ledger.write')
         return [
           [
             { says: `the ledger receives a write from ${from} (${message.part})` },
-            receiveWrite(rest, nodeId(from), message),
+            () => receiveWrite(rest(), nodeId(from), message),
           ],
         ];
       return message === undefined
         ? []
-        : [[{ says: `${to} receives ${message.kind}` }, receiveAnswer(rest, nodeId(to), message)]];
+        : [[{ says: `${to} receives ${message.kind}` }, () => receiveAnswer(rest(), nodeId(to), message)]];
     });
   }
 
@@ -149,13 +149,13 @@ export function searchRegister({
   }
 
   /** Restarts the register. Messages in flight to it are lost; its persisted state survives. */
-  function restarts(current: ModelState): readonly ModelTransition<ModelState>[] {
+  function restarts(current: ModelState): readonly PossibleStep<ModelState>[] {
     if (current.crashes === 0) return [];
     const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !link.endsWith(`>${self}`)));
     return [
       [
         { says: 'the ledger crashes and restarts' },
-        { ...current, links, register: startRegister(current.stored), crashes: current.crashes - 1 },
+        () => ({ ...current, links, register: startRegister(current.stored), crashes: current.crashes - 1 }),
       ],
     ];
   }
