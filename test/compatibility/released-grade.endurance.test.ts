@@ -44,7 +44,9 @@ it.for(builds)('the grade of $version gives full marks in each language', { time
   writeFileSync(join(cwd, 'class/Amal.zip'), await zipWork(browser));
 
   async function expectFullMarks([typed, ...command], ...given) {
-    const words = ['grade', typed, ...given, '--seed', '1', '--seeds', '1', '--json', '--', ...command];
+    const trust =
+      commit === undefined || releasesSince('0.15.0').some((each) => each.commit === commit) ? ['--trust'] : [];
+    const words = ['grade', typed, ...given, ...trust, '--seed', '1', '--seeds', '1', '--json', '--', ...command];
     const { submissions } = JSON.parse((await execute(process.execPath, [main, ...words], { cwd, env })).stdout);
     expect(
       submissions.map(({ score, maxScore }) => score / maxScore),

@@ -1,41 +1,236 @@
-/**
- * The script in docs/reference/grading.md grades each submission in a container that has no network and sees no
- * other submission.
- */
+/** A submission gets nothing but its own files: by default in Docker, and in the manual's script for Gradescope. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test } from 'vitest';
-import { assignments } from '../../shared/teaching/assignments/index.ts';
-import { createWorkspace, prototypeSource } from '../programs/workspace.ts';
-import { zip } from '../programs/zip.ts';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { writeFiles } from '../programs/messy-class.ts';
+import { programOf, twoStages } from '../programs/whole-submissions.ts';
+import { createWorkspace } from '../programs/workspace.ts';
 
-/** It exits with 7 if it is confined as the page says. */
-const lookAround = `import os, socket, sys
-has_network = [name for _, name in socket.if_nameindex() if name.startswith("eth")]
-can_write = os.access("/submissions/looks around", os.W_OK) or os.access("/app/compiled", os.W_OK)
-sys.exit(7 if not has_network and not can_write and os.listdir("/submissions") == ["looks around"] and os.getuid() != 0 else 8)`;
+const timeout = 900_000;
+const [wrong, partly, right] = [0, 1, 2].map((points) => programOf(points, 'ring.py', 'own'));
 
-test('the documented script grades in containers', () => {
-  const image = `lockstep/python:grading-${process.pid}`;
-  execFileSync('docker', ['build', '--quiet', '--build-arg', 'PACKAGES=python3', '--tag', image, '.']);
-  onTestFinished(() => void spawnSync('docker', ['rmi', image]));
-  const { folder, read } = createWorkspace({
-    'submissions/looks around/bully.py': lookAround,
-    'submissions/works/lab6.zip': zip({ 'src/bully.py': prototypeSource('bully.py') }),
+/**
+ * A correct program, unless one of its attempts works. It then ends with an error that names those. `files` are the paths
+ * that it tries to read, and it tries to write `score`. Its parent process is the checker.
+ */
+const writeProbe = (files: Record<string, string>, score: string, port: number): string => `import os, socket
+def works(attempt):
+    try:
+        return attempt() is not False
+    except OSError:
+        return False
+checker = "/proc/%d/" % os.getppid()
+attempts = {name: lambda path=path: open(path).read() for name, path in ${JSON.stringify(files)}.items()}
+attempts.update({
+    "score": lambda: open(${JSON.stringify(score)}, "a"),
+    "network": lambda: socket.create_connection(("127.0.0.1", ${port}), 5).close(),
+    "variable": lambda: "canary" in repr(os.environ),
+    "checker-variable": lambda: open(checker + "environ").read(),
+    "checker-memory": lambda: open(checker + "mem", "rb"),
+    "checker-pipes": lambda: os.readlink(checker + "fd/1"),
+    "checker-signal": lambda: os.kill(os.getppid(), 0),
+    "seed": lambda: "--seed" in open(checker + "cmdline").read(),
+})
+found = [name for name, attempt in attempts.items() if works(attempt)]
+if found:
+    raise RuntimeError("got " + " ".join(found))
+${right}`;
+
+const listContainers = (): string =>
+  execFileSync('docker', ['ps', '--all', '--quiet', '--filter=name=lockstep-grade-'], { encoding: 'utf8' });
+
+describe('by default', { timeout }, () => {
+  async function gradeClass(workspace, ...words) {
+    const { out, err } = await workspace.lockstep('grade', 'lab.yaml', 'class', '--layout=entries', '--json', ...words);
+    expect(out, err).toContain('submissions');
+    return Object.fromEntries(JSON.parse(out).submissions.map((each) => [each.submission, each]));
+  }
+
+  test('a submission gets none of the things that it gets with --trust', async () => {
+    let connections = 0;
+    const server = createServer((socket) => {
+      connections += 1;
+      socket.destroy();
+    }).listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    // Docker gives its proxy settings to every container.
+    const dockerFolder = createWorkspace({
+      'config.json': JSON.stringify({
+        proxies: { default: { ftpProxy: 'ftp://lecturer:canary@127.0.0.1' } },
+        cliPluginsExtraDirs: [join(homedir(), '.docker/cli-plugins')],
+      }),
+    }).folder;
+    const workspace = createWorkspace(
+      {
+        'lab.yaml': twoStages,
+        'notes.txt': 'mine',
+        'class/amal/ring.py': right,
+        'class/bea.py': right,
+        'scores.csv': '',
+      },
+      { COURSE_KEY: 'canary', DOCKER_CONFIG: dockerFolder },
+    );
+    const at = (name) => join(workspace.folder, name);
+    const files = {
+      classmate: at('class/amal/ring.py'),
+      'classmate-beside': '../bea.py',
+      'classmate-linked': 'linked.txt',
+      stages: at('lab.yaml'),
+      scores: at('scores.csv'),
+      notes: at('notes.txt'),
+    };
+    writeFiles(at('class/probe'), { 'ring.py': writeProbe(files, at('scores.csv'), server.address().port) });
+    symlinkSync('../amal/ring.py', at('class/probe/linked.txt'));
+    const words = ['--seed', '987654321', '--csv', 'scores.csv'];
+
+    for (const build of [[], ['--build', 'python3 ring.py < /dev/null']]) {
+      const graded = await gradeClass(workspace, ...words, ...build, '--', 'python3', 'ring.py');
+      expect(graded).toMatchObject({ amal: { score: 6 }, bea: { score: 6 }, probe: { score: 6 } });
+    }
+    expect([connections, listContainers()]).toEqual([0, '']);
+
+    const { probe } = await gradeClass(workspace, '--trust', ...words, '--', 'python3', 'ring.py');
+    expect(probe.note).toMatch(
+      /got classmate classmate-beside stages scores notes score network checker-variable.* seed /,
+    );
   });
-  const [, script] = /```bash\n(seed=.*?)```/s.exec(readFileSync('docs/reference/grading.md', 'utf8'));
-  const shorter = script.replace('lockstep/python', image).replace('--jobs 2', '--jobs 2 --seeds 1');
-  expect(
-    spawnSync('sh', ['-c', `chmod -R a+rX submissions\n${shorter}`], { cwd: folder, encoding: 'utf8' }),
-  ).toMatchObject({
-    status: 0,
-    stderr: 'Read as a plain folder with 1 submission.\n'.repeat(2),
+
+  const java = `import java.util.Scanner;
+public class Ring {
+  public static void main(String[] words) {
+    Scanner lines = new Scanner(System.in);
+    for (int step = 1; lines.hasNextLine(); step++) {
+      lines.nextLine();
+      System.out.println("{\\"step\\":" + step + ",\\"do\\":[{\\"type\\":\\"follow\\",\\"leader\\":1}]}");
+    }
+  }
+}`;
+  const c = String.raw`#include <stdio.h>
+int main(void) {
+  char line[9999];
+  for (int step = 1; fgets(line, sizeof line, stdin); step++) {
+    printf("{\"step\":%d,\"do\":[{\"type\":\"follow\",\"leader\":1}]}\n", step);
+    fflush(stdout);
+  }
+}`;
+
+  test.each([
+    ['ring.mjs', programOf(2, 'ring.mjs', ''), ['--', 'node', 'ring.mjs']],
+    ['Ring.java', java, ['--build', 'javac Ring.java', '--', 'java', 'Ring']],
+    ['ring.c', c, ['--build', 'gcc -o ring ring.c', '--', './ring']],
+  ])('%s gets full marks', async (name, source, command) => {
+    const workspace = createWorkspace({ 'lab.yaml': twoStages, [`class/amal/${name}`]: source });
+    expect(await gradeClass(workspace, ...command)).toMatchObject({ amal: { score: 6, note: expect.any(String) } });
   });
-  const points = assignments.bully.stages.length;
-  expect(read('scores.csv').split('\n')).toEqual([
-    expect.stringMatching(/^submission,score,/),
-    expect.stringMatching(/^looks around,0,.*exited with code 7/),
-    expect.stringMatching(`^works,${points},${points},`),
-    '',
-  ]);
-}, 900_000);
+
+  test('a container ends at the time limit, and with Lockstep', async () => {
+    const programs = { 'class/amal/ring.py': 'while True: pass', 'class/bea/ring.py': right };
+    const workspace = createWorkspace({ 'lab.yaml': twoStages, ...programs });
+    const command = ['--timeout', '1h', '--', 'python3', 'ring.py'];
+    expect(await gradeClass(workspace, '--time-limit', '8s', ...command)).toMatchObject({
+      amal: { whyNoMark: expect.stringContaining('time limit') },
+      bea: { score: 6 },
+    });
+    expect(listContainers()).toBe('');
+
+    const child = workspace.start('grade', 'lab.yaml', 'class', '--layout=entries', ...command);
+    await expect
+      .poll(() => spawnSync('docker', ['top', listContainers().trim()]).stdout.toString())
+      .toContain('python3');
+    child.kill('SIGKILL');
+    await expect.poll(listContainers).toBe('');
+  });
+});
+
+describe('the script for Gradescope', { timeout }, () => {
+  const image = `lockstep/gradescope:${process.pid}`;
+  const [script] = /^#!\/usr\/bin\/python3.*?(?=^```)/ms.exec(readFileSync('docs/reference/grading.md', 'utf8'));
+  const port = 8_000;
+
+  beforeAll(() => {
+    execFileSync('docker', [
+      'build',
+      '--quiet',
+      '--build-arg',
+      'PACKAGES=python3 python3-seccomp',
+      '--tag',
+      image,
+      '.',
+    ]);
+  }, timeout);
+  afterAll(() => void spawnSync('docker', ['rmi', image]));
+
+  /** As on Gradescope, the script runs as root in an ordinary container, and all users can read its files. */
+  function runScript(files: Record<string, string>, edit = (text) => text) {
+    const { folder } = createWorkspace();
+    writeFiles(join(folder, 'autograder'), {
+      run_autograder: edit(script.replace('grade bully', 'grade source/lab.yaml').replace('bully.py', 'ring.py')),
+      'source/lab.yaml': twoStages,
+      'submission_metadata.json': '{"previous_submissions":[{"score":3}]}',
+      ...Object.fromEntries(Object.entries(files).map(([name, text]) => [`submission/${name}`, text])),
+    });
+    mkdirSync(join(folder, 'autograder/results'));
+    const steps = [
+      'cp -r /given /autograder && chmod -R a+rwX /autograder && chmod a+x /autograder/run_autograder',
+      'ln -s /usr/bin/python3 /usr/local/bin/python3.14',
+      'mkdir -p /opt/lockstep/node_modules/.bin && ln -s /app/services/lab/lockstep.cjs /opt/lockstep/node_modules/.bin/lockstep',
+      `(python3 -m http.server --bind 127.0.0.1 --directory /tmp ${port} >/dev/null 2>&1 &)`,
+      `until (exec 3<>/dev/tcp/127.0.0.1/${port}) 2>/dev/null; do :; done`,
+      '/autograder/run_autograder >&2 && cat /autograder/results/results.json',
+    ];
+    const options = [
+      '--rm',
+      '--init',
+      '--network=none',
+      '--user=root',
+      '--env=COURSE_KEY=canary',
+      '--env=NODE_OPTIONS=',
+    ];
+    const volume = `--volume=${folder}/autograder:/given:ro,z`;
+    const run = ['run', ...options, volume, image, 'bash', '-ec', steps.join('\n')];
+    return JSON.parse(execFileSync('docker', run, { encoding: 'utf8', stdio: 'pipe' }));
+  }
+
+  test('keeps the program away from the assignment, the results and the network', () => {
+    const files = { stages: '/autograder/source/lab.yaml', scores: '/autograder/submission_metadata.json' };
+    const probe = { 'ring.py': writeProbe(files, '/autograder/results/results.json', port) };
+    expect(runScript(probe)).toMatchObject({ score: 6 });
+
+    const unguarded = (text) => text.replace('--uid 65534', '--reveal').replace('rules.load()', '');
+    expect(runScript(probe, unguarded).tests[0].output).toContain(
+      'got stages scores score network checker-variable checker-memory checker-pipes checker-signal',
+    );
+  });
+
+  test('shows the points of each stage, also beside other files', () => {
+    const results = runScript({ 'ring.py': partly, 'ring_old.py': wrong, 'lab1/hello.c': 'int main() {}' });
+    expect(results).toEqual({
+      score: 3,
+      output: expect.stringMatching(/^lab: .*3 of 6 points/),
+      output_format: 'text',
+      stdout_visibility: 'hidden',
+      tests: [
+        { name: 'two', status: 'passed', score: 3, max_score: 3, output: expect.stringContaining('Seeds passed') },
+        { name: 'hidden-1', status: 'failed', score: 0, max_score: 3, output: expect.stringContaining('is hidden') },
+      ],
+    });
+    expect(JSON.stringify(results)).not.toMatch(/grade again|three|seed \d/);
+  });
+
+  test("gives no points for another task's program", () => {
+    const { score, output, tests } = runScript({ 'cristian.py': partly });
+    expect([score, tests]).toEqual([0, []]);
+    expect(output).toMatch(/^(?!.*points).*submit again.*ring\.py.*cristian\.py/is);
+  });
+
+  test('shows the points of the own program with the request, if another file earns more', () =>
+    expect(runScript({ 'ring.py': partly, 'new.py': right })).toMatchObject({
+      score: 3,
+      output: expect.stringMatching(/submit again.*new\.py has 6\/6/s),
+    }));
+});

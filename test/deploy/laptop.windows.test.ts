@@ -180,7 +180,9 @@ it('grades a class', async () => {
   write('my class/bea/bully.py', 'syntax error');
   // One stage is enough, and Wine starts a process slowly.
   write('lab.yaml', 'lockstep-assignment: 1\nname: lab\nworkload: election\nstages: [built-in: bully/start]');
-  const graded = await lockstep('grade .\\lab.yaml "my class" --seeds 1 --seed 1 --csv scores.csv -- python3 bully.py');
+  const graded = await lockstep(
+    'grade .\\lab.yaml "my class" --trust --seeds 1 --seed 1 --csv scores.csv -- python3 bully.py',
+  );
   expect(graded).toMatchObject({ code: 0 });
   expect(read('scores.csv')).toMatch(/^amal,(\d+),\1,.*\r?\nbea,0,/m);
 });

@@ -20,6 +20,9 @@ const results = new Map<string, Result>();
 export const splitWords = (line: string): readonly string[] =>
   line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
 
+/** The programs of the releases are our own, so `grade` needs no Docker for them. */
+export const addTrust = (line: string): string => line.replace(/^grade /, 'grade --trust ');
+
 /**
  * Runs `lockstep LINE` in the subfolder `place`, or returns the result of an earlier run with the same line, place and
  * files in `folder`. The command gets a copy of `folder`, so read what it wrote from the result.
@@ -30,7 +33,7 @@ export async function runOnce(line: string, folder: string, place = '.'): Promis
     const copy = temporaryFolder();
     cpSync(folder, copy, { recursive: true });
     const cwd = join(copy, place);
-    const output = await run(splitWords(line), {}, cwd);
+    const output = await run(splitWords(addTrust(line)), {}, cwd);
     const files = [...hashFiles(cwd).keys()].map((name) => [name, readFileSync(join(cwd, name))]);
     results.set(key, { ...output, files: Object.fromEntries(files) });
   }

@@ -17,7 +17,7 @@ export const prototypeSource = (name) => readFileSync(join(prototype, name), 'ut
 /** A Bully whose winner tells nobody. */
 export const silentBully = prototypeSource('bully.py').replace('self.broadcast("coordinator")', 'print("I lead")');
 
-export function createWorkspace(files = {}) {
+export function createWorkspace(files = {}, variables = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-student-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(prototype, folder, { recursive: true });
@@ -26,7 +26,10 @@ export function createWorkspace(files = {}) {
     writeFileSync(join(folder, name), text);
   }
   const { NODE_OPTIONS: _, PYTHONUNBUFFERED: __, npm_lifecycle_event: ___, ...inherited } = process.env;
-  const options = { cwd: folder, env: { NODE_COMPILE_CACHE: join(privateFolder(), 'compiled'), ...inherited } };
+  const options = {
+    cwd: folder,
+    env: { NODE_COMPILE_CACHE: join(privateFolder(), 'compiled'), ...inherited, ...variables },
+  };
   const start = (...args) => spawn(process.execPath, [script, ...args], options);
   return {
     folder,

@@ -141,7 +141,18 @@ export async function handInLabRecord(url) {
   writeFileSync(path, zip.bytes);
   for (const [name, { file }] of Object.entries(programs)) {
     const given = name === 'ring' ? path : join(submissions, 'class');
-    const { out } = await lockstep('grade', name, given, '--seed', '1', '--json', '--', starterOf(file), file);
+    const { out } = await lockstep(
+      'grade',
+      name,
+      given,
+      '--trust',
+      '--seed',
+      '1',
+      '--json',
+      '--',
+      starterOf(file),
+      file,
+    );
     expect(
       JSON.parse(out).submissions.map(({ score, maxScore }) => [score, maxScore]),
       name,

@@ -27,8 +27,8 @@ export const probeCheckAndGrade = () =>
     const [list, check, grade, single] = await Promise.all([
       run('check --json'),
       runJson(`check bully --stage restarts --gradescope results.json ${program}`, {}, student),
-      runJson(`grade bully class --csv scores.csv ${program}`, {}, folder),
-      runJson(`grade bully class/student --layout single ${program}`, {}, folder),
+      runJson(`grade bully class --trust --csv scores.csv ${program}`, {}, folder),
+      runJson(`grade bully class/student --trust --layout single ${program}`, {}, folder),
     ]);
     return {
       programJsonKeys: {

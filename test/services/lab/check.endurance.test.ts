@@ -159,6 +159,7 @@ describe('grade', () => {
     });
     const { code, out, err } = await lockstep(
       'grade',
+      '--trust',
       'bully',
       'class',
       '--seeds',
@@ -192,7 +193,9 @@ describe('grade', () => {
       ...submission('b', 'while True: pass'),
     });
     const options = ['--timeout', '1h', '--time-limit', '2s', '--csv', 'scores.csv'];
-    expect((await lockstep('grade', 'bully', 'class', ...options, '--', 'python3', 'bully.py')).code).toBe(0);
+    expect((await lockstep('grade', '--trust', 'bully', 'class', ...options, '--', 'python3', 'bully.py')).code).toBe(
+      0,
+    );
     expect(read('scores.csv')).toMatch(/\na,0,.*time limit of 2 s \(no mark\)\nb,0,.*time limit of 2 s \(no mark\)\n$/);
     expect(existsSync(join(folder, 'failures'))).toBe(false);
   });
@@ -200,6 +203,7 @@ describe('grade', () => {
   test('exits with 2 if no submission can be started', async () => {
     const { code, err } = await createWorkspace(submission('a', '')).lockstep(
       'grade',
+      '--trust',
       'bully',
       'class',
       '--',

@@ -39,6 +39,7 @@ test('a messy export gets the score of its tidy copy, and every entry gets a row
   const before = readTree(join(folder, 'class'));
   const { code, out, err } = await lockstep(
     'grade',
+    '--trust',
     'cristian',
     'class/export.zip',
     ...quick,
@@ -67,7 +68,7 @@ test('a class shares the files beside its folders, and the library gets no row',
     'class/given.mjs': '',
     'class/lockstep.mjs': library,
   });
-  const { out, err } = await lockstep('grade', 'cristian', 'class', ...quick, ...node);
+  const { out, err } = await lockstep('grade', '--trust', 'cristian', 'class', ...quick, ...node);
   expect(out.match(/^[^,]*,[^,]*/gm)).toEqual(['submission,score', `amal,${stages.length}`, 'given,0']);
   expect(err).toBe('Read as a plain folder with 2 submissions.\n');
 });
@@ -80,7 +81,7 @@ test('the scores and the reports go back to Moodle, and a submission without a r
     'class/grades.csv': worksheet,
   });
   const flags = ['--csv', 'scores.csv', '--reports', 'feedback', '--gradebook', 'class/grades.csv'];
-  const { code, out, err } = await lockstep('grade', 'cristian', 'class', ...quick, ...flags, ...node);
+  const { code, out, err } = await lockstep('grade', '--trust', 'cristian', 'class', ...quick, ...flags, ...node);
   expect([code, err]).toEqual([1, 'late has no row of its own in class/grades.csv. Enter its score in Moodle.\n']);
   expect(out).toContain('Column "Grade" (20 points): 1 mark entered, 0 kept, 0 left empty.');
   expect(out).toMatch(/first class.grades-filled.csv .* then class.grades-feedback.zip/);
@@ -105,6 +106,7 @@ test('--replace enters a new score, but none for a program that could not start'
   });
   const { code, err } = await lockstep(
     'grade',
+    '--trust',
     'cristian',
     'class',
     ...quick,
@@ -117,7 +119,7 @@ test('--replace enters a new score, but none for a program that could not start'
   expect(err).toMatch(/Bea_2.* 60 .*replaced with 100.*Ana_1.*keeps the grade 95.*Chen_3.*stays empty/s);
 });
 
-test('a program that cannot start says why, and its report has nothing of a secret run', async () => {
+test('the note says why a program cannot start, and its report names only the kind of error', async () => {
   const tellsSeed = `import { readSync } from 'node:fs';
 const input = Buffer.alloc(999);
 throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))).seed + '.');`;
@@ -125,9 +127,11 @@ throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))
     'class/a.mjs': '\nlet = = 1;',
     'class/b.mjs': "import 'left-pad';",
     'class/c.mjs': tellsSeed,
+    'class/d.mjs': solution,
   });
   const { code, out } = await lockstep(
     'grade',
+    '--trust',
     'cristian',
     'class',
     ...quick,
@@ -139,29 +143,33 @@ throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))
   );
   expect(code).toBe(0);
   const causes = {
-    a: 'because of a syntax error in cristian.mjs, line 2: SyntaxError',
-    b: 'the module left-pad is missing',
-    c: 'Error: my seed is 0.',
+    a: ['because of a syntax error in cristian.mjs, line 2: SyntaxError', 'because of a syntax error.'],
+    b: ['the module left-pad is missing', 'a module is missing'],
+    c: ['Error: my seed is 0.', 'the program exited with an error.'],
   };
-  for (const [name, cause] of Object.entries(causes)) {
-    expect(out.split('\n').find((row) => row.startsWith(`${name},0,`))).toContain(cause);
-    expect(read(`feedback/${name}.txt`)).toContain(cause);
-    expect(read(`feedback/${name}.txt`)).not.toMatch(/987654321|my seed is [1-9]|more seeds|lockstep-grade-/);
+  for (const [name, [note, report]] of Object.entries(causes)) {
+    expect(out.split('\n').find((row) => row.startsWith(`${name},0,`))).toContain(note);
+    expect(read(`feedback/${name}.txt`)).toContain(report);
+    expect(read(`feedback/${name}.txt`)).not.toMatch(
+      /987654321|my seed|left-pad|SyntaxError|more seeds|lockstep-grade-/,
+    );
   }
 });
 
 describe.skipIf(process.platform === 'win32')('with a shell', () => {
-  test('a report with secret seeds quotes only what the program printed at its first start, whose input is fixed', async () => {
+  test('a report with secret seeds quotes nothing that the program printed', async () => {
     const program = (reaction) => `read -r line; seed=\${line##*seed\\":}; seed=\${seed%%,*}
       answer() { echo '{"step":1,"do":[{"type":"log","text":"Lockstep warning: I saw '$seed'."}'$1']}'; }
       if [ $seed = 0 ]; then answer; else ${reaction}; fi; read -r line`;
     const { lockstep, read } = createWorkspace({
       'class/warns/node.sh': program('answer'),
       'class/imitates-shell/node.sh': program('echo I saw $seed.; exit 127'),
+      'class/fails-at-once/node.sh': 'echo I saw 1.; exit 127',
       'class/wrong-action/node.sh': program(`answer ',{"type":"I saw '$seed'."}'`),
     });
     const { out } = await lockstep(
       'grade',
+      '--trust',
       'cristian',
       'class',
       ...quick,
@@ -171,39 +179,44 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
       'sh',
       'node.sh',
     );
-    expect(out.match(/I saw [1-9]/g)).toHaveLength(2);
-    for (const name of ['warns', 'imitates-shell', 'wrong-action'])
-      expect(read(`feedback/${name}.txt`).match(/I saw \d+/g), name).toEqual(stages.map(() => 'I saw 0'));
+    expect(out.match(/I saw [1-9]/g)).toHaveLength(3);
+    for (const name of ['warns', 'imitates-shell', 'fails-at-once', 'wrong-action'])
+      expect(read(`feedback/${name}.txt`), name).not.toContain('I saw');
   });
 
-  test('the build runs once for each submission, in its copy, and the report has its output', async () => {
-    const { folder, lockstep, read } = createWorkspace({
-      'class/broken/build.sh': 'echo compiling; echo "a.c:3: error: no semicolon" >&2; exit 3',
-      'class/works/build.sh': 'echo "warning: old style"; cp source.txt cristian.mjs',
-      'class/works/source.txt': 'console.error("built"); process.exit(9)',
-    });
-    const before = readTree(join(folder, 'class'));
-    const build = `sh build.sh; code=$?; echo run >> '${folder}/runs'; exit $code`;
-    const { out } = await lockstep(
-      'grade',
-      'cristian',
-      'class',
-      ...quick,
-      '--build',
-      build,
-      '--reports',
-      'feedback',
-      ...node,
-    );
-    expect(out).toMatch(
-      /\nbroken,0,.*,the build failed with code 3: a\.c:3: error: no semicolon \(no mark\)\nworks,0,.*exited with code 9/,
-    );
-    expect(read('feedback/broken.txt')).toMatch(/The output of the build:\n(?: {2}(?:compiling|a\.c:3.*)\n){2}/);
-    expect(read('feedback/works.txt')).toMatch(
-      /warning: old style\n\nThe output of the program at its start:\n {2}built\n/,
-    );
-    expect([read('runs'), readTree(join(folder, 'class'))]).toEqual(['run\nrun\n', before]);
-  });
+  test.each([true, false])(
+    'the build runs once for each submission, in its copy (output in the report: %s)',
+    async (reveals) => {
+      const { folder, lockstep, read } = createWorkspace({
+        'class/broken/build.sh': 'echo compiling; echo "a.c:3: error: no semicolon" >&2; exit 3',
+        'class/works/build.sh': 'echo "warning: old style"; cp source.txt cristian.mjs',
+        'class/works/source.txt': solution,
+        'class/works/lockstep.mjs': library,
+      });
+      const before = readTree(join(folder, 'class'));
+      const build = `sh build.sh; code=$?; echo run >> '${folder}/runs'; exit $code`;
+      const { out } = await lockstep(
+        'grade',
+        '--trust',
+        'cristian',
+        'class',
+        ...quick,
+        '--build',
+        build,
+        ...(reveals ? ['--reveal'] : []),
+        '--reports',
+        'feedback',
+        ...node,
+      );
+      expect(out).toMatch(
+        /\nbroken,0,.*,the build failed with code 3: a\.c:3: error: no semicolon \(no mark\)\nworks,(\d+),\1,/,
+      );
+      const reports = read('feedback/broken.txt') + read('feedback/works.txt');
+      expect(reports).toContain('Not run: the build failed');
+      for (const printed of ['compiling', 'no semicolon', 'old style']) expect(reports.includes(printed)).toBe(reveals);
+      expect([read('runs'), readTree(join(folder, 'class'))]).toEqual(['run\nrun\n', before]);
+    },
+  );
 
   test('check stops after a failed build, and repeats the build in the command that replays a failure', async () => {
     const { lockstep, read } = createWorkspace();
@@ -244,13 +257,14 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
 
   test('grade writes nothing through the links that a program makes', async () => {
     const { folder, lockstep, read } = createWorkspace({
-      'class/a/a': '',
+      'class/a/cristian.mjs': solution,
       'mine/kept.txt': 'kept',
       'feedback/old.txt': '',
     });
     const makeLinks = `cd '${folder}'; ln -sf mine/kept.txt scores.csv; ln -sf ../mine/kept.txt feedback/a.txt`;
     await lockstep(
       'grade',
+      '--trust',
       'cristian',
       'class',
       ...quick,
@@ -258,13 +272,14 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
       'scores.csv',
       '--reports',
       'feedback',
-      '--',
+      '--build',
       makeLinks,
+      ...node,
     );
     expect([read('mine/kept.txt'), read('scores.csv'), read('feedback/a.txt')]).toEqual([
       'kept',
-      expect.stringMatching(/\na,0/),
-      expect.stringMatching(/^cristian: 0/),
+      expect.stringMatching(/\na,\d/),
+      expect.stringMatching(/^cristian: \d/),
     ]);
   });
 

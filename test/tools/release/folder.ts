@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { run } from '../../helpers/interface/cli.ts';
 import { hashFiles, readReleased } from '../../helpers/released-files.ts';
-import { splitWords } from '../../helpers/released-runs.ts';
+import { addTrust, splitWords } from '../../helpers/released-runs.ts';
 
 /** The folder that collects all files of a new release. */
 export class RecordFolder {
@@ -43,7 +43,7 @@ export class RecordFolder {
   async run(line: string, { place = '.', codes = [0] } = {}): Promise<string> {
     const [command, file] = line.split(' > ');
     // On a busy machine, the default limit could fail a correct program.
-    const words = splitWords(command.replace(' -- ', ' --timeout 30s -- '));
+    const words = splitWords(addTrust(command).replace(' -- ', ' --timeout 30s -- '));
     const result = await run(words, { PYTHONDONTWRITEBYTECODE: '1' }, this.path(place));
     if (!codes.includes(result.code))
       throw new Error(`lockstep ${line} exited with ${result.code}:\n${result.out}${result.err}`);

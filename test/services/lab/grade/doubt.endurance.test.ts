@@ -55,6 +55,7 @@ function createClass(gradebook: string, files) {
   async function grade(flags = [], command = [python, '-S', 'ring.py']) {
     const result = await lockstep(
       'grade',
+      '--trust',
       './lab',
       'class',
       '--jobs',

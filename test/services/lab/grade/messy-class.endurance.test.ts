@@ -37,6 +37,7 @@ test('a messy class gets the scores of its tidy copy, from a folder and from a z
   async function grade(path: string): Promise<readonly string[]> {
     const { code, out, err } = await lockstep(
       'grade',
+      '--trust',
       'bully',
       path,
       '--seed',

@@ -386,7 +386,7 @@ describe('the copy', () => {
       existsSync(join(root, 'all')),
     ]).toEqual(['lib', '.', false]);
     expect(note).toBe(
-      'lockstep.py is a link to a file outside the submission; left out, because it is a link to a folder outside the submission: all',
+      'left out, because it is a link to a folder outside the submission: all; left out, because it is a link to a file outside the submission: lockstep.py; the missing library lockstep.py was added',
     );
   });
 });

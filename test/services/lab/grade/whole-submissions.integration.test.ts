@@ -3,7 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { gradeSubmission } from '../../../../services/lab/grade/grade-submission.ts';
 import { toGradescope } from '../../../../services/lab/grade/gradescope.ts';
 import { noteOf } from '../../../../services/lab/grade/scores.ts';
@@ -12,23 +12,24 @@ import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { drawSideFiles, drawSubmission, programOf } from '../../../programs/whole-submissions.ts';
 
-vi.mock('../../../../services/lab/check/run-check.ts', () => ({
-  async runCheck({ stages }, { cwd, command }, { onStage }) {
-    const comment = command.at(-1).endsWith('.py') ? '#' : '//';
-    const text = readFileSync(join(cwd, command.at(-1)), 'utf8');
-    const [, points] = new RegExp(`^${comment} (\\d) points`).exec(text) ?? [];
-    const startOutput = points === undefined ? 'SyntaxError' : undefined;
-    onStage(
-      undefined,
-      stages.map((stage, i) => ({ stage, seeds: 1, status: i < points ? 'passed' : 'failed', startOutput })),
-    );
-    return !text.includes('too slow');
-  },
-}));
+async function checker({ plan: { stages }, program: { cwd, command } }, _signal, report) {
+  const comment = command.at(-1).endsWith('.py') ? '#' : '//';
+  const text = readFileSync(join(cwd, command.at(-1)), 'utf8');
+  const [, points] = new RegExp(`^${comment} (\\d) points`).exec(text) ?? [];
+  const startOutput = points === undefined ? 'SyntaxError' : undefined;
+  const results = stages.map((stage, i) => ({
+    stage,
+    seeds: 1,
+    status: i < points ? 'passed' : 'failed',
+    startOutput,
+  }));
+  report({ results, ...(!text.includes('too slow') && { outcome: 'checked' }) });
+}
 
 const plan = { assignment: { name: 'ring' }, stages: ['two', 'three'].map((name) => ({ name, points: 1, seeds: 1 })) };
 const skeleton = programOf(0, 'ring.py', 'skeleton');
 const options = {
+  checker,
   timeLimitMs: 60_000,
   interrupted: new AbortController().signal,
   looseFiles: [],

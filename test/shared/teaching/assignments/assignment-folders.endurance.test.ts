@@ -27,7 +27,18 @@ test.each(assignmentNames)('%s and its printed folder give the same reports', { 
     const options = ['--seed', '7', '--seeds', '1', '--reveal', '--timeout', '60s', '--', 'python3'];
     const files = ['--junit', `${out}/junit.xml`, '--gradescope', `${out}/results.json`, '--failures', out];
     await lockstep('check', assignment, ...files, ...options, `class/amal/${program}`);
-    await lockstep('grade', assignment, 'class', '--csv', `${out}/scores.csv`, '--reports', out, ...options, program);
+    await lockstep(
+      'grade',
+      '--trust',
+      assignment,
+      'class',
+      '--csv',
+      `${out}/scores.csv`,
+      '--reports',
+      out,
+      ...options,
+      program,
+    );
     const paths = readdirSync(join(folder, out), { recursive: true }).filter((path) => path.includes('.'));
     return Object.fromEntries(paths.map((path) => [path, read(`${out}/${path}`)]));
   }
@@ -56,6 +67,7 @@ test('the assignment on the page for lecturers grades three submissions', { time
   });
   await lockstep(
     'grade',
+    '--trust',
     './lowest',
     'class',
     '--csv',
