@@ -8,7 +8,7 @@ import { openPackaged, starterProgram } from '../../services/web/views/editor/wo
 import { zipWork } from '../../services/web/views/exercises/stored-work.ts';
 import { root } from '../helpers/interface/records.ts';
 import { extractRelease } from '../helpers/released-source.ts';
-import { releasesSince } from '../helpers/releases.ts';
+import { releases, releasesSince } from '../helpers/releases.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { browserOn, lecturersAssignment, writeInEditor } from '../helpers/unit/saved-work.ts';
 import { storageOf } from '../helpers/unit/storage.ts';
@@ -20,6 +20,9 @@ const ring = { python: solution('should-pass/ring_active_list.py'), javascript: 
 const vector = { python: solution('solutions/vector_clock.py'), javascript: solution('solutions/vector-clock.mjs') };
 
 const env = { NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/lockstep'), ...process.env };
+const releasesBeforeTrust = releases
+  .filter(({ version }) => Number(version.split('.')[1]) < 15)
+  .map(({ commit }) => commit);
 const builds = [...releasesSince('0.7.0'), { version: 'this build', commit: undefined }];
 
 it.for(builds)('the grade of $version gives full marks in each language', { timeout: 600_000 }, async ({ commit }) => {
@@ -44,8 +47,7 @@ it.for(builds)('the grade of $version gives full marks in each language', { time
   writeFileSync(join(cwd, 'class/Amal.zip'), await zipWork(browser));
 
   async function expectFullMarks([typed, ...command], ...given) {
-    const trust =
-      commit === undefined || releasesSince('0.15.0').some((each) => each.commit === commit) ? ['--trust'] : [];
+    const trust = commit === undefined || !releasesBeforeTrust.includes(commit) ? ['--trust'] : [];
     const words = ['grade', typed, ...given, ...trust, '--seed', '1', '--seeds', '1', '--json', '--', ...command];
     const { submissions } = JSON.parse((await execute(process.execPath, [main, ...words], { cwd, env })).stdout);
     expect(

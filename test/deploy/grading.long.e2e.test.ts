@@ -88,7 +88,7 @@ describe('by default', { timeout }, () => {
     symlinkSync('../amal/ring.py', at('class/probe/linked.txt'));
     const words = ['--seed', '987654321', '--csv', 'scores.csv'];
 
-    for (const build of [[], ['--build', 'python3 ring.py < /dev/null']]) {
+    for (const build of [[], ['--build', 'exec python3 ring.py']]) {
       const graded = await gradeClass(workspace, ...words, ...build, '--', 'python3', 'ring.py');
       expect(graded).toMatchObject({ amal: { score: 6 }, bea: { score: 6 }, probe: { score: 6 } });
     }
@@ -106,7 +106,7 @@ public class Ring {
     Scanner lines = new Scanner(System.in);
     for (int step = 1; lines.hasNextLine(); step++) {
       lines.nextLine();
-      System.out.println("{\\"step\\":" + step + ",\\"do\\":[{\\"type\\":\\"follow\\",\\"leader\\":1}]}");
+      System.out.println("{\\"step\\":" + step + ",\\"do\\":[{\\"type\\":\\"leader\\",\\"id\\":1}]}");
     }
   }
 }`;
@@ -114,7 +114,7 @@ public class Ring {
 int main(void) {
   char line[9999];
   for (int step = 1; fgets(line, sizeof line, stdin); step++) {
-    printf("{\"step\":%d,\"do\":[{\"type\":\"follow\",\"leader\":1}]}\n", step);
+    printf("{\"step\":%d,\"do\":[{\"type\":\"leader\",\"id\":1}]}\n", step);
     fflush(stdout);
   }
 }`;
@@ -125,7 +125,7 @@ int main(void) {
     ['ring.c', c, ['--build', 'gcc -o ring ring.c', '--', './ring']],
   ])('%s gets full marks', async (name, source, command) => {
     const workspace = createWorkspace({ 'lab.yaml': twoStages, [`class/amal/${name}`]: source });
-    expect(await gradeClass(workspace, ...command)).toMatchObject({ amal: { score: 6, note: expect.any(String) } });
+    expect(await gradeClass(workspace, ...command)).toMatchObject({ amal: { score: 6 } });
   });
 
   test('a container ends at the time limit, and with Lockstep', async () => {

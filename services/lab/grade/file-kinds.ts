@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import type { FileKind } from '../output.ts';
 import { isZipName } from './file-names.ts';
 
-const isReport = (text: string): boolean => /^.+?: (?:\d+ of \d+ stages? passed|no mark, because )/.test(text);
+const isReport = (start: string): boolean => /^.+?: (?:\d+ of \d+ stages? passed|no mark, because )/.test(start);
 
 /** Canvas gets a report in a zip file of its own, if the student has submitted one. */
 const hasOnlyReports = (zip: Uint8Array): boolean =>
@@ -30,7 +30,7 @@ export const feedbackKind: FileKind = {
   },
 };
 
-const findFirstWord = (text: string): string | undefined => /\p{L}+/u.exec(text)?.[0];
+const findFirstWord = (start: string): string | undefined => /\p{L}+/u.exec(start)?.[0];
 
 /** A filled gradebook begins with the same title as `header`, the first row of the gradebook. */
 export const filledGradebookKind = (header: readonly string[]): FileKind => ({

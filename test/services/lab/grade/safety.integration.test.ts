@@ -87,7 +87,7 @@ describe('the files of an earlier run', () => {
   test('are replaced by the next run, also after a spreadsheet has saved the scores', async () => {
     const { folder, grade, read } = createClass({ 'amal/ring.mjs': correct });
     writeFiles(folder, { ...earlier, 'out/scores.csv': '\uFEFF"submission";"score";"max_score";"two"\r\n' });
-    expect((await grade('--trust', ...files, ...node)).code).toBe(0);
+    for (const run of ['first', 'second']) expect((await grade('--trust', ...files, ...node)).code, run).toBe(0);
     expect([read('out/scores.csv'), read('out/feedback/amal.txt')]).toEqual([
       expect.stringContaining('amal,6,6'),
       expect.not.stringContaining('Well done'),
