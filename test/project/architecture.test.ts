@@ -31,7 +31,7 @@ describe('the source', () => {
   it('has no import cycle between files', () => expect(importCycles(programs)).toEqual([]));
   it('has no import cycle between the folders of the web UI', () =>
     expect(folderCycles(under('services/web/'))).toEqual([]));
-  it('keeps the library pure, true time out of the algorithms, and the storage in one module', () =>
+  it('keeps the library pure, true time out of the algorithms, and the storage and the user’s files in one module each', () =>
     expect(bannedUses(bans, programs)).toEqual([]));
   it('reads none of its own sentences or source, and needs each exception to that rule', () =>
     expect(findTextReaders(programs).toSorted()).toEqual(Object.keys(textReaderExceptions).toSorted()));
@@ -79,6 +79,9 @@ describe('the architecture checks', () => {
 
   it("find a view that uses the browser's storage", () =>
     expect(bannedUses(bans, new Map([['services/web/views/a.ts', 'window.sessionStorage.clear();']]))).toHaveLength(1));
+
+  it('find a command that writes a file itself', () =>
+    expect(bannedUses(bans, new Map([['services/lab/commands/a.ts', 'writeFileSync(path, text);']]))).toHaveLength(1));
 
   it.each([
     ['shared/algorithms/clocks', 'shared/algorithms/elections/bully/bully.ts'],

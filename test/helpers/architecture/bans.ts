@@ -12,7 +12,29 @@ const ownProcess = /\b(?:const|let)\s+process\b|[(,]\s*process\s*:/;
 const nodeProcess =
   /(?<![.\w$#])process\s*\??\.\s*(?:env|argv|exec\w+|exit\w*|hrtime|nextTick|p?pid|std(?:in|out|err)|platform|arch|\w+Usage|cwd|on|once|emit\w*|versions?|uptime|send|abort)\b/;
 
+/** These write only into temporary folders, Lockstep's private folder, or the output of its own build. */
+const writersOfOwnFiles = [
+  'bench/',
+  'build-docs.ts',
+  'build-prometheus-config.ts',
+  'client/undo-files.ts',
+  'grade/arrange.ts',
+  'grade/copy.ts',
+  'grade/saved-work.ts',
+  'launcher/',
+  'runner/runtimes.ts',
+  'spool.ts',
+];
+
 export const bans: readonly Ban[] = [
+  {
+    appliesTo: (path) =>
+      path.startsWith('services/lab/') &&
+      !['output.ts', ...writersOfOwnFiles].some((name) => path.startsWith(`services/lab/${name}`)),
+    problem: 'writes a file itself: use openOutput, or add it to writersOfOwnFiles',
+    pattern:
+      /\b(?:(?:writeFile|appendFile|copyFile|cp)(?:Sync)?|(?:writev?|f?truncate)Sync|createWriteStream|renamePath)\s*\(/,
+  },
   {
     appliesTo: (path) => path !== 'services/web/data/storage/storage.ts',
     problem: "uses the browser's storage: use data/storage/storage.ts",
