@@ -38,6 +38,6 @@ const isUnedited = (text: string): boolean => text === addChecksum(text.slice(0,
 
 /** `pattern` tells the kind. A file without a checksum can be replaced only by the same `text`, which loses nothing. */
 export const uneditedFile = (noun: string, pattern: RegExp, text?: string): FileKind => ({
-  noun: `an unedited ${noun}`,
+  noun,
   matches: (start) => start === text || (pattern.test(start) && isUnedited(start)),
 });

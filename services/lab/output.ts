@@ -93,7 +93,7 @@ export function openOutput(path: string, kind: FileKind, options: OutputOptions 
     const hadContent = start.trim() !== '';
     if (hadContent && !kind.matches(start, realPath))
       throw new ProtectedFile(
-        `${path} exists, and is not ${kind.noun} that Lockstep wrote. Choose another name, or delete the file first.`,
+        `${path} exists, and is not ${kind.noun} that Lockstep wrote, or it has been edited. Choose another name, or delete the file first.`,
       );
     if (old !== undefined) closeSync(retryWhileHeld(() => openSync(realPath, 'r+'), ['EACCES']));
     const folder = findWritableFolder(realPath, old !== undefined);

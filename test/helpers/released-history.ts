@@ -57,8 +57,8 @@ export async function expectFullyReadable(path: string) {
   const exported = join(temporaryFolder(), 'exported');
   expect((await lockstep('export', path, '--shiviz', '--to', exported)).code).toBe(0);
   expect(readFileSync(exported, 'utf8')).not.toMatch(/NaN|undefined/);
-  await lockstep('export', path, '--jsonl', '--to', exported);
-  expect(readFileSync(exported, 'utf8').trimEnd()).toBe(text.trimEnd());
+  await lockstep('export', path, '--jsonl', '--to', `${exported}.jsonl`);
+  expect(readFileSync(`${exported}.jsonl`, 'utf8').trimEnd()).toBe(text.trimEnd());
 
   const { recording, frames } = playInWebUi(text);
   const nameOf = ({ trueUs, node, kind }) => `${trueUs - stored[0].trueUs} ${node} ${kind}`;

@@ -70,7 +70,7 @@ export function writeFailureFiles(failure: Failure, parent: string, options: Fai
     writeScenario(scenario, [
       adaptCommands(`Run this scenario with your program: npx lockstep run ${quoteArgument(path)} --program "COMMAND"`),
     ]);
-  const scenarioKind = uneditedFile('scenario', /^lockstep: /m, formatScenario(join(folder, 'scenario.yaml')));
+  const scenarioKind = uneditedFile('a scenario', /^lockstep: /m, formatScenario(join(folder, 'scenario.yaml')));
   const scenarioFile = open('scenario.yaml', scenarioKind);
   scenarioFile.write([addChecksum(formatScenario(scenarioFile.path))]);
 

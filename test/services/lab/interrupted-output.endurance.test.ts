@@ -10,6 +10,7 @@ import { isRunning } from '../../helpers/integration/is-running.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
 const entry = join(import.meta.dirname, '../../../services/lab/lockstep.cjs');
+const oldHistory = '{"format":"lockstep-history"}';
 const filesIn = (folder) =>
   Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
 
@@ -45,7 +46,7 @@ describe.skipIf(process.platform === 'win32')('a signal', () => {
     '%s ends a run on %s whose program is silent, and the program too',
     async (signal, runtime, expectedCode, history) => {
       const [cwd, pidFile] = [temporaryFolder(), join(temporaryFolder(), 'pid')];
-      writeFileSync(join(cwd, 'old.jsonl'), 'old');
+      writeFileSync(join(cwd, 'old.jsonl'), oldHistory);
       writeFileSync(
         `${pidFile}.sh`,
         `read -r line; echo $$ >${pidFile}.new; mv ${pidFile}.new ${pidFile}; exec tail -f /dev/null`,
@@ -63,7 +64,7 @@ describe.skipIf(process.platform === 'win32')('a signal', () => {
       const { child, code } = start(cwd, ['run', 'split-classic', '--on', runtime, ...flags]);
       await expect.poll(() => existsSync(pidFile)).toBe(true);
       child.kill(signal);
-      expect([await code, filesIn(cwd)]).toEqual([expectedCode, { 'old.jsonl': 'old' }]);
+      expect([await code, filesIn(cwd)]).toEqual([expectedCode, { 'old.jsonl': oldHistory }]);
       await expect.poll(() => isRunning(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
     },
   );
@@ -83,14 +84,15 @@ describe.skipIf(process.platform === 'win32')('a signal', () => {
   async function interruptExport(format, preload) {
     const [cwd, history] = [temporaryFolder(), join(temporaryFolder(), 'history.jsonl')];
     await lockstep('run', 'lab-sheet-average', '--history', history);
-    writeFileSync(join(cwd, 'to'), 'old');
+    const whole = (await lockstep('export', history, format)).out;
+    writeFileSync(join(cwd, 'to'), `${whole}old`);
     const code = await start(cwd, ['export', history, format, '--to', 'to'], preload).code;
-    return { code, files: filesIn(cwd), whole: (await lockstep('export', history, format)).out };
+    return { code, files: filesIn(cwd), whole };
   }
 
   it.each(['--jsonl', '--csv'])('keeps the old file while export %s converts', async (format) => {
-    const { code, files } = await interruptExport(format, interruptBefore('Spool.prototype', 'write'));
-    expect([code, files]).toEqual([130, { to: 'old' }]);
+    const { code, files, whole } = await interruptExport(format, interruptBefore('Spool.prototype', 'write'));
+    expect([code, files]).toEqual([130, { to: `${whole}old` }]);
   });
 
   it.each(['--jsonl', '--svg'])('lets export %s finish writing its file', async (format) => {

@@ -51,7 +51,8 @@ const interruptAtOnce = `--import=data:text/javascript,process.on('newListener',
 it.runIf(process.platform !== 'win32')('prints the partial result on Ctrl-C, and keeps the old history file', () => {
   const { lockstep, pathOf } = createLab('election: bully\nspan: 24h\nexpect: { leader: kmc }');
   const nodeOptions = [interruptAtOnce];
-  writeFileSync(pathOf('h.jsonl'), 'old');
+  const oldHistory = '{"format":"lockstep-history"}';
+  writeFileSync(pathOf('h.jsonl'), oldHistory);
   expect(lockstep('run s.yaml --history h.jsonl', { nodeOptions })).toEqual({
     code: 130,
     out: expect.stringMatching(
@@ -59,7 +60,7 @@ it.runIf(process.platform !== 'win32')('prints the partial result on Ctrl-C, and
     ),
     err: 'h.jsonl was not written, because the run was interrupted\n',
   });
-  expect(readFileSync(pathOf('h.jsonl'), 'utf8')).toBe('old');
+  expect(readFileSync(pathOf('h.jsonl'), 'utf8')).toBe(oldHistory);
   expect(JSON.parse(lockstep('run s.yaml --json', { nodeOptions }).out)).toMatchObject({
     partial: true,
     expectations: [],

@@ -70,7 +70,7 @@ export function registerCompose(program: Command): void {
       if (to === undefined) process.stdout.write(text);
       else if (env === true) openOutput(to, envFile).write([text]);
       else
-        openOutput(to, uneditedFile('Compose file', /^x-program:/m, text), { inputs: [template] }).write([
+        openOutput(to, uneditedFile('a Compose file', /^x-program:/m, text), { inputs: [template] }).write([
           addChecksum(text),
         ]);
     });
@@ -79,7 +79,7 @@ export function registerCompose(program: Command): void {
 const formatEnvFile = (members: number): string => `CLUSTER=${formatClusterVariable(clusterOf(members))}\n`;
 
 const envFile: FileKind = {
-  noun: 'an unedited env file',
+  noun: 'an env file',
   matches: (start) => Array.from({ length: maxLabMembers }, (_, i) => formatEnvFile(i + 1)).includes(start),
 };
 

@@ -225,7 +225,7 @@ const isOneOf = (names: readonly string[], name: string): boolean => names.inclu
  */
 function counterexampleFile(text?: string): FileKind {
   const opening = /^lockstep: 1\nname: search-/;
-  const { noun, matches } = uneditedFile('counterexample', opening, text);
+  const { noun, matches } = uneditedFile('a counterexample', opening, text);
   const mayBeOlder = (start: string): boolean => text === undefined && opening.test(start) && !start.includes('#');
   return { noun, matches: (start, path) => matches(start, path) || mayBeOlder(start) };
 }

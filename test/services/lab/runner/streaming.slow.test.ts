@@ -89,12 +89,13 @@ describe('run', () => {
 
   it('is refused if its history cannot fit on the disk', async () => {
     const scenario = write('s.yaml', 'lockstep: 2\nname: huge\nnodes: 9999\nspan: 1000h');
-    const path = write('h.jsonl', 'old');
+    const oldHistory = '{"format":"lockstep-history"}';
+    const path = write('h.jsonl', oldHistory);
     expect(await lockstep('run', scenario, '--history', path)).toMatchObject({
       code: 2,
       err: expect.stringMatching(/needs at least .* GB free/),
     });
-    expect(readFileSync(path, 'utf8')).toBe('old');
+    expect(readFileSync(path, 'utf8')).toBe(oldHistory);
   });
 
   it('that is interrupted has the events of a shorter run', async () => {

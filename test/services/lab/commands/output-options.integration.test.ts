@@ -1,0 +1,198 @@
+/** No option of any command replaces a user's file, and every command replaces its own earlier output. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Command } from 'commander';
+import { describe, expect, it } from 'vitest';
+import { registerAllCommands } from '../../../../services/lab/commands/index.ts';
+import { releasedPath } from '../../../helpers/released-files.ts';
+import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
+
+const read = (path) => readFileSync(path, 'utf8');
+
+/** Answers every input, and does nothing else. So it fails its stage. */
+const idleProgram = `require('node:readline').createInterface({ input: process.stdin }).on('line', (line) =>
+  console.log(JSON.stringify({ step: JSON.parse(line).step, do: [] })));`;
+const student = 'Amal Gil_101_assignsubmission_file';
+const idlePath = `class/${student}/idle.cjs`;
+const assignment = `lockstep-assignment: 2
+name: tiny
+workload: election
+stages: [{ name: start, seeds: 1, scenario: {}, vary: { nodes: 2 } }]
+`;
+
+/** Returns a function that gives the path of a name in the folder. */
+function createFolder(files = {}) {
+  const folder = temporaryFolder();
+  const at = (name) => join(folder, name);
+  const all = { 'tiny/assignment.yaml': assignment, [idlePath]: idleProgram, ...files };
+  for (const [name, text] of Object.entries(all)) {
+    mkdirSync(dirname(at(name)), { recursive: true });
+    writeFileSync(at(name), text);
+  }
+  return at;
+}
+
+const history = releasedPath('86be207/history-lab-sheet-average.jsonl');
+const idle = (at) => ['--', process.execPath, at(idlePath)];
+/** With a report, a secret seed and a time limit, `check` spends no time on shrinking. */
+const quick = ['--jobs', '1', '--seed', '1', '--time-limit', '1h'];
+const check = (at, ...options) => ['check', at('tiny'), ...quick, '--failures', at('failures'), ...options];
+const search = (path) => ['search', 'maekawa', '--no-yields', '--scenario', path];
+const exportAs = (format) => (at) => ['export', history, `--${format}`, '--to', at('out')];
+
+/** Each option with command lines that write to `out`. */
+const fileOptions = {
+  'run --history': [(at) => ['run', 'lab-sheet-average', '--history', at('out')]],
+  'search --scenario': [(at) => search(at('out'))],
+  'export --to': ['jsonl', 'csv', 'shiviz', 'tsviz', 'mermaid', 'svg'].map(exportAs),
+  'compose --to': [[], ['--env'], ['--for', 'swarm']].map((more) => (at) => ['compose', ...more, '--to', at('out')]),
+  'exercise --report': [
+    (at) => ['exercise', 'drift', '--report', at('out')],
+    (at) => ['exercise', 'bully', '--report', at('out')],
+  ],
+  'check --junit': [(at) => [...check(at, '--junit', at('out')), ...idle(at)]],
+  'check --gradescope': [(at) => [...check(at, '--gradescope', at('out')), ...idle(at)]],
+};
+
+/** Each option or argument that leads to files with names of Lockstep's choice. */
+const derivedFiles = {
+  'check --failures': [
+    ['scenario.yaml', 'history.jsonl', 'diagram.svg', 'input-n1.jsonl', 'input-n9.jsonl'].map(
+      (name) => `failures/tiny-start/${name}`,
+    ),
+    (at) => [...check(at, '--junit', at('out')), ...idle(at)],
+    1,
+  ],
+  'new folder': [['new/bully.py', 'new/lockstep.py', 'new/TASK.md'], (at) => ['new', 'bully', at('new')], 0],
+};
+
+const inputs = [
+  'bench against folder',
+  'check --input',
+  'exercise --source',
+  'grade folder',
+  'sockets file',
+  'up --settings',
+];
+
+/** These still replace a file of any kind. */
+const unprotected = ['grade --csv', 'grade --gradebook', 'grade --reports'];
+
+function listPathOptions(command, prefix = '') {
+  const terms = [
+    ...command.options.map(({ flags, long }) => [flags, long]),
+    ...command.registeredArguments.map((argument) => [`<${argument.name()}>`, argument.name()]),
+  ];
+  return [
+    ...terms.filter(([flags]) => /[<[](?:file|folder|path|dir)/.test(flags)).map(([, name]) => prefix + name),
+    ...command.commands.flatMap((each) => listPathOptions(each, `${prefix}${each.name()} `)),
+  ];
+}
+
+it('every option with a file or a folder is listed here, as an output or an input', async () => {
+  const program = new Command();
+  await registerAllCommands(program);
+  expect(listPathOptions(program).toSorted()).toEqual(
+    [...Object.keys({ ...fileOptions, ...derivedFiles }), ...inputs, ...unprotected].toSorted(),
+  );
+});
+
+describe.each(Object.entries(fileOptions))('%s', (_, commandLines) => {
+  it.each(commandLines)('refuses a foreign file before it starts (%#)', async (commandLine) => {
+    const at = createFolder({ out: 'my work\n' });
+    expect(await lockstep(...commandLine(at))).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining(`${at('out')} exists`),
+    });
+    expect(read(at('out'))).toBe('my work\n');
+  });
+
+  it.each(commandLines)('replaces an empty file, and then its own output (%#)', async (commandLine) => {
+    const at = createFolder({ out: '' });
+    const { code } = await lockstep(...commandLine(at));
+    expect(read(at('out'))).not.toBe('');
+    expect([code === 2, await lockstep(...commandLine(at))]).toMatchObject([false, { code }]);
+  });
+});
+
+it.each(Object.entries(derivedFiles))('%s keeps foreign files', async (_, [names, commandLine, code]) => {
+  const at = createFolder({ ...Object.fromEntries(names.map((name) => [name, 'my work\n'])) });
+  expect(await lockstep(...commandLine(at))).toMatchObject({
+    code,
+    err: code === 2 ? expect.stringContaining(`${at(names[0])} exists`) : '',
+  });
+  expect(names.map((name) => read(at(name)))).toEqual(names.map(() => 'my work\n'));
+});
+
+it('the report of an exercise with a program of your own does not replace a foreign file', async () => {
+  const at = createFolder({ out: 'my work\n' });
+  const { code, err } = await lockstep('exercise', 'bully', '--report', at('out'), ...idle(at));
+  expect([code, err, read(at('out'))]).toEqual([2, expect.stringContaining('exists'), 'my work\n']);
+});
+
+it('an export does not replace the output of another format', async () => {
+  const at = createFolder({ out: read(history) });
+  expect([(await lockstep(...exportAs('csv')(at))).code, read(at('out'))]).toEqual([2, read(history)]);
+});
+
+describe.each([
+  ['a counterexample', search],
+  ['a Compose file', (path) => ['compose', '--to', path]],
+])('%s', (_, commandLine) => {
+  const withoutChecksum = (text) => text.replace(/#.*\n$/, '');
+  const edit = (text) => text.replace('\nname: ', '\nname:  ');
+  it.each([
+    ['stays after an edit', edit, true],
+    ['stays after an addition', (text) => `${text}# mine\n`, true],
+    ['stays after an edit, also without its checksum', (text) => withoutChecksum(text).replace(/\d/, '7'), true],
+    ['is replaced if it has no checksum, and nothing would be lost', withoutChecksum, false],
+    ['is replaced if Git has changed its line endings', (text) => text.replaceAll('\n', '\r\n'), false],
+  ])('%s', async (_, change, stays) => {
+    const path = createFolder()('out');
+    await lockstep(...commandLine(path));
+    const written = read(path);
+    writeFileSync(path, change(written));
+    const { code } = await lockstep(...commandLine(path));
+    expect([code === 2, read(path)]).toEqual([stays, stays ? change(written) : written]);
+  });
+});
+
+describe('check', () => {
+  it('keeps an edited scenario, and replaces the one that it writes beside it', async () => {
+    const at = createFolder();
+    const scenario = at('failures/tiny-start/scenario.yaml');
+    const run = () => lockstep(...check(at, '--junit', at('out')), ...idle(at));
+    await run();
+    const names = readdirSync(dirname(scenario));
+    const edited = read(scenario).replace('seed: 1', 'seed: 2');
+    writeFileSync(scenario, edited);
+    await run();
+    expect((await run()).out).toContain('scenario-2.yaml');
+    expect(read(scenario)).toBe(edited);
+    expect(read(at('failures/tiny-start/scenario-2.yaml'))).toMatch(/run .*scenario-2\.yaml.*\nseed: 1\n/s);
+    expect(readdirSync(dirname(scenario)).toSorted()).toEqual([...names, 'scenario-2.yaml'].toSorted());
+  });
+
+  it.each(['tiny/assignment.yaml', idlePath, 'empty.cjs'])('does not replace its input %s', async (name) => {
+    const at = createFolder({ 'empty.cjs': '' });
+    expect(await lockstep(...check(at, '--junit', at(name)), ...idle(at), at('empty.cjs'))).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('is also the input'),
+    });
+  });
+
+  it('does not write two reports to one file', async () => {
+    const at = createFolder();
+    const { code } = await lockstep(...check(at, '--junit', at('out'), '--gradescope', at('out')), ...idle(at));
+    expect([code, existsSync(at('out'))]).toEqual([2, false]);
+  });
+
+  it('keeps an earlier report if the command cannot be started, but not if the build fails', async () => {
+    const earlier = read(releasedPath('6ff4177/check/junit.xml'));
+    const at = createFolder({ out: earlier });
+    const run = (build) => lockstep(...check(at, '--junit', at('out'), '--build', build), '--', at('missing'));
+    expect([(await run('exit 0')).code, read(at('out'))]).toEqual([2, earlier]);
+    expect([(await run('exit 1')).code, read(at('out'))]).toEqual([1, expect.stringContaining('name="tiny"')]);
+  });
+});
