@@ -19,6 +19,7 @@ const writersOfOwnFiles = [
   'build-prometheus-config.ts',
   'client/undo-files.ts',
   'grade/arrange.ts',
+  'grade/container/main.ts',
   'grade/copy.ts',
   'grade/saved-work.ts',
   'launcher/',

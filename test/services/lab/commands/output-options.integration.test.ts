@@ -33,10 +33,15 @@ function createFolder(files = {}) {
 }
 
 const history = releasedPath('86be207/history-lab-sheet-average.jsonl');
+const gradebook = 'Identifier,Full name,Grade,Maximum grade\nParticipant 101,Amal Gil,,100\n';
 const idle = (at) => ['--', process.execPath, at(idlePath)];
 /** With a report, a secret seed and a time limit, `check` spends no time on shrinking. */
 const quick = ['--jobs', '1', '--seed', '1', '--time-limit', '1h'];
 const check = (at, ...options) => ['check', at('tiny'), ...quick, '--failures', at('failures'), ...options];
+const grade = (at, ...options) => [
+  ...['grade', at('tiny'), at('class'), '--trust', '--jobs', '1', ...options],
+  ...['--', process.execPath, 'idle.cjs'],
+];
 const search = (path) => ['search', 'maekawa', '--no-yields', '--scenario', path];
 const exportAs = (format) => (at) => ['export', history, `--${format}`, '--to', at('out')];
 
@@ -52,6 +57,7 @@ const fileOptions = {
   ],
   'check --junit': [(at) => [...check(at, '--junit', at('out')), ...idle(at)]],
   'check --gradescope': [(at) => [...check(at, '--gradescope', at('out')), ...idle(at)]],
+  'grade --csv': [(at) => grade(at, '--csv', at('out'))],
 };
 
 /** Each option or argument that leads to files with names of Lockstep's choice. */
@@ -64,6 +70,12 @@ const derivedFiles = {
     1,
   ],
   'new folder': [['new/bully.py', 'new/lockstep.py', 'new/TASK.md'], (at) => ['new', 'bully', at('new')], 0],
+  'grade --reports': [[`feedback/${student}.txt`], (at) => grade(at, '--reports', at('feedback')), 2],
+  'grade --gradebook': [
+    ['grades-filled.csv', 'grades-feedback.zip'],
+    (at) => grade(at, '--gradebook', at('grades.csv')),
+    2,
+  ],
 };
 
 const inputs = [
@@ -74,9 +86,6 @@ const inputs = [
   'sockets file',
   'up --settings',
 ];
-
-/** These still replace a file of any kind. */
-const unprotected = ['grade --csv', 'grade --gradebook', 'grade --reports'];
 
 function listPathOptions(command, prefix = '') {
   const terms = [
@@ -93,7 +102,7 @@ it('every option with a file or a folder is listed here, as an output or an inpu
   const program = new Command();
   await registerAllCommands(program);
   expect(listPathOptions(program).toSorted()).toEqual(
-    [...Object.keys({ ...fileOptions, ...derivedFiles }), ...inputs, ...unprotected].toSorted(),
+    [...Object.keys({ ...fileOptions, ...derivedFiles }), ...inputs].toSorted(),
   );
 });
 
@@ -117,7 +126,7 @@ describe.each(Object.entries(fileOptions))('%s', (_, commandLines) => {
 });
 
 it.each(Object.entries(derivedFiles))('%s keeps foreign files', async (_, [names, commandLine, code]) => {
-  const at = createFolder({ ...Object.fromEntries(names.map((name) => [name, 'my work\n'])) });
+  const at = createFolder({ 'grades.csv': gradebook, ...Object.fromEntries(names.map((name) => [name, 'my work\n'])) });
   expect(await lockstep(...commandLine(at))).toMatchObject({
     code,
     err: code === 2 ? expect.stringContaining(`${at(names[0])} exists`) : '',
