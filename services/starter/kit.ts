@@ -4,8 +4,9 @@
  */
 
 import { builtInFolderOf, builtInWorkloadOf, readBuiltIn } from '../../shared/teaching/assignments/catalogue.ts';
+import { describeSpecialCases } from '../../shared/teaching/assignments/stages/special-cases.ts';
 import { formatLength, hasPoints } from '../../shared/teaching/assignments/text.ts';
-import type { Assignment, AssignmentName, MessageLimit } from '../../shared/teaching/assignments/types.ts';
+import type { Assignment, AssignmentName, MessageLimit, Stage } from '../../shared/teaching/assignments/types.ts';
 import { type Language, languages, programNameOf, settings } from './languages.ts';
 
 /** Returns the text of a file in this folder, such as `tasks/bully.md`. */
@@ -90,6 +91,7 @@ export function taskOf(assignment: Assignment, language: Language, read: ReadSou
         formatRow(`\`${stage.name}\``, stage.description, describeLimit(stage.rules.messages), `${stage.points}`),
       ),
       '',
+      ...listSpecialCases(stages),
     ].join('\n'),
     read(`tasks/parts/${workload}.md`),
     ...(workload === 'clock'
@@ -99,6 +101,13 @@ export function taskOf(assignment: Assignment, language: Language, read: ReadSou
   ];
   const text = sections.join('\n');
   return language === 'python' ? text : text.replaceAll(/`[^`\n]+`/g, toJavaScript);
+}
+
+function listSpecialCases(stages: readonly Stage[]): readonly string[] {
+  const items = stages.flatMap(({ name, rules }) =>
+    describeSpecialCases(rules).map((text) => `- \`${name}\`: ${text}`),
+  );
+  return items.length === 0 ? [] : ['These special cases are part of a stage too:', '', ...items, ''];
 }
 
 function describeLimit(messages: MessageLimit | undefined): string {

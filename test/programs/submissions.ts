@@ -31,6 +31,7 @@ export const correctSubmissions: readonly (readonly [AssignmentName, string])[] 
   ['bully', 'should-pass/bully-datagrams.mjs'],
   ['bully', 'should-pass/bully-main-loop.mjs'],
   ['bully', 'should-pass/bully-one-by-one.mjs'],
+  ['bully', 'should-pass/bully-no-second-timeout.mjs'],
   ['ring', 'should-pass/ring-rounds.mjs'],
   ['ring', 'should-pass/ring-stop-and-wait.mjs'],
   ['ricart-agrawala', 'should-pass/ricart-agrawala-piggyback.mjs'],

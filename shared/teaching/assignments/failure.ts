@@ -24,7 +24,7 @@ import type { Explanation, Failure, ProcessInput, TimedExchange, Trial } from '.
  */
 export function findViolation(trial: Trial, played: ProgramRun): Violation | undefined {
   if (played.error !== undefined) return describeError(played.error, played);
-  const { checks, algorithmChecks } = checksOf(trial.rules);
+  const { checks, algorithmChecks } = checksOf(trial);
   const observed = { ...played, winner: trial.rules.winner };
   const violations = checks.flatMap((check) => check(observed) ?? []);
   return violations.toSorted((a, b) => a.at - b.at)[0] ?? algorithmChecks.flatMap((check) => check(observed) ?? [])[0];

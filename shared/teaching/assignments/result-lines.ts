@@ -29,10 +29,3 @@ export const formatStage = (result: StageOutcome, all: readonly StageOutcome[]):
 
 export const formatPassed = (assignment: string, passed: number, stages: number): string =>
   `${assignment}: ${passed} of ${pluralise(stages, 'stage')} passed`;
-
-export const formatWarning = (furtherRun: string): string =>
-  `Warning: the program fails the further run ${furtherRun}. This run does not count for your mark.`;
-
-export const furtherRunsPassed =
-  'The further runs passed. They try only a few cases, so the program may still have a mistake.';
-export const furtherRunsStopped = 'The further runs were stopped before their end.';

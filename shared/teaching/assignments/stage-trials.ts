@@ -7,7 +7,7 @@ const seedCount = 2 ** 32;
 /**
  * The trials of a stage, one for each of `seeds` consecutive seeds from `firstSeed`. By default, the stage gives the
  * number of seeds, and the first seed is 1. The first trial is played twice, to check that the program is
- * deterministic. A further run leaves that to the stages.
+ * deterministic.
  */
 export const trialsOf = (
   assignment: Assignment,
@@ -24,5 +24,5 @@ export const trialsOf = (
     rules: stage.rules,
     isFirstStage: stage.name === assignment.stages[0]?.name,
     seed: (firstSeed + i) % seedCount,
-    repeat: i === 0 && assignment.stages.some(({ name }) => name === stage.name),
+    repeat: i === 0,
   }));

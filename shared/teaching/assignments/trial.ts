@@ -6,25 +6,37 @@ import type { Scenario } from '../../simulation/scenario/scenario.ts';
 import { type ProgramRun, runProgram } from '../../simulation/simulator/run-program.ts';
 import { compareRuns } from './checks/determinism.ts';
 import { createFailure, findViolation } from './failure.ts';
+import { findSpecialCase } from './stages/special-cases.ts';
 import type { Draw, Setup } from './stages/stage.ts';
 import type { Trial, TrialOptions, TrialResult } from './types.ts';
 
 export interface PlayOptions extends TrialOptions {
-  /** Receives the run if it passes. A result does not keep such a run. */
+  /** Receives the ordinary run if it passes. A result does not keep such a run. */
   readonly onPass?: (played: ProgramRun) => void;
   /** Starts the programs of the second run, which tests determinism. By default, both runs start them in the same way. */
   readonly launchAgain?: Launch;
 }
 
 /**
- * Plays the scenario that `draw` gives for the seed, and checks the run. A failure has all its fields, but its scenario
- * has not been made smaller yet.
+ * Plays the scenario that `draw` gives for the seed, and then the seed's special case, if it has one. A failure has all
+ * its fields, but its scenario has not been made smaller yet.
  */
-export function playTrial(
+export function playTrial(trial: Trial, draw: Draw, launch: Launch, options: PlayOptions = {}): TrialResult {
+  const special = findSpecialCase(trial);
+  if (trial.isSpecialCase && special !== undefined) return checkRun(trial, special.draw, launch, options);
+  const ordinary = checkRun(trial, draw, launch, options);
+  if (ordinary.failure !== undefined || special === undefined) return ordinary;
+  const { onPass: _, ...others } = options;
+  const specialTrial = { ...trial, description: special.description, isSpecialCase: true, repeat: false };
+  const result = checkRun(specialTrial, special.draw, launch, others);
+  return { ...result, trial, steps: ordinary.steps + result.steps };
+}
+
+function checkRun(
   trial: Trial,
   draw: Draw,
   launch: Launch,
-  { onPass, launchAgain = launch, ...options }: PlayOptions = {},
+  { onPass, launchAgain = launch, ...options }: PlayOptions,
 ): TrialResult {
   const { assignment, stage, description, rules, seed } = trial;
   const runs: ProgramRun[] = [];

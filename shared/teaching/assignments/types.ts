@@ -106,6 +106,8 @@ export interface Trial {
   readonly seed: number;
   /** Plays the seed twice even if it passes, to check `program.determinism`. */
   readonly repeat?: boolean;
+  /** Set in the failure of a special case. Such a trial plays only that case, and has its description. */
+  readonly isSpecialCase?: boolean;
 }
 
 export interface TrialOptions {

@@ -45,7 +45,6 @@ export function codeViewOf(page: Page): CodeView {
     async check() {
       await checkButton.click();
       await checkButton.waitFor();
-      await result.getByText('Playing a few further runs').waitFor({ state: 'detached' });
       return (await result.textContent()) ?? '';
     },
     downloadAll,

@@ -28,6 +28,7 @@ import { jsonSchemaOf } from '../../../shared/simulation/scenario/file/json-sche
 import { assignmentFileSchema } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { assignments } from '../../../shared/teaching/assignments/index.ts';
 import { assignmentInvariants } from '../../../shared/teaching/assignments/invariants.ts';
+import { describeSpecialCases } from '../../../shared/teaching/assignments/stages/special-cases.ts';
 import { loadProgram } from '../interface/source.ts';
 import { composeVariables } from '../interface/variables.ts';
 
@@ -204,6 +205,18 @@ function stageTable(workload) {
   return table(['Stage', 'What happens', 'Seeds', 'Assignments'], rows);
 }
 
+function specialCaseTable() {
+  const cases = Object.values(assignments).flatMap(({ name: assignment, stages }) =>
+    stages.flatMap(({ name, rules }) => describeSpecialCases(rules).map((text) => ({ assignment, name, text }))),
+  );
+  const rows = [...Map.groupBy(cases, ({ text }) => text)].map(([text, same]) => [
+    code(same[0].name),
+    text,
+    codes(same.map(({ assignment }) => assignment)),
+  ]);
+  return table(['Stage', 'What happens', 'Assignments'], rows);
+}
+
 function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
   const labelTexts = Object.entries(labels).map(
     ([label, values]) => code(label) + (Array.isArray(values) ? ` (${values.join(', ')})` : ''),
@@ -329,6 +342,7 @@ export const generators = {
   'election-stages': () => stageTable('election'),
   'logical-stages': () => stageTable('logical'),
   'lock-stages': () => stageTable('mutex'),
+  'special-cases': specialCaseTable,
   'assignment-invariants': (before) =>
     table(
       ['Invariant', 'Property', 'Checked in'],

@@ -35,15 +35,6 @@ it('remarks on an old time in the output of a program that passes', async () => 
   expect(await code.check()).toMatch(/Your program passed.*printed its old time.*const newClock/s);
 });
 
-it('warns about a lone request without an answer below a failed stage, whose trace stays', async () => {
-  await code.choose('mutex', 'JavaScript');
-  await code.write(readFileSync('test/programs/should-warn/mutex-idle-holder.mjs', 'utf8').replace(/'\.\..*\//, "'./"));
-  expect(await code.check()).toMatch(/seed \d+ failed/);
-  const trace = await page.getByRole('table', { name: 'Trace' }).textContent();
-  expect(await code.result.getByRole('alert').textContent()).toMatch(/lone-request.*mutex\.progress.*no answer/s);
-  expect(await page.getByRole('table', { name: 'Trace' }).textContent()).toBe(trace);
-});
-
 it.each([
   [1366, 768, false],
   [911, 400, true],

@@ -88,12 +88,12 @@ describe('with JavaScript', () => {
     await button('Code').click();
   });
 
-  it('keeps the pass, and warns about a failure in a further run', async () => {
+  it('describes the special case that fails a stage', async () => {
     await code.write(
-      readFileSync('test/programs/should-warn/bully-follows-lower.mjs', 'utf8').replace(/'\.\..*\//, "'./"),
+      readFileSync('test/programs/subtle-bugs/bully-follows-lower.mjs', 'utf8').replace(/'\.\..*\//, "'./"),
     );
     expect(await code.check()).toMatch(
-      /Your program passed.*Warning.*leader-returns.*election\.highest.*restarts.*Usual mistakes.*Watch a run.*Output/s,
+      /seed 1 failed.*election\.highest.*Stage “restarts”.*just before its successor wins.*Usual mistakes/s,
     );
   });
 

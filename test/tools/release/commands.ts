@@ -16,7 +16,6 @@ const inputs = [
   'lab.env',
   'scenario-version-*.yaml',
   'submissions/*',
-  'warning/ring.mjs',
 ];
 
 const programs = [
@@ -63,7 +62,6 @@ async function recordAssignments(folder: RecordFolder): Promise<void> {
   }
 }
 
-/** One program fails its stages, and one only a further run. */
 async function recordFailures(folder: RecordFolder): Promise<void> {
   const options = `${oneSeed} --junit junit.xml --gradescope results.json`;
   folder.write('check/lockstep.py', folder.read('programs/python/lockstep.py'));
@@ -71,8 +69,6 @@ async function recordFailures(folder: RecordFolder): Promise<void> {
     place: 'check',
     codes: [1],
   });
-  folder.write('warning/lockstep.mjs', folder.read('programs/javascript/lockstep.mjs'));
-  await folder.run(`check ring ${options} -- node ring.mjs > warned.json`, { place: 'warning' });
 
   const failure = 'check/failures/time-lab-relay';
   folder.write('scenario-written-by-check.yaml', folder.read(`${failure}/scenario.yaml`));

@@ -1,4 +1,4 @@
-/** The text of a failure or a warning: what went wrong, the facts, and then the advice. */
+/** The text of a failure: what went wrong, the facts, and then the advice. */
 import type { ComponentChildren } from 'preact';
 import type { FactPart, Failure } from '../../../../shared/teaching/assignments/types.ts';
 import { findUsualMistakes, mistakesHeading } from '../../../../shared/teaching/assignments/usual-mistakes.ts';

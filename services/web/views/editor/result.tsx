@@ -3,12 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Position } from '../../../../shared/runtime/program/process.ts';
-import {
-  formatWarning,
-  furtherRunsPassed,
-  furtherRunsStopped,
-} from '../../../../shared/teaching/assignments/result-lines.ts';
-import type { Assignment, Failure } from '../../../../shared/teaching/assignments/types.ts';
+import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { OutputRemarkBox } from '../../components/widgets/output-remark.tsx';
@@ -18,7 +13,7 @@ import { errorLineOf } from './error-line.ts';
 import { Finding } from './finding.tsx';
 import { findOutputRemark } from './output-remark.ts';
 import { FailureDetails, PassedRuns } from './runs.tsx';
-import { type Check, isRunning } from './work/checker.ts';
+import type { Check } from './work/checker.ts';
 
 interface Props {
   readonly assignment: Assignment;
@@ -32,9 +27,7 @@ interface Props {
 
 export function Result({ assignment, argument, task, check, goToLine }: Props) {
   const status = check?.status;
-  const further = check?.further;
-  const latest = status?.is === 'passed' ? further?.status : status;
-  const failure = latest?.is === 'failed' ? latest.failure : undefined;
+  const failure = status?.is === 'failed' ? status.failure : undefined;
   const line = check && failure && errorLineOf(failure.output, check.request.program.main.name);
   const [tone, sentence] = summarise(assignment, argument, task, check);
   const remark = useMemo(
@@ -42,71 +35,21 @@ export function Result({ assignment, argument, task, check, goToLine }: Props) {
       check?.status.is === 'passed' ? findOutputRemark(check.passedRuns, check.request.program.language) : undefined,
     [status],
   );
-  const lineButton = line !== undefined && (
-    <button type="button" onClick={() => goToLine(line)}>
-      Go to line {line}
-    </button>
-  );
   return (
     <>
       <Stages assignment={assignment} check={check} />
       <div class={`error-box ${tone}`} role="status">
         <div>{sentence}</div>
-        {status?.is === 'failed' && lineButton}
+        {line !== undefined && (
+          <button type="button" onClick={() => goToLine(line)}>
+            Go to line {line}
+          </button>
+        )}
       </div>
       {remark !== undefined && <OutputRemarkBox remark={remark} />}
-      {status?.is === 'passed' && further !== undefined && (
-        <FurtherRuns further={further} task={task}>
-          {lineButton}
-        </FurtherRuns>
-      )}
-      {status?.is === 'failed' && further?.status.is === 'failed' && (
-        // The trace and the usual mistakes are those of the failed stage, so this text names no step.
-        <Warning failure={{ ...further.status.failure, ...further.status.failure.secret }} task="" />
-      )}
       {failure !== undefined && <FailureDetails failure={failure} />}
       {status?.is === 'passed' && <PassedRuns runs={check?.passedRuns ?? []} />}
     </>
-  );
-}
-
-interface FurtherProps extends Pick<Props, 'task'> {
-  readonly further: Check;
-  readonly children: ComponentChildren;
-}
-
-function FurtherRuns({ further, task, children }: FurtherProps) {
-  const { status } = further;
-  if (status.is !== 'failed') {
-    const ending = status.is === 'passed' ? furtherRunsPassed : furtherRunsStopped;
-    return (
-      <p class="soft">{isRunning(further) ? 'Playing a few further runs, which do not change your mark…' : ending}</p>
-    );
-  }
-  return (
-    <Warning failure={status.failure} task={task}>
-      {children}
-    </Warning>
-  );
-}
-
-interface WarningProps extends Pick<Props, 'task'> {
-  readonly failure: Failure;
-  readonly children?: ComponentChildren;
-}
-
-function Warning({ failure, task, children }: WarningProps) {
-  const { stage, description } = failure.trial;
-  return (
-    <div class="error-box warn" role="alert">
-      <div>
-        <p>{formatWarning(`“${stage}”`)}</p>
-        <Finding failure={failure} task={task}>
-          {description}
-        </Finding>
-      </div>
-      {children}
-    </div>
   );
 }
 
@@ -218,7 +161,7 @@ function summarise(
       return [
         'bad',
         <Finding key="finding" failure={status.failure} task={task}>
-          Stage “{stage?.name}”: {stage?.description}
+          Stage “{stage?.name}”: {status.failure.trial.description}
         </Finding>,
       ];
   }

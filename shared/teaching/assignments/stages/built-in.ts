@@ -3,7 +3,6 @@ import type { Workload } from '../../../runtime/program/protocol.ts';
 import type { AssignmentName, Winner } from '../types.ts';
 import { clockStages } from './clock.ts';
 import { bullyStages, electionStages, ringStages } from './election.ts';
-import { furtherPlansBySource } from './further-runs.ts';
 import { lamportStages, vectorStages } from './logical.ts';
 import { mutexStages, ricartAgrawalaStages } from './mutex.ts';
 import type { Draw, StagePlan } from './stage.ts';
@@ -33,12 +32,8 @@ export const builtInStages: ReadonlyMap<string, BuiltInStage> = new Map(
   ),
 );
 
-/** Also finds a further run, which no assignment file can name. */
-export const findPlan = (source: string): StagePlan | undefined =>
-  builtInStages.get(source) ?? furtherPlansBySource.get(source);
-
 export function findBuiltInDraw(name: string): Draw {
-  const stage = findPlan(name);
+  const stage = builtInStages.get(name);
   if (stage === undefined) throw new Error(`there is no built-in stage ${name}`);
   return stage.draw;
 }

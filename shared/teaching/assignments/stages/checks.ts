@@ -26,8 +26,9 @@ import {
 } from '../checks/mutex-algorithm.ts';
 import { checkMajoritySide, checkQuorum, checkTerms } from '../checks/terms.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
-import type { StageRules } from '../types.ts';
-import { findPlan } from './built-in.ts';
+import type { Trial } from '../types.ts';
+import { builtInStages } from './built-in.ts';
+import { findSpecialCase } from './special-cases.ts';
 import type { StagePlan } from './stage.ts';
 
 type Checks = Partial<Pick<StagePlan, 'checks' | 'algorithmChecks'>>;
@@ -80,9 +81,12 @@ export const invariantsOfVersion2: Readonly<Record<Workload, readonly Assignment
   mutex: ['mutex.order', 'mutex.no-coordinator', 'ring.neighbours'],
 };
 
-export function checksOf({ workload, source, invariants, messages }: StageRules): Required<Checks> {
+export function checksOf(trial: Trial): Required<Checks> {
+  const special = trial.isSpecialCase && findSpecialCase(trial);
+  if (special) return special;
+  const { workload, source, invariants, messages } = trial.rules;
   const parts: readonly Checks[] = [
-    (typeof source === 'string' && findPlan(source)) || {},
+    (typeof source === 'string' && builtInStages.get(source)) || {},
     ...invariants.flatMap((name) => checksByInvariant[workload][name] ?? []),
     { checks: messages === undefined ? [] : [checkMessageLimit(messages)] },
   ];

@@ -86,14 +86,14 @@ export const withFaults = (cluster: Setup, timeline: readonly TimelineEntry[]): 
 /** Finds the node that leads after the first election. */
 type FindLeader = (context: DrawContext, cluster: Setup) => number;
 
-const strongestNode: FindLeader = ({ winner }, { nodes }) => (winner === 'lowest' ? 1 : nodes.length);
+export const strongestNode: FindLeader = ({ winner }, { nodes }) => (winner === 'lowest' ? 1 : nodes.length);
 export const rehearsedLeader: FindLeader = (context, cluster) =>
   context
     .rehearse(cluster)
     .steps.flatMap(({ actions }) => actions)
     .findLast((action) => action.type === 'leader')?.id ?? strongestNode(context, cluster);
 
-export const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] =>
+const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] =>
   idsUpTo(nodes.length).filter((id) => !ids.includes(id));
 
 type Rank = 'weakest' | 'middle' | 'strongest';

@@ -31,9 +31,7 @@ export interface DrawContext {
 
 export type Draw = (context: DrawContext) => Setup;
 
-/**
- * A built-in stage. Lecturers' folders name it, so once it is released, it must pass every program that it has passed.
- */
+/** A built-in stage. Lecturers' folders name it, so it must demand only what every task for its algorithm does. */
 export interface StagePlan extends Pick<Stage, 'name' | 'description' | 'seeds'> {
   /** The first version of the folder format that has this stage. Default: 1. */
   readonly version?: number;
@@ -50,6 +48,9 @@ export interface StagePlan extends Pick<Stage, 'name' | 'description' | 'seeds'>
    */
   readonly algorithmChecks: readonly Check[];
 }
+
+/** A second run for one seed of a built-in stage. Only its own checks apply to it, and none that a folder adds. */
+export type SpecialCase = Pick<StagePlan, 'description' | 'draw' | 'checks' | 'algorithmChecks'>;
 
 /** A time from `min` to `max` seconds, in whole milliseconds. */
 export const drawTime = (random: Random, min: number, max: number): Duration =>

@@ -6,7 +6,7 @@ import { launchInProcess } from '../../../programs/examples.ts';
 import { trialOf } from '../../../programs/trials.ts';
 
 function failureOf(stage, ...edits) {
-  const launch = launchInProcess('should-warn/mutex-lease.mjs', ...edits);
+  const launch = launchInProcess('subtle-bugs/mutex-lease.mjs', ...edits);
   const failures = [1, 2, 3, 4].values().map((seed) => runTrial(trialOf('mutex', stage, seed), launch).failure);
   return failures.find(Boolean);
 }

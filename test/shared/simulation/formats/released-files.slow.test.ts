@@ -73,8 +73,9 @@ describe('a released history', () => {
     (name) => expectFullyReadable(releasedPath(name)),
   );
 
-  it.each(commitsSince('0.10.0'))('of a program that %s warned of ends without agreement', async (commit) => {
-    const [{ failure }] = JSON.parse(readReleased(`${commit}/warning/warned.json`)).warnings;
+  it.each(releasedFiles('*/warning/warned.json'))('that %s names ends without agreement', async (report) => {
+    const [commit] = report.split('/');
+    const [{ failure }] = JSON.parse(readReleased(report)).warnings;
     const name = `${commit}/warning/${failure.files.history}`;
     const { events, verdicts } = JSON.parse((await lockstep('replay', releasedPath(name), '--json')).out);
     expect(events).toBe(jsonLinesOf(name).length);

@@ -1,5 +1,5 @@
 /**
- * A correct program gets full marks, and no warning. By default, each stage plays one of its public seeds, in turn, and one seed of the
+ * A correct program gets full marks. By default, each stage plays one of its public seeds, in turn, and one seed of the
  * day. `SEEDS=20` plays all public seeds, and the whole check from each of 20 first seeds of the day. These are
  * consecutive, so their runs overlap, and each run is played once. The test prints a table of what it played.
  */
@@ -10,7 +10,6 @@ import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { createPool } from '../../../../services/lab/check/pool.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
 import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
-import { furtherRunsOf } from '../../../../shared/teaching/assignments/stages/further-runs.ts';
 import { launcher } from '../../../helpers/unit/fake.ts';
 import { variants } from '../../../helpers/unit/variants.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
@@ -35,9 +34,7 @@ function chooseTrials(assignment, stage) {
 
 async function expectPass(assignment, name, player) {
   const started = performance.now();
-  const trials = [...assignment.stages, ...furtherRunsOf(assignment)].flatMap((stage) =>
-    chooseTrials(assignment, stage),
-  );
+  const trials = assignment.stages.flatMap((stage) => chooseTrials(assignment, stage));
   const failures = (await Promise.all(trials.map((trial) => player.play(trial)))).filter(Boolean);
   const elapsed = ((performance.now() - started) / 1_000).toFixed(0);
   rows.push([assignment.name, name, `${trials.length - failures.length} of ${trials.length}`, elapsed]);

@@ -1,7 +1,7 @@
 /** An assignment as the Code view holds it, wherever it came from. */
 import { type FolderFiles, readAssignmentFolder } from '../../../../../shared/teaching/assignments/folder/reader.ts';
 import { studentsCopyOf } from '../../../../../shared/teaching/assignments/folder/writer.ts';
-import type { Assignment, Stage } from '../../../../../shared/teaching/assignments/types.ts';
+import type { Assignment } from '../../../../../shared/teaching/assignments/types.ts';
 
 export interface Opened {
   readonly assignment: Assignment;
@@ -9,8 +9,6 @@ export interface Opened {
   readonly key: string;
   /** The files without the hidden stages. Undefined if the assignment is part of Lockstep. */
   readonly studentsCopy?: ReadonlyMap<string, string>;
-  /** Only an assignment that is part of Lockstep has them. */
-  readonly furtherRuns?: readonly Stage[];
   /** What the lecturer has probably not meant. */
   readonly warnings?: readonly string[];
 }

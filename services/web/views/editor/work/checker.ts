@@ -33,15 +33,13 @@ export interface Check {
   /** Only if the request asks for them. */
   readonly report?: CheckReport;
   readonly run?: OwnWork['run'];
-  /** The further runs that follow this check. */
-  readonly further?: Check;
 }
 
 export const isRunning = ({ status }: Check): boolean =>
   status.is === 'hung' ? status.isTracing : ['starting', 'loading', 'running', 'shrinking'].includes(status.is);
 
 export interface Checker {
-  /** The newest check of an assignment's stages. Further runs, and a run on a question, do not replace it. */
+  /** The newest check of an assignment's stages. A run on a question does not replace it. */
   readonly check: ReadonlySignal<Check | undefined>;
   /** Stops the check that is running. Returns the new one when it has ended. */
   start(request: CheckRequest): Promise<Check>;
@@ -72,8 +70,7 @@ export function createChecker(
   const isBusy = (): boolean => newest !== undefined && isRunning(newest);
   const update = (change: Partial<Check>): void => {
     newest = { ...current(), ...change };
-    if (newest.request.furtherRuns !== undefined) check.value = { ...(check.peek() as Check), further: newest };
-    else if (newest.request.question === undefined) check.value = newest;
+    if (newest.request.question === undefined) check.value = newest;
   };
 
   function endWorker(): void {

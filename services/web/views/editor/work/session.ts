@@ -1,6 +1,5 @@
 /** What the Code view shares with the lab record: the saved texts, the language, and the checker with its Python. */
 import { signal } from '@preact/signals';
-import { selectFurtherRuns } from '../../../../../shared/teaching/assignments/stages/further-runs.ts';
 import { storage } from '../../../data/storage/storage.ts';
 import type { Opened } from '../assignment/opened.ts';
 import { type Language, languages, type Program } from '../worker/messages.ts';
@@ -15,22 +14,13 @@ export const checker = createChecker(
 
 storage.removals.subscribe(checker.clear);
 
-/**
- * Also remembers whether the text passed. With `reportAs`, the check goes on after a stage has failed. Without it, the
- * further runs follow.
- */
+/** Also remembers whether the text passed. With `reportAs`, the check goes on after a stage has failed. */
 export async function checkProgram(opened: Opened, program: Program, reportAs?: string): Promise<Check> {
   const { assignment, key } = opened;
   const removals = storage.removals.peek();
   const check = await checker.start({ assignment, program, ...(reportAs !== undefined && { reportAs }) });
-  const { status } = check;
-  const { is } = status;
+  const { is } = check.status;
   if (removals === storage.removals.peek() && (is === 'passed' || is === 'failed' || is === 'hung'))
     drafts.recordCheck(`${key}.${program.language}`, program.main.text, is === 'passed');
-  const furtherRuns = selectFurtherRuns(opened.furtherRuns ?? [], status.is === 'failed' ? status.failure : undefined);
-  // A check also ends as failed if the next one interrupts its search for a smaller run.
-  const hasResult = (is === 'passed' || is === 'failed') && checker.check.peek() === check;
-  if (hasResult && reportAs === undefined && furtherRuns.length > 0)
-    void checker.start({ assignment, program, furtherRuns });
   return check;
 }

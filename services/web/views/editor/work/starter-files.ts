@@ -1,6 +1,5 @@
 /** The assignments and files that `lockstep new` offers, built into the Code view. */
 import { readAssignmentFolder } from '../../../../../shared/teaching/assignments/folder/reader.ts';
-import { furtherRunsOf } from '../../../../../shared/teaching/assignments/stages/further-runs.ts';
 import { type Assignment, assignmentNames, exampleNames } from '../../../../../shared/teaching/assignments/types.ts';
 import { builtInAssignment, libraryOf, programOf, type StarterFile, taskOf } from '../../../../starter/kit.ts';
 import type { Opened } from '../assignment/opened.ts';
@@ -27,13 +26,12 @@ export function openPackaged(name: string): Opened | undefined {
 }
 
 function readPackaged(name: string): Opened | undefined {
-  const open = (assignment: Assignment): Opened => ({ assignment, key: name, furtherRuns: furtherRunsOf(assignment) });
   const builtIn = assignmentNames.find((each) => each === name);
-  if (builtIn !== undefined) return open(builtInAssignment(builtIn, read));
+  if (builtIn !== undefined) return { assignment: builtInAssignment(builtIn, read), key: name };
   if (!packagedNames.includes(name)) return undefined;
   const example = readAssignmentFolder({ get: (file) => read(`examples/${name}/${file}`) });
   if (!example.ok) throw new Error(example.error);
-  return open(example.assignment);
+  return { assignment: example.assignment, key: name };
 }
 
 /** The skeleton and its library. */

@@ -43,7 +43,7 @@ export function checkProgram(request: CheckRequest, launch: Launch, send: Send):
     send({ is: 'stage', first });
   }
 
-  for (const stage of request.furtherRuns ?? assignment.stages)
+  for (const stage of assignment.stages)
     if (failures.length === 0 || reportAs !== undefined) checkStage(trialsOf(assignment, stage));
   if (reportAs !== undefined) send({ is: 'report', report: describeCheck(request, { failures, passedRuns }) });
   send(verdictOf(failures[0]));

@@ -1,7 +1,7 @@
 /** The messages between the Code view and the worker that runs the user's program. */
 
 import type { Position } from '../../../../../shared/runtime/program/process.ts';
-import type { Assignment, Failure, Stage, Trial } from '../../../../../shared/teaching/assignments/types.ts';
+import type { Assignment, Failure, Trial } from '../../../../../shared/teaching/assignments/types.ts';
 import type { Input } from '../../../../../shared/teaching/exercises/fields.ts';
 import type { ExerciseName } from '../../../../../shared/teaching/exercises/index.ts';
 import type { OwnCheck, OwnWork } from '../../../../../shared/teaching/exercises/program/report.ts';
@@ -46,8 +46,6 @@ export interface CheckRequest {
   readonly hang?: Hang;
   /** If set, the worker checks every stage, and describes the result. This is what `lockstep check` calls the assignment. */
   readonly reportAs?: string;
-  /** If set, the worker plays these further runs in place of the stages. */
-  readonly furtherRuns?: readonly Stage[];
   /** If set, the worker checks no stage, but runs the program on this question. */
   readonly question?: { readonly exercise: ExerciseName; readonly input: Input };
 }

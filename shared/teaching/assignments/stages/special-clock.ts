@@ -1,18 +1,16 @@
-/** The further runs of the clock assignments. In the stages, clocks do not drift while a node is down. */
+/** The special cases of the clock stages. In the ordinary runs, clocks do not drift while a node is down. */
 import { microseconds, sum } from '../../../core/time.ts';
 import { adjusts } from '../checks/adjustment-hints.ts';
 import { type ClockTarget, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
 import { base, drawClocks, driftTime, maxDrift } from './clock.ts';
-import { crash, createNode, drawTime, type StagePlan } from './stage.ts';
+import { crash, createNode, drawTime, type SpecialCase } from './stage.ts';
 
-const rulesFor = (target: ClockTarget): Pick<StagePlan, 'seeds' | 'checks' | 'algorithmChecks'> => ({
-  seeds: 1,
+const rulesFor = (target: ClockTarget): Pick<SpecialCase, 'checks' | 'algorithmChecks'> => ({
   checks: [checkPrecisionFor(target), checkValidity('range')],
   algorithmChecks: [],
 });
 
-export const leaderChanges = (target: ClockTarget): StagePlan => ({
-  name: 'leader-changes',
+export const leaderChanges = (target: ClockTarget): SpecialCase => ({
   description: 'The clocks drift. The leader crashes, and returns after 70 s.',
   ...rulesFor(target),
   draw(context) {
@@ -27,8 +25,7 @@ export const leaderChanges = (target: ClockTarget): StagePlan => ({
 });
 
 /** The last reading of the crashed node is far from the common time, so it does harm if it is used again. */
-export const followerDies = (target: ClockTarget): StagePlan => ({
-  name: 'follower-dies',
+export const followerDies = (target: ClockTarget): SpecialCase => ({
   description: 'The clocks drift. A follower crashes early, and stays down.',
   ...rulesFor(target),
   draw(context) {

@@ -1,4 +1,5 @@
-// It has no timeout for coordinator (rule 4), and any suspicion starts an election.
+// It has no timeout for coordinator (rule 4), but any suspicion starts an election. That is enough, because in the task
+// a node crashes during an election only if there is a failure detector.
 import { Node, run } from '../../../services/starter/javascript/lockstep.mjs';
 
 class Program extends Node {

@@ -1,37 +1,36 @@
-/** Programs that pass every stage: wrong ones that a further run must find, and unusual ones that it must not. */
+/** Programs for the special cases of the stages: wrong ones that a case must find, and unusual ones that it must not. */
 import { loadAssignment } from '../../services/lab/check/assignment.ts';
-import type { Launch } from '../../shared/runtime/program/process.ts';
-import { runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
-import { furtherRunsOf } from '../../shared/teaching/assignments/stages/further-runs.ts';
-import type { Failure } from '../../shared/teaching/assignments/types.ts';
+import { trialsOf } from '../../shared/teaching/assignments/index.ts';
+import { findSpecialCase } from '../../shared/teaching/assignments/stages/special-cases.ts';
+import type { Trial } from '../../shared/teaching/assignments/types.ts';
 
 type Edit = readonly [text: string, replacement: string];
 
-/** The files are in `should-warn/`. */
-export const warnedPrograms: readonly (readonly [assignment: string, file: string, furtherRun: string])[] = [
-  ['berkeley', 'berkeley-old-readings.mjs', 'follower-dies'],
-  ['bully', 'bully-follows-lower.mjs', 'leader-returns'],
-  ['bully', 'bully-no-second-timeout.mjs', 'unnoticed-crash'],
-  ['cristian', 'cristian-first-server.mjs', 'leader-changes'],
-  ['cristian', 'cristian-stays-server.mjs', 'leader-changes'],
-  ['majority-election', 'majority-election-own-vote-not-stored.mjs', 'candidate-restarts'],
-  ['mutex', 'mutex-lease.mjs', 'long-pause'],
-  ['ricart-agrawala', 'ricart-agrawala-keeps-deferred.mjs', 'waiter-restarts'],
-  ['ricart-agrawala', 'ricart-agrawala-repeats-with-clock.mjs', 'repeated-request'],
-  ['ring', 'ring-last-survivor.mjs', 'last-node'],
-  ['ring', 'ring-leader-variable-fixed.mjs', 'last-node'],
-  ['election', 'ring-leader-variable-fixed.mjs', 'two-leaders-die'],
+/** The files are in `subtle-bugs/`. */
+export const aimedBugs: readonly (readonly [assignment: string, file: string, stage: string, invariant: string])[] = [
+  ['berkeley', 'berkeley-old-readings.mjs', 'crashes', 'clock.precision'],
+  ['bully', 'bully-follows-lower.mjs', 'restarts', 'election.highest'],
+  ['cristian', 'cristian-first-server.mjs', 'crashes', 'clock.precision'],
+  ['cristian', 'cristian-stays-server.mjs', 'crashes', 'clock.precision'],
+  ['majority-election', 'majority-election-own-vote-not-stored.mjs', 'stored-vote', 'election.terms'],
+  ['mutex', 'mutex-idle-holder.mjs', 'alone', 'mutex.progress'],
+  ['mutex', 'mutex-lease.mjs', 'bad-links', 'mutex.exclusion'],
+  ['ricart-agrawala', 'ricart-agrawala-keeps-deferred.mjs', 'restarts', 'mutex.permission'],
+  ['ricart-agrawala', 'ricart-agrawala-repeats-with-clock.mjs', 'restarts', 'mutex.progress'],
+  ['ring', 'ring-last-survivor.mjs', 'leader-dies', 'election.agreement'],
+  ['ring', 'ring-leader-variable-fixed.mjs', 'leader-dies', 'election.agreement'],
+  ['election', 'ring-leader-variable-fixed.mjs', 'leader-dies', 'election.agreement'],
 ];
 
 const mendedLock = [
-  'should-warn/ricart-agrawala-repeats-with-clock.mjs',
+  'subtle-bugs/ricart-agrawala-repeats-with-clock.mjs',
   ['stamp: this.lamport', 'stamp: this.stamp'],
 ] as const;
 
 /** Fixes the idle holder for the requests for which `condition` holds. */
 export const answeringHolder = (condition: string) =>
   [
-    'should-warn/mutex-idle-holder.mjs',
+    'subtle-bugs/mutex-idle-holder.mjs',
     [
       'this.seen[peer] = number;',
       `this.seen[peer] = number; if (this.token && !this.isInside && ${condition}) this.passOn();`,
@@ -98,10 +97,11 @@ export const unusualPrograms: readonly (readonly [assignment: string, what: stri
   ['token-ring', 'a long rest', 'examples/token-ring.mjs', ['0.05', '0.4']],
 ];
 
-/** The failures in the further runs of a check from `firstSeed`. */
-export function warningsOf(name: string, launch: Launch, firstSeed = 1): readonly Failure[] {
+/** The special cases of a check from `firstSeed`, without the ordinary runs. */
+export function specialTrialsOf(name: string, firstSeed = 1): readonly Trial[] {
   const assignment = loadAssignment(name);
-  return furtherRunsOf(assignment)
-    .flatMap((run) => trialsOf(assignment, run, { firstSeed }))
-    .flatMap((trial) => runTrial(trial, launch).failure ?? []);
+  return assignment.stages
+    .flatMap((stage) => trialsOf(assignment, stage, { firstSeed }))
+    .filter(findSpecialCase)
+    .map((trial) => ({ ...trial, isSpecialCase: true, repeat: false }));
 }

@@ -1,4 +1,4 @@
-/** The further runs of the lock assignments. */
+/** The special cases of the lock stages. */
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
 import { programLimits } from '../../../runtime/program/protocol.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
@@ -8,9 +8,9 @@ import { enters } from '../checks/mutex-hints.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
 import { createSetup, request, requestInTurn } from './mutex.ts';
-import { crash, type Setup, type StagePlan } from './stage.ts';
+import { crash, type Setup, type SpecialCase } from './stage.ts';
 
-const rules = { seeds: 1, checks: [checkExclusion, checkProgress], algorithmChecks: [] } as const;
+const rules = { checks: [checkExclusion, checkProgress], algorithmChecks: [] } as const;
 
 const addEntries = (setup: Setup, entries: readonly TimelineEntry[]): Setup => ({
   ...setup,
@@ -19,12 +19,11 @@ const addEntries = (setup: Setup, entries: readonly TimelineEntry[]): Setup => (
 });
 
 /**
- * In the stage `alone`, the holder of a token may make its next request within the time limit, and pass the token on
+ * In an ordinary run, the holder of a token may make its next request within the time limit, and pass the token on
  * when it leaves. Here each request is the only one until its limit. A token is usually not at n2 at first. It must then
  * go to a lower node, go to a higher node, and serve its own holder.
  */
-export const loneRequest: StagePlan = {
-  name: 'lone-request',
+export const loneRequest: SpecialCase = {
   description: 'One node wants to enter, and no other node does for more than 5 s.',
   ...rules,
   draw: ({ random }) =>
@@ -33,8 +32,7 @@ export const loneRequest: StagePlan = {
 
 const maxStepsInPause = programLimits.stepsPerRun / 4;
 
-export const longPause: StagePlan = {
-  name: 'long-pause',
+export const longPause: SpecialCase = {
   description: 'A node pauses for up to 70 s in the critical section, while another node wants to enter.',
   ...rules,
   draw({ random, rehearse }) {
@@ -54,8 +52,7 @@ export const longPause: StagePlan = {
 };
 
 /** A reply to the request from before the crash would arrive before the reply to the new one. */
-export const waiterRestarts: StagePlan = {
-  name: 'waiter-restarts',
+export const waiterRestarts: SpecialCase = {
   description: 'A waiting node restarts. It wants to enter again just as the other node leaves.',
   ...rules,
   algorithmChecks: [checkPermission, checkOwnPermission],
@@ -73,21 +70,16 @@ export const waiterRestarts: StagePlan = {
 
 /**
  * The first node and the restarted node have the same timestamp, and n2 has raised the first node's clock. The two
- * seeds cover both rules for a tie.
+ * orders of the ids cover both rules for a tie.
  */
-export const repeatedRequest: StagePlan = {
-  name: 'repeated-request',
+export const repeatedRequest = (first: number, restarted: number): SpecialCase => ({
   description: 'Two nodes wait for a node that is down. That node restarts, and at once wants to enter.',
   ...rules,
-  seeds: 2,
-  draw({ random, cycle }) {
-    const first = cycle([3, 1]);
-    const restarted = cycle([1, 3]);
-    return createSetup(random, 3, [
+  draw: ({ random }) =>
+    createSetup(random, 3, [
       crash(restarted, milliseconds(900), milliseconds(600)),
       request(first, seconds(1)),
       request(2, milliseconds(1_200)),
       request(restarted, milliseconds(1_501)),
-    ]);
-  },
-};
+    ]),
+});
