@@ -50,11 +50,20 @@ it('saves, removes and opens the work', async () => {
   await page.getByText('Opened ring.py, vector_clock.py and the numbers of Task 1.').waitFor();
   expect(await rowOf(page, 'Task 1').textContent()).toContain('1:00, 1:10');
 
+  await rowOf(page, 'Task 1').getByRole('link', { name: 'Task 1' }).click();
+  await fieldOf(page, 'Clocks').fill('2:00, 2:20');
+  await dropFile(page, zip);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open' }).click();
+  await page.getByText('You keep this browser’s numbers for Task 1.').waitFor();
+  expect(await stored()).toContain('2:20');
+
   await write('ring', 'NEWER');
   await dropFile(page, zip);
   await page.getByRole('dialog').waitFor();
   expect(await seriousViolationsOn(page)).toEqual([]);
+  await page.getByLabel('Replace the browser’s numbers for Task 1').check();
   await press(page, 'Open');
+  expect(await stored()).toContain('1:10');
   await showView(page, 'Code');
   await code.editor.getByText('OLDER').waitFor();
   const beforeLooking = await stored();

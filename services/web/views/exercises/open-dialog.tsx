@@ -1,17 +1,17 @@
 /** Asks what happens to the browser's work when saved work is opened. */
-import { useSignal } from '@preact/signals';
+import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
+import type { SheetTask } from '../../../../shared/teaching/exercises/examples.ts';
 import type { Input } from '../../../../shared/teaching/exercises/fields.ts';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
 import type { SavedWork } from './saved-work/zip-writer.ts';
-import { formatNumbers, listUnreadable, stores } from './sheet.ts';
+import { formatNumbers, listUnreadable, remembered, stores } from './sheet.ts';
 import { collectWork, compareWork, listWork, nameProgram, type Opening } from './stored-work.ts';
 
 export function hasOtherWork(work: SavedWork): boolean {
-  const { replaced, extra } = compareWork(collectWork(stores), work);
-  return [...listWork(replaced), ...listWork(extra), ...listUnreadable()].length > 0;
+  const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);
+  return [...replaced, ...conflicts, ...listWork(extra), ...listUnreadable()].length > 0;
 }
 
 export const MissingFiles = ({ work: { missing } }: { readonly work: SavedWork }) =>
@@ -21,30 +21,40 @@ export const MissingFiles = ({ work: { missing } }: { readonly work: SavedWork }
     </p>
   );
 
-function Changes({ work }: { readonly work: SavedWork }) {
-  const { replaced, extra } = compareWork(collectWork(stores), work);
-  const unreadable = Object.keys(work.numbers).length > 0 ? listUnreadable() : [];
+/** `taken` has the tasks that get the file's numbers in place of the browser's. */
+function Changes({ work, taken }: { readonly work: SavedWork; readonly taken: Signal<readonly SheetTask[]> }) {
+  const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);
+  const untaken = conflicts.filter((task) => !taken.value.includes(task));
+  const numbers = {
+    ...extra.numbers,
+    ...Object.fromEntries(untaken.map((task) => [task.task, remembered.inputOf(task)])),
+  };
+  const kept = [...listWork({ ...extra, numbers }), ...listUnreadable()];
+  function toggle(task: SheetTask): void {
+    taken.value = taken.value.includes(task) ? taken.value.filter((each) => each !== task) : [...taken.value, task];
+  }
   return (
     <>
-      {replaced.programs.length > 0 && (
+      {replaced.length > 0 && (
         <p>
-          The file has another text of <b>{formatAll(replaced.programs.map(nameProgram))}</b>. The browser’s text stays
-          in Code, under “Show the other text”.
+          The file has another text of <b>{formatAll(replaced.map(nameProgram))}</b>. The browser’s text stays in Code,
+          under “Show the other text”.
         </p>
       )}
-      {sheetTasks
-        .filter(({ task }) => task in replaced.numbers)
-        .map((task) => (
-          <p key={task.task}>
-            The numbers of <b>{task.number}</b> change.
-            <small>Now: {formatNumbers(task, replaced.numbers[task.task] as Input)}</small>
-            <small>In the file: {formatNumbers(task, work.numbers[task.task] as Input)}</small>
-          </p>
-        ))}
-      {unreadable.length > 0 && <p>The file replaces {formatAll(unreadable)}.</p>}
-      {listWork(extra).length > 0 && (
+      {conflicts.map((task) => (
+        <p key={task.task}>
+          The file has other numbers for <b>{task.number}</b>.
+          <small>In this browser: {formatNumbers(task, remembered.inputOf(task))}</small>
+          <small>In the file: {formatNumbers(task, work.numbers[task.task] as Input)}</small>
+          <label>
+            <input type="checkbox" checked={taken.value.includes(task)} onChange={() => toggle(task)} /> Replace the
+            browser’s numbers for {task.number}
+          </label>
+        </p>
+      ))}
+      {kept.length > 0 && (
         <p>
-          You keep <b>{formatAll(listWork(extra))}</b>.
+          You keep <b>{formatAll(kept)}</b>.
         </p>
       )}
     </>
@@ -54,7 +64,7 @@ function Changes({ work }: { readonly work: SavedWork }) {
 interface Props {
   readonly file: string;
   readonly work: SavedWork;
-  readonly onOpen: (opening: Opening) => void;
+  readonly onOpen: (opening: Opening, taken: readonly SheetTask[]) => void;
   readonly onClose: () => void;
   /** What follows the choices. */
   readonly children: ComponentChildren;
@@ -62,6 +72,7 @@ interface Props {
 
 export function OpenDialog({ file, work, onOpen, onClose, children }: Props) {
   const chosen = useSignal<Opening>('keep');
+  const taken = useSignal<readonly SheetTask[]>([]);
   const offer = (opening: Opening, label: string) => (
     <label>
       <input
@@ -78,13 +89,13 @@ export function OpenDialog({ file, work, onOpen, onClose, children }: Props) {
     <FormDialog
       title={`Open ${file}?`}
       submitLabel={chosen.value === 'keep' ? 'Open' : 'Remove and open'}
-      submit={() => onOpen(chosen.value)}
+      submit={() => onOpen(chosen.value, taken.value)}
       onClose={onClose}
     >
       <MissingFiles work={work} />
       <div class="opening">
         {offer('keep', 'Keep both: the work in this browser is mine')}
-        <Changes work={work} />
+        <Changes work={work} taken={taken} />
       </div>
       <div class="opening">
         {offer('remove', 'Remove the work in this browser first')}

@@ -1,13 +1,13 @@
 /** Moves a student's work between a browser and a `SavedWork`. The functions that only read also read signals. */
 import { batch } from '@preact/signals';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
+import { type SheetTask, sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { programNameOf } from '../../../starter/languages.ts';
 import type { StoredData } from '../../data/storage/stored-data.ts';
 import { type Drafts, isFromFolder, type ProgramKey, parseProgramKey } from '../editor/work/drafts.ts';
 import { keepNewest, readEntries, writeEntries } from '../editor/work/entries.ts';
 import { fileNameOf, isProgram, listPrograms, recoverFileNames } from './saved-work/programs.ts';
-import { isSameInput, type Remembered } from './saved-work/remembered.ts';
+import { isSameInput, type Numbers, type Remembered } from './saved-work/remembered.ts';
 import { type SavedWork, type WorkProgram, writeWorkZip } from './saved-work/zip-writer.ts';
 
 export interface Stores {
@@ -66,9 +66,17 @@ export function listWork({ numbers, programs }: Part): readonly string[] {
   return [...programs.map(nameProgram), ...(tasks.length === 0 ? [] : [`the numbers of ${which}`])];
 }
 
+/** The tasks for which the student has typed other numbers than the file has. */
+const listConflicts = (own: Numbers, opened: Numbers): readonly SheetTask[] =>
+  sheetTasks.filter(({ task }) => {
+    const typed = own[task];
+    return typed !== undefined && !isSameInput(typed, opened[task] ?? typed);
+  });
+
 export interface Comparison {
-  /** The browser's work for which the file has another text, or other numbers. */
-  readonly replaced: Part;
+  /** The browser's programs for which the file has another text. */
+  readonly replaced: readonly WorkProgram[];
+  readonly conflicts: readonly SheetTask[];
   /** The browser's other work that the file does not have in full. */
   readonly extra: Part;
 }
@@ -83,10 +91,8 @@ export function compareWork(own: SavedWork, opened: SavedWork): Comparison {
   };
   const tasks = Object.entries(own.numbers);
   return {
-    replaced: {
-      numbers: Object.fromEntries(tasks.filter(([task, input]) => !isSameInput(input, opened.numbers[task] ?? input))),
-      programs: own.programs.filter(isReplaced),
-    },
+    replaced: own.programs.filter(isReplaced),
+    conflicts: listConflicts(own.numbers, opened.numbers),
     extra: {
       numbers: Object.fromEntries(tasks.filter(([task]) => !(task in opened.numbers))),
       programs: own.programs.filter((program) => !isReplaced(program) && hasExtraText(program)),
@@ -113,13 +119,25 @@ function storeProgram(drafts: Drafts, { key, fileName, text, otherTexts }: WorkP
 /** What happens to the work that the browser already has. */
 export type Opening = 'keep' | 'remove';
 
-export function storeWork({ storage, drafts, remembered }: Stores, opened: SavedWork, opening: Opening): void {
+/**
+ * A task holds only one set of numbers. In a conflict the browser's stay, because the others are still in the file,
+ * unless the student has chosen the file's (`taken`). Returns the tasks whose numbers in the file were not opened.
+ */
+export function storeWork(
+  { storage, drafts, remembered }: Stores,
+  opened: SavedWork,
+  opening: Opening,
+  taken: readonly SheetTask[] = [],
+): readonly SheetTask[] {
   // This is outside the batch, because the stores must drop what they hold in memory before they get the new work.
   if (opening === 'remove') storage.removeWork();
   else storage.catchUp();
+  const kept = listConflicts(remembered.state.value.numbers, opened.numbers).filter((task) => !taken.includes(task));
   batch(() => {
-    if (Object.keys(opened.numbers).length > 0)
-      remembered.replaceAll({ ...remembered.state.value.numbers, ...opened.numbers });
+    for (const task of sheetTasks) {
+      const input = opened.numbers[task.task];
+      if (input !== undefined && !kept.includes(task)) remembered.remember(task, input, remembered.inputOf(task));
+    }
     // The first of several versions must be the one that was changed last.
     for (const program of opened.programs.toReversed()) storeProgram(drafts, program);
     for (const { assignment, language, isChosen } of opened.programs)
@@ -127,4 +145,5 @@ export function storeWork({ storage, drafts, remembered }: Stores, opened: Saved
     if (opened.assignments.length > 0)
       writeEntries(drafts, keepNewest(drafts, [...opened.assignments, ...readEntries(drafts)]));
   });
+  return kept;
 }

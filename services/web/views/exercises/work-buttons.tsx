@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { SheetTask } from '../../../../shared/teaching/exercises/examples.ts';
 import { nameFile } from '../../../../shared/teaching/exercises/signature.ts';
 import { download } from '../../components/input/download.ts';
 import { signature } from '../../components/panels/report-dialog.tsx';
@@ -19,7 +20,7 @@ import { collectWork, listWork, type Opening, storeWork, zipWork } from './store
 type Status =
   | { readonly is: 'idle' | 'removing' | 'removed' | 'not-loaded' }
   | { readonly is: 'opening'; readonly file: string; readonly work: SavedWork }
-  | { readonly is: 'opened'; readonly work: SavedWork; readonly removals: number }
+  | { readonly is: 'opened'; readonly work: SavedWork; readonly kept: readonly SheetTask[]; readonly removals: number }
   | { readonly is: 'refused'; readonly file: string; readonly refusal: string };
 
 const listOwnWork = (): readonly string[] => listWork(collectWork(stores));
@@ -34,6 +35,19 @@ const SaveButton = ({ label }: { readonly label: string }) => (
   </button>
 );
 
+/** `kept` are the tasks whose numbers in the file were not opened. */
+function describeOpening({ numbers, programs }: SavedWork, kept: readonly SheetTask[]): string {
+  const entries = Object.entries(numbers).filter(([name]) => !kept.some(({ task }) => task === name));
+  const opened = listWork({ numbers: Object.fromEntries(entries), programs });
+  const sentences = opened.length === 0 ? [] : [`Opened ${formatAll(opened)}.`];
+  if (Object.keys(numbers).length === 0) sentences.push('The file has no numbers.');
+  if (kept.length > 0)
+    sentences.push(
+      `You keep this browser’s numbers for ${formatAll(kept.map(({ number }) => number))}. The file still has its own.`,
+    );
+  return sentences.join(' ');
+}
+
 function Note({ status }: { readonly status: Status }) {
   if (status.is === 'refused' || status.is === 'not-loaded')
     return (
@@ -47,8 +61,7 @@ function Note({ status }: { readonly status: Status }) {
     );
   function describe(): string {
     const hasWork = listOwnWork().length > 0;
-    if (status.is === 'opened' && hasWork)
-      return `Opened ${formatAll(listWork(status.work))}.${Object.keys(status.work.numbers).length === 0 ? ' The file has no numbers.' : ''}`;
+    if (status.is === 'opened' && hasWork) return describeOpening(status.work, status.kept);
     if (status.is === 'removed' && !hasWork) return 'Your work and your name are removed from this browser.';
     return storage.browser.isBlocked()
       ? ''
@@ -70,9 +83,9 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
     if (status.peek() === now) status.value = { is: 'idle' };
   };
 
-  function open(work: SavedWork, opening: Opening): void {
-    storeWork(stores, work, opening);
-    status.value = { is: 'opened', work, removals: storage.removals.peek() };
+  function open(work: SavedWork, opening: Opening, taken?: readonly SheetTask[]): void {
+    const kept = storeWork(stores, work, opening, taken);
+    status.value = { is: 'opened', work, kept, removals: storage.removals.peek() };
   }
   async function read(file: File): Promise<void> {
     status.value = { is: 'idle' };
@@ -128,7 +141,7 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
       <Note status={now} />
       {now.is === 'opened' && <MissingFiles work={now.work} />}
       {now.is === 'opening' && (
-        <OpenDialog {...now} onOpen={(opening) => open(now.work, opening)} onClose={cancel}>
+        <OpenDialog {...now} onOpen={(opening, taken) => open(now.work, opening, taken)} onClose={cancel}>
           <SaveButton label="Save the browser’s work first" />
         </OpenDialog>
       )}

@@ -11,7 +11,7 @@ const version = 1;
 /** By the name of the task. The fields are as they were typed, with their mistakes. */
 export type Numbers = Readonly<Record<string, Input>>;
 
-/** With `unreadable` and `later-version`, the stored text is left as it is until the student removes or replaces it. */
+/** With `unreadable` and `later-version`, the stored text is left as it is until the student removes it. */
 export type StorageProblem = 'unreadable' | 'later-version' | 'refused';
 
 interface State {
@@ -26,7 +26,6 @@ export interface Remembered {
   inputOf(task: SheetTask): Input;
   /** `seen` is the input that the student replaces. If the task now has another, nothing changes and this is false. */
   remember(task: SheetTask, input: Input, seen: Input): boolean;
-  replaceAll(numbers: Numbers): void;
   /** Reads a signal. Whether some numbers last only until the page is closed. */
   hasUnsaved(): boolean;
 }
@@ -102,14 +101,6 @@ export function createRemembered({ browser, removals, catchUp }: StoredData): Re
         if (isCurrent) change(task.task, input);
         return isCurrent;
       }),
-    replaceAll(numbers) {
-      const changes = Object.entries(numbers).map(([task, input]) => ({
-        task,
-        input,
-        seen: stored.value.numbers[task],
-      }));
-      unsaved.value = write(numbers) ? [] : changes;
-    },
     hasUnsaved: () => unsaved.value.length > 0,
   };
 }

@@ -119,27 +119,27 @@ it('an empty browser gets the same work, also after it was packed again', () =>
       const last = written.findLast((each) => each.opened === opened && each.text !== undefined);
       expect(listPrograms(home.drafts, opened.key)[0]?.text).toBe(last?.text);
     }
-    const { replaced, extra } = compareWork(collectWork(home), opened);
-    expect([listWork(replaced), listWork(extra)]).toEqual([[], []]);
+    const { replaced, conflicts, extra } = compareWork(collectWork(home), opened);
+    expect([replaced, conflicts, listWork(extra)]).toEqual([[], [], []]);
   }));
 
-it('keeping both loses no text, and changes only the numbers that the comparison names', () =>
+it('keeping both loses no text and no numbers', () =>
   check(50, anyWork, anyWork, fc.boolean(), async (inFile, inBrowser, isFull) => {
     const amal = doWork(inFile, 'AMAL');
     const local = storageOf();
     const bea = doWork(inBrowser, 'BEA', local);
     const opened = await read(await zipWork(amal.browser));
-    const { replaced, extra } = compareWork(collectWork(bea.browser), opened);
-    expect([...replaced.programs, ...extra.programs].map(({ key }) => key).toSorted()).toEqual(
+    const { replaced, conflicts, extra } = compareWork(collectWork(bea.browser), opened);
+    expect([...replaced, ...extra.programs].map(({ key }) => key).toSorted()).toEqual(
       bea.written.flatMap((each) => (textsOf(each).length > 0 ? each.key : [])).toSorted(),
     );
     const before = bea.browser.remembered.state.value.numbers;
     local.isFull = isFull;
-    storeWork(bea.browser, opened, 'keep');
+    expect(storeWork(bea.browser, opened, 'keep')).toEqual(conflicts);
 
     const after = bea.browser.remembered.state.value.numbers;
-    expect(after).toEqual({ ...before, ...opened.numbers });
-    expect(Object.keys(replaced.numbers)).toEqual(Object.keys(before).filter((task) => task in opened.numbers));
+    expect(after).toEqual({ ...opened.numbers, ...before });
+    expect(conflicts.map(({ task }) => task)).toEqual(Object.keys(before).filter((task) => task in opened.numbers));
     for (const each of amal.written) {
       expect(textsIn(bea.browser, each.key)).toEqual(expect.arrayContaining(textsOf(each)));
       if (each.text !== undefined) expect(bea.browser.drafts.read(each.key)).toBe(each.text);
@@ -147,6 +147,25 @@ it('keeping both loses no text, and changes only the numbers that the comparison
     for (const each of bea.written)
       expect(textsIn(browserOn(local), each.key)).toEqual(expect.arrayContaining(textsOf(each)));
   }));
+
+const withNumbers = (numbers) => ({ numbers, programs: [], assignments: [] });
+
+it('replaces the numbers of only those tasks that the student has chosen', () => {
+  const [first, second] = sheetTasks;
+  const { browser } = doWork({ programs: [], tasks: [first, second] }, 'BEA');
+  const inFile = withNumbers({ [first.task]: { clients: 'A=1s' }, [second.task]: { clocks: '1, 2' } });
+  expect(storeWork(browser, inFile, 'keep', [first])).toEqual([second]);
+  expect([first, second].map(browser.remembered.inputOf)).toEqual([{ clients: 'A=1s' }, { clocks: 'BEA example-2' }]);
+});
+
+it('keeping both leaves the numbers of a later release in the storage', () => {
+  const later = JSON.stringify({ format: 'lockstep-sheet', version: 2 });
+  const local = storageOf(new Map([['lockstep.sheet', later]]));
+  const browser = browserOn(local);
+  storeWork(browser, withNumbers({ 'task-1': { clocks: '1, 2' } }), 'keep');
+  expect(local.getItem('lockstep.sheet')).toBe(later);
+  expect(browser.remembered.state.value.numbers).toEqual({ 'task-1': { clocks: '1, 2' } });
+});
 
 it('removing first leaves nothing of the earlier work', () =>
   check(30, anyWork, anyWork, fc.boolean(), async (inFile, inBrowser, isFull) => {

@@ -91,9 +91,3 @@ it('stores a later change of stored numbers, also after several that the storage
   expect(storage.text).toBe(stored({ 'example-1': { clients: 'C' }, 'example-2': { clocks: '3' } }));
   expect(remembered.hasUnsaved()).toBe(false);
 });
-
-it.each([true, false])('shows the numbers of opened work, and knows whether they are unsaved: %s', (isFull) => {
-  const remembered = open(Object.assign(storageWith(), { isFull }));
-  remembered.replaceAll({ 'example-2': { clocks: '3' } });
-  expect([remembered.inputOf(berkeley), remembered.hasUnsaved()]).toEqual([{ clocks: '3' }, isFull]);
-});
