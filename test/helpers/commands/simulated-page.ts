@@ -25,7 +25,7 @@ const globals = {
   postMessage: postTo('page'),
   addEventListener: (type: string, listener: Listener) => type === 'message' && listeners.worker.push(listener),
   location: { search: '?simulated', hash: '', pathname: '/' },
-  history: { replaceState: ignore },
+  history: { pushState: ignore, replaceState: ignore },
   document: { hidden: false, addEventListener: ignore, documentElement: { dataset: {} } },
   matchMedia: () => ({ addEventListener: ignore }),
   requestAnimationFrame: setImmediate,

@@ -19,6 +19,7 @@ import { runScenario } from '../../../shared/simulation/simulator/run-scenario.t
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { scriptsLoadedFirst, withStaticImports } from '../../helpers/browser/bundle.ts';
 import { type ObservedPage, openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { saveFile } from '../../helpers/browser/lab-record.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { folder, type Site, serveSite } from '../../helpers/browser/site.ts';
 
@@ -251,6 +252,30 @@ describe('the site', () => {
     await change.waitFor({ state: 'detached' });
     await page.goForward();
     await change.waitFor();
+    await page.close();
+  });
+
+  it('returns with Back to the changes that Start again has removed, and with Forward to the new run', async () => {
+    const run = await encodeSharedRun({ scenario: { nodes: 3, spanS: 5 }, edits: ['2s kill kmc'] });
+    const page = await open(`#run=${run}&view=lab&at=5000000`);
+    const change = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill kmc');
+    await page.getByRole('button', { name: 'Start again' }).click();
+    await change.waitFor({ state: 'detached' });
+    await page.goBack();
+    await change.waitFor();
+    await page.goForward();
+    await change.waitFor({ state: 'detached' });
+    await page.close();
+  });
+
+  it('saves the whole run, wherever the playhead is', async () => {
+    const run = await encodeSharedRun({ scenario: { nodes: 3, spanS: 5 }, edits: [] });
+    const page = await open(`#run=${run}&view=history&at=1000000`);
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    await page.getByLabel('Time span').selectOption('whole run');
+    const lines = (await saveFile(page, 'JSONL')).bytes.toString().trim().split('\n');
+    expect(JSON.parse(lines[0]).run.untilUs).toBe(5e6);
+    expect(JSON.parse(lines.at(-1)).trueUs).toBeGreaterThan(4e6);
     await page.close();
   });
 

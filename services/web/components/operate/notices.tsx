@@ -42,6 +42,12 @@ const NoticeText = ({ text, shellCommand }: Notice) => (
 
 function NoticeButton({ id, ok, undo }: Notice) {
   const dismiss = (): void => dismissNotice(id);
+  if (typeof undo === 'function')
+    return (
+      <button type="button" onClick={undo}>
+        Undo
+      </button>
+    );
   if (undo !== undefined)
     return (
       <SendButton commands={[undo.command]} onSent={dismiss}>

@@ -37,6 +37,8 @@ export interface CommandResponse {
  */
 export const simulatorApi: {
   history?: (fromUs: number, toUs: number) => Promise<FetchedHistory>;
+  /** Waits until all of the run is computed, and returns the time of its end. */
+  computeToEnd?: () => Promise<number>;
   command?: (command: CommandRequest) => Promise<CommandResponse>;
   /** Adds an edit at any time of the run, also in its past. */
   addEdit?: (text: string, atUs: number) => void;

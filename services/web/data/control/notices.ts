@@ -12,7 +12,8 @@ export interface Notice {
   readonly ok: boolean;
   /** The shell command to run by hand if the console cannot execute the command. */
   readonly shellCommand?: string | undefined;
-  readonly undo?: OperatorCommand['undo'];
+  /** A function undoes something that was no command. */
+  readonly undo?: OperatorCommand['undo'] | (() => void);
 }
 
 /** The notices on the screen, oldest first. */

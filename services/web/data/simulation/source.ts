@@ -14,11 +14,11 @@ import type { HistoryFile } from '../../../../shared/simulation/formats/history.
 import { fileTooLarge, maxHistoryBytes } from '../../../../shared/simulation/formats/limits.ts';
 import { decodeText } from '../../../../shared/simulation/formats/text.ts';
 import { type CommandRequest, type CommandResponse, simulatorApi } from '../connection/api.ts';
-import { dismissUndoNotices } from '../control/notices.ts';
+import { dismissUndoNotices, showNotice } from '../control/notices.ts';
 import { isOpeningRecording, recording, runProgress } from '../playback/run-progress.ts';
 import { requestRepaint } from '../state/animation.ts';
-import { compareText, runText, store, utcOffsetMinutes } from '../state/model.ts';
-import { onNavigation } from '../state/navigation.ts';
+import { compareText, lessonName, openVisit, runText, store, utcOffsetMinutes } from '../state/model.ts';
+import { currentVisit, onNavigation } from '../state/navigation.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import { type EditAnswer, type EditAnswers, refusal } from './experiment/answers.ts';
@@ -121,6 +121,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       // If that same run fails later, it is not repeated, because it would fail again and again.
       if (repeatLastGood === repeatRequested) repeatLastGood = undefined;
       isOpeningRecording.value = false;
+      dismissUndoNotices();
       repeatLastGood?.();
       labErrors.value = message.errors;
       break;
@@ -204,6 +205,56 @@ function loadRun(shared: SharedRun): void {
   runExperiment(next);
 }
 
+/** For each visit that was left, the function that shows its run again. A URL may lack the run, or its last changes. */
+const leftRuns = new Map<number, () => void>();
+
+function hasOwnChanges(): boolean {
+  const { scenario, seed, instead, edits } = experiment.peek();
+  const hasSettings = typeof scenario === 'object' || seed !== undefined || instead !== undefined;
+  return recording.peek() === undefined && (edits.length > 0 || hasSettings);
+}
+
+/** Returns a function that shows the run as it is now, with its playhead and its comparison. */
+function captureRun(): () => void {
+  const { playback } = store;
+  const atUs = playback.at(performance.now());
+  const isPaused = playback.motion.peek() === 'still';
+  const { seenUs } = runProgress;
+  const repeat = repeatRequested;
+  const other = comparedExperiment.peek();
+  const captions = comparisonCaptions.peek();
+  const compare = compareText.peek();
+  const isListOpen = isScenarioListOpen.peek() && !hasOwnChanges();
+  return () =>
+    batch(() => {
+      leaveRun();
+      runProgress.seenUs = seenUs;
+      if (isPaused) playback.seek(atUs);
+      else playback.play(atUs, playback.speed.peek(), performance.now());
+      repeat?.();
+      comparedExperiment.value = other;
+      comparisonCaptions.value = captions;
+      compareText.value = compare;
+      isScenarioListOpen.value = isListOpen;
+    });
+}
+
+/** Calls `open`. If the user has changed the run that it replaces, the browser's Back button returns to that run. */
+function replaceRun(open: () => void): void {
+  if (!hasOwnChanges()) {
+    open();
+    return;
+  }
+  const hasEdits = experiment.peek().edits.length > 0;
+  const restore = captureRun();
+  leftRuns.set(openVisit(), restore);
+  open();
+  if (hasEdits) showNotice({ ok: true, text: 'Your earlier changes were removed', undo: () => replaceRun(restore) });
+}
+
+/** Opens a run that the user has chosen, in a way that can be undone. */
+export const chooseRun = (shared: SharedRun): void => replaceRun(() => openRun(shared));
+
 /** Shows `other` next to the current run. */
 export function compareWith(other: Experiment, captions: readonly [string, string]): void {
   comparisonCaptions.value = captions;
@@ -243,8 +294,7 @@ export async function openFile(file: File, seek = seekToStart): Promise<void> {
       showError(read.error);
       return;
     }
-    if ('shared' in read) loadRun(read.shared);
-    else playRecording(file.name, read.file);
+    replaceRun(() => ('shared' in read ? loadRun(read.shared) : playRecording(file.name, read.file)));
     seekInFile = seek;
   } catch (error) {
     showError(`Cannot open ${file.name}: ${(error as Error).message}`);
@@ -375,9 +425,14 @@ simulatorApi.history = (fromUs, toUs) =>
     sendToWorker({ is: 'history', ask: historyRequestCount, fromUs, toUs });
   });
 
+simulatorApi.computeToEnd = async () => {
+  await simulatedRun.computeUpTo(Number.POSITIVE_INFINITY);
+  return runProgress.uptoUs;
+};
+
 const extensionS = 60;
 
-simulatorApi.restart = () => openRun({ ...experiment.peek(), edits: [] });
+simulatorApi.restart = () => chooseRun({ ...experiment.peek(), edits: [] });
 simulatorApi.canContinue = (endUs) => canContinue(experiment.peek(), endUs);
 // A run that had to be stopped would stop at the same place again.
 simulatorApi.canExtend = (endUs) => endUs < maxSpan && runResult.value?.stopReason === undefined;
@@ -423,8 +478,14 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
       unreadableRun = run;
     });
   };
-  onNavigation((fragment, isSameVisit) => {
-    if (!isSameVisit) void openFragment(openRun, fragment);
+  onNavigation((fragment, leftVisit) => {
+    if (leftVisit === undefined) return;
+    const isUsersRun = lessonName.peek() === undefined && run > 0 && run !== unreadableRun;
+    if (isUsersRun) leftRuns.set(leftVisit, captureRun());
+    const restore = leftRuns.get(currentVisit());
+    leftRuns.delete(currentVisit());
+    if (restore === undefined) void openFragment(openRun, fragment);
+    else restore();
   });
   await openFragment(loadRun, location.hash);
   effect(() => {

@@ -6,7 +6,7 @@ import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
 import { storage } from '../storage/storage.ts';
-import { onNavigation, pushFragment, replaceFragment } from './navigation.ts';
+import { onNavigation, pushFragment, pushVisit, replaceFragment } from './navigation.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
 import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
@@ -64,6 +64,12 @@ export function openView(name: View, lesson?: string): void {
 /** Shows another question in the Exercises view, as a new entry in the browser's history. */
 export function openExercise(text: string): void {
   if (text !== exerciseText.peek()) navigate(() => (exerciseText.value = text));
+}
+
+/** Repeats the present entry of the browser's history as the first of a new visit. Returns the visit that is left. */
+export function openVisit(): number {
+  replaceFragment(currentFragment());
+  return pushVisit(currentFragment());
 }
 
 /** These screens hide the cluster's status, which would look like their own result. */
@@ -125,7 +131,7 @@ export function syncWithUrl(omitsRun: () => boolean = () => false): void {
       store.playback.setSpeed(urlState.speed ?? 1, performance.now());
   };
   applyFragment(location.hash);
-  onNavigation(applyFragment);
+  onNavigation((fragment, leftVisit) => applyFragment(fragment, leftVisit === undefined));
 
   let writeTimer = 0;
   effect(() => {

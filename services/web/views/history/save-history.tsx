@@ -16,7 +16,7 @@ import { writeHistorySpan } from '../../../../shared/simulation/formats/history.
 import { download } from '../../components/input/download.ts';
 import { axisTicksOf } from '../../components/spacetime/axis.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
-import { fetchHistorySpan } from '../../data/connection/api.ts';
+import { fetchHistorySpan, simulatorApi } from '../../data/connection/api.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { colour } from '../../styles/colours.ts';
@@ -26,13 +26,14 @@ type FormatName = ExportFormatName | 'jsonl';
 const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
 const formats = { jsonl: { title: 'JSONL', extension: 'jsonl', mediaType: 'application/jsonl' }, ...exportFormats };
 
-/** In seconds. */
+const wholeRun = Number.POSITIVE_INFINITY;
+/** In seconds before the playhead. The whole run also has what comes after it. */
 const spans = [
   { value: 1, text: 'last second' },
   { value: 10, text: 'last 10 s' },
   { value: 60, text: 'last 60 s' },
   // A simulated run is retained from its start, so all of it can be saved and opened in the Scenarios view again.
-  ...(isSimulated ? [{ value: Number.POSITIVE_INFINITY, text: 'whole run' }] : []),
+  ...(isSimulated ? [{ value: wholeRun, text: 'whole run' }] : []),
 ];
 
 export function SaveHistory() {
@@ -40,11 +41,13 @@ export function SaveHistory() {
   const problem = useSignal('');
 
   async function save(name: FormatName): Promise<void> {
-    const toUs = store.playback.at(performance.now());
+    const spanS = seconds.peek();
+    const endUs = spanS === wholeRun ? await simulatorApi.computeToEnd?.() : undefined;
+    const toUs = endUs ?? store.playback.at(performance.now());
     try {
       const { text, warning = '' } = await exportSpan(
         name,
-        Math.max(0, Math.floor(toUs - seconds.peek() * 1e6)),
+        Math.max(0, Math.floor(toUs - spanS * 1e6)),
         Math.ceil(toUs),
       );
       const stamp = formatTimeOfDay(wallUs() + toUs, utcOffsetMinutes())

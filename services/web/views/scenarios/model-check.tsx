@@ -7,7 +7,7 @@ import { signal, useSignal } from '@preact/signals';
 import { Field } from '../../components/widgets/form-dialog.tsx';
 import type { FromWorker } from '../../data/simulation/experiment/messages.ts';
 import type { SearchOutcome, SearchRequest } from '../../data/simulation/experiment/search.ts';
-import { openRun } from '../../data/simulation/source.ts';
+import { chooseRun } from '../../data/simulation/source.ts';
 import { startWorker } from '../../data/simulation/workers.ts';
 import { store } from '../../data/state/model.ts';
 import { findAlgorithm } from '../../text/algorithms.ts';
@@ -122,7 +122,7 @@ function Result({ states, complete, violation, run }: SearchOutcome) {
         ))}
       </ol>
       {run !== undefined && (
-        <button type="button" onClick={() => openRun(run)}>
+        <button type="button" onClick={() => chooseRun(run)}>
           Play the counterexample
         </button>
       )}

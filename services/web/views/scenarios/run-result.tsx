@@ -16,7 +16,7 @@ import {
   provenanceOf,
   writeSavedRun,
 } from '../../data/simulation/experiment/shared-run.ts';
-import { compareWith, comparison, experiment, openRun, runResult } from '../../data/simulation/source.ts';
+import { chooseRun, compareWith, comparison, experiment, runResult } from '../../data/simulation/source.ts';
 import { currentUrlState, runText } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import { rewordFinding } from '../../text/algorithms.ts';
@@ -76,7 +76,7 @@ export function RunResultPanel() {
             key={title}
             type="button"
             onClick={() => {
-              openRun(broken);
+              chooseRun(broken);
               compareWith(correct, names);
             }}
           >

@@ -7,7 +7,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { AsideNotes } from '../../components/panels/aside-notes.tsx';
 import { StatusPanel } from '../../components/panels/status-panel.tsx';
 import { Topology } from '../../components/topology/topology.tsx';
-import { comparedExperiment, isScenarioListOpen, openRun } from '../../data/simulation/source.ts';
+import { chooseRun, comparedExperiment, isScenarioListOpen } from '../../data/simulation/source.ts';
 import { isLecture } from '../../data/state/model.ts';
 import { ComparisonTable, SideBySide } from './compare.tsx';
 import { EditList } from './edit-list.tsx';
@@ -18,7 +18,7 @@ import { FileField, SetUp } from './set-up.tsx';
 import './scenarios.css';
 
 const RunButton = ({ experiment, children }: OpenerProps) => (
-  <button type="button" onClick={() => openRun(experiment)}>
+  <button type="button" onClick={() => chooseRun(experiment)}>
     {children}
   </button>
 );

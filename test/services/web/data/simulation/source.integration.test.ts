@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulatorApi } from '../../../../../services/web/data/connection/api.ts';
 import * as page from '../../../../../services/web/data/control/commands.ts';
+import { notices } from '../../../../../services/web/data/control/notices.ts';
 import { homeExperiment } from '../../../../../services/web/data/simulation/experiment/home.ts';
 import { playSequence } from '../../../../helpers/commands/sequences.ts';
 import { openSimulated, seek, send, source, store } from '../../../../helpers/commands/simulated-page.ts';
@@ -83,6 +84,22 @@ describe('a simulated cluster', () => {
     const response = simulatorApi.command(page.killCommand('master'));
     expect(store.playback.motion.peek()).toBe('live');
     expect(await response).toEqual({ ok: true });
+  });
+
+  it.each([
+    ['starting again', () => simulatorApi.restart()],
+    ['opening a file', () => source.openFile(new File([JSON.stringify(small)], 'run.json'))],
+  ])('undoes %s, which has removed the changes', async (_, replace) => {
+    await openSimulated({ ...small, edits: ['1s kill kmc'] });
+    await replace();
+    expect(edits()).toEqual([]);
+    notices.peek().at(-1).undo();
+    expect([edits(), store.playback.at(performance.now()), notices.peek()]).toEqual([['1s kill kmc'], 5e6, []]);
+  });
+
+  it('knows the end of a run that is still being computed', async () => {
+    source.openRun({ ...small, seed: 2 });
+    expect(await simulatorApi.computeToEnd()).toBe(20e6);
   });
 
   it('refuses a command after the end of its run', async () => {
