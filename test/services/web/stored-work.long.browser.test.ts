@@ -159,8 +159,8 @@ it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000
       if (asks) await answer(tab, choice !== 'cancel');
       if (choice === 'remove') [words, students] = [[...zip.words], []];
       if (choice === 'keep') {
-        const replacedTasks = zip.words.flatMap((word) => taskOf.get(word) ?? []);
-        words = [...new Set([...zip.words, ...words.filter((word) => !replacedTasks.includes(taskOf.get(word)))])];
+        const ownTasks = words.flatMap((word) => taskOf.get(word) ?? []);
+        words = [...new Set([...words, ...zip.words.filter((word) => !ownTasks.includes(taskOf.get(word)))])];
       }
     },
     async remove(tab, _, n) {
