@@ -288,7 +288,8 @@ it('keeps the numbers of the sheet when a URL brings others, and removes them', 
   await press(page, 'Report');
   await page.goBack();
   await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
-  await press(page, 'Use them for Task 1');
+  await page.locator('.other-numbers').getByText('1:00, 1:10').waitFor();
+  await press(page, 'Replace them with the numbers below');
   await showList(page);
   expect(await rowOf(page, 'Task 1').textContent()).toContain('5:00, 5:40');
 

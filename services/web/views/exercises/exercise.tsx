@@ -16,7 +16,7 @@ import { RecordDialog } from './record-dialog.tsx';
 import { writeQuestionEntry } from './record-entries.ts';
 import { isSameInput, withoutEmptyFields } from './saved-work/remembered.ts';
 import { findSection } from './sections.ts';
-import { lastTask, loadWork, remembered } from './sheet.ts';
+import { formatNumbers, lastTask, loadWork, remembered } from './sheet.ts';
 import { Working } from './working.tsx';
 
 function Summary({ reply, question }: { readonly reply: Reply | undefined; readonly question: string | undefined }) {
@@ -135,9 +135,9 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
       </header>
       {onSheet !== undefined && !isOwn && (
         <p class="error-box plain other-numbers">
-          <span>These numbers are not those of your lab sheet.</span>
+          <span>Your lab sheet has other numbers. {formatNumbers(onSheet, ownInput)}</span>
           <button type="button" onClick={() => remembered.remember(onSheet, input, ownInput)}>
-            Use them for {onSheet.number}
+            Replace them with the numbers below
           </button>
           <TaskLink task={onSheet}>Open my numbers</TaskLink>
         </p>
