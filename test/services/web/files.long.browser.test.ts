@@ -217,8 +217,8 @@ it('saves the same exports as the command line, with names as text', async () =>
   await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await showView(page, 'History');
   const history = await saveHistory(page);
-  const exported = join(temporaryFolder(), 'exported');
   for (const format of ['CSV', 'ShiViz', 'TSViz', 'Mermaid']) {
+    const exported = join(temporaryFolder(), 'exported');
     await lockstep('export', history, `--${format.toLowerCase()}`, '--to', exported);
     expect(readFileSync(await saveHistory(page, format), 'utf8')).toBe(readFileSync(exported, 'utf8'));
   }
