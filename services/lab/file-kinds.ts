@@ -21,6 +21,9 @@ export const fileKinds = {
     'a Gradescope report',
     /^\{\n {2}"output": "[^\n]*: \d+ of \d+ stages? passed.*\n(?:.*\n)? {2}"stdout_visibility": "hidden",\n/,
   ),
+  // A spreadsheet may have saved it with quotes or semicolons.
+  scores: startsWith('a table of scores', /^"?submission\W+score\W+max_score\W/),
+  studentReport: startsWith('a report', /^.+?: (?:\d+ of \d+ stages? passed|no mark, because )/),
   // A lab record from the web UI has the student's name at the bottom left.
   exerciseReport: startsWith(
     'the report of an exercise',

@@ -7,13 +7,11 @@ import { killTree, startGuard } from '../../common/program/process-group.ts';
 import { reasonOf } from '../failure.ts';
 
 export interface BuildResult {
-  /** Why the build failed, in one line. It quotes the output, so a secret report has `secretBuildProblem`. */
+  /** Why the build failed, in one line. */
   readonly problem: string | undefined;
   /** The start of standard output and standard error, because the first error of a compiler is the one to read. */
   readonly output: string;
 }
-
-export const secretBuildProblem = 'the build failed';
 
 const maxOutputLength = 16_000;
 /** How long to wait for output after the build has ended. A server that the build started may keep the pipes open. */

@@ -14,11 +14,13 @@ import { formatDetails, formatStep, formatSummary } from './text.ts';
 export interface Report {
   readonly assignment: string;
   readonly results: readonly StageResult[];
-  /** Why the remaining stages have not been run. If the seeds are secret, it must not quote the program. */
+  /** Why the remaining stages have not been run. */
   readonly stopReason: string;
   /** What was done to the submission before the check, as clauses without a full stop. */
   readonly remarks?: readonly string[];
   readonly buildOutput?: string;
+  /** Leaves out what the build and the first start printed. Neither knows a seed, but either may have read a file. */
+  readonly hidesOutput?: boolean;
   /** If the student gets no mark, the report has this clause in place of the points. */
   readonly whyNoMark?: string | undefined;
   /**
@@ -45,11 +47,16 @@ function concealHiddenStages(report: Report): Report {
   return { ...report, results };
 }
 
-/** The paragraphs about the whole submission. A build runs the student's code too, so its output may be secret. */
-function describeSubmission({ remarks = [], buildOutput, replayCommandOf }: Report): readonly string[] {
+/** The paragraphs about the whole submission. None of them depends on a seed. */
+function describeSubmission(report: Report): readonly string[] {
+  const { remarks = [], buildOutput, results, replayCommandOf, hidesOutput } = report;
+  // With public seeds, each stage shows the output of the program.
+  const startOutput =
+    replayCommandOf === undefined ? results.find((result) => result.startOutput !== undefined)?.startOutput : undefined;
   return [
     formatOutput('About the submission:', remarks.join('\n')),
-    formatOutput('The output of the build:', replayCommandOf === undefined ? '' : buildOutput),
+    formatOutput('The output of the build:', hidesOutput ? '' : buildOutput),
+    formatOutput('The output of the program at its start:', hidesOutput ? '' : startOutput),
   ].flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')]));
 }
 
@@ -71,12 +78,14 @@ function describeStage({ stage, seeds, status, failure, startOutput }: StageResu
   if (failure === undefined)
     return `${stage.description}\n${status === 'passed' ? `Seeds passed: ${seeds}.` : `Not run: ${printable(stopReason)}`}`;
   const advice =
-    startOutput === undefined
-      ? 'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.'
-      : 'To see the whole error, run lockstep check with the files that you submitted.';
+    'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.';
+  const startAdvice = report.hidesOutput
+    ? ['', 'To see the error, run lockstep check on the files that you submitted.']
+    : [];
+  const secretDetails = startOutput === undefined ? ['', advice] : startAdvice;
   const details =
     replayCommandOf === undefined
-      ? ['', advice]
+      ? secretDetails
       : [...formatDetails(failure), '', ...formatStep('Replay it', replayCommandOf(failure))];
   return [
     stage.description,

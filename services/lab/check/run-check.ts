@@ -6,8 +6,9 @@ import { sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseAnswer } from '../../../shared/runtime/program/answer.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
-import { programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
+import { type ProgramAction, programLimits, type Workload } from '../../../shared/runtime/program/protocol.ts';
 import { withoutQuotes, withQuotes } from '../../../shared/runtime/program/wording.ts';
+import { addWarnings, endSentence } from '../../../shared/teaching/assignments/failure.ts';
 import { createExplanation } from '../../../shared/teaching/assignments/hint.ts';
 import type { Explanation, Failure } from '../../../shared/teaching/assignments/types.ts';
 import { Child, type ChildFailure } from '../../common/program/child.ts';
@@ -24,14 +25,17 @@ import { type CheckObserver, type CheckPlan, checkStages, type StageResult } fro
 interface RunOptions extends CheckObserver {
   readonly jobs: number;
   readonly signal: AbortSignal;
-  /** The folder of the program is a temporary one, so its path is removed from what the program prints. */
-  readonly isCopy?: boolean;
+  /**
+   * The program is someone else's, in a temporary folder. That folder's path is removed from what the program prints,
+   * and a secret explanation does not even quote the first start, at which the program may print the lecturer's files.
+   */
+  readonly isGraded?: boolean;
   onBuild?(build: BuildResult): void;
 }
 
 /** The results go to `onStage`. Resolves to false if the build fails or `signal` aborts the stages. */
 export async function runCheck(plan: CheckPlan, program: Program, options: RunOptions): Promise<boolean> {
-  const { jobs, signal, isCopy = false } = options;
+  const { jobs, signal, isGraded = false } = options;
   const { cwd } = program;
   const shorten = (text: string): string =>
     text.replaceAll(`${pathToFileURL(cwd).href}/`, '').replaceAll(cwd + sep, '');
@@ -45,13 +49,17 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
   const spawnPlan = planSpawn(program.command, program);
   const start = await startOnce(spawnPlan, plan.assignment.workload, signal);
   if (signal.aborted) return false;
-  if (start?.wrongCommand !== undefined) throw new StartFailure(start);
+  if ('reason' in start && start.wrongCommand !== undefined) throw new StartFailure(start);
 
   function explain(result: StageResult): StageResult {
     if (result.failure === undefined) return result;
-    const failure = isCopy ? { ...result.failure, output: shorten(result.failure.output) } : result.failure;
-    if (start === undefined) return { ...result, failure };
-    return addStartError(result, failure, explainStartError(spawnPlan, shorten(start.output)));
+    const failure = isGraded ? { ...result.failure, output: shorten(result.failure.output) } : result.failure;
+    if ('reason' in start) {
+      const error = explainStartError(spawnPlan, shorten(start.output));
+      return addStartError(result, failure, error, isGraded ? undefined : start.reason);
+    }
+    const secret = isGraded ? failure.secret : addWarnings(start.actions, failure.secret);
+    return { ...result, failure: { ...failure, secret } };
   }
 
   // The threads get the command of `spawnPlan`, so that they need not ask a version manager for the interpreter again.
@@ -75,11 +83,14 @@ export async function runCheck(plan: CheckPlan, program: Program, options: RunOp
   }
 }
 
+/** The actions of the first answer, or why there is no valid one. */
+type FirstStart = { readonly actions: readonly ProgramAction[] } | ChildFailure;
+
 /**
- * Starts the program once, and returns why it gave no valid answer. A timeout or a malformed answer is left to the
- * stages.
+ * Starts the program once. No seed has been played yet, and the input is always the same, so what the program prints
+ * here gives no seed away. A timeout or a malformed answer is left to the stages.
  */
-async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSignal): Promise<ChildFailure | undefined> {
+async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSignal): Promise<FirstStart> {
   const guard = startGuard();
   const child = new Child(plan, guard);
   const givenUp = Promise.withResolvers<undefined>();
@@ -94,28 +105,39 @@ async function startOnce(plan: SpawnPlan, workload: Workload, signal: AbortSigna
   child.end();
   await child.exited;
   await guard.close();
-  if (outcome === undefined || 'reason' in outcome) return outcome;
+  if (outcome === undefined) return { actions: [] };
+  if ('reason' in outcome) return outcome;
   try {
-    parseAnswer(outcome.answer, { step: 1, workload, nodes: probeNodes });
-    return undefined;
+    const printed = outcome.printed.map((text): ProgramAction => ({ type: 'log', text }));
+    return { actions: [...printed, ...parseAnswer(outcome.answer, { step: 1, workload, nodes: probeNodes })] };
   } catch (error) {
     if (error instanceof ProgramError) return { reason: error.reason, output: '' };
     throw error;
   }
 }
 
-/** The error of the first start explains each failure of a node that has never answered. */
-function addStartError(result: StageResult, failure: Failure, { cause, line, hint, output }: StartError): StageResult {
+/**
+ * The error of the first start explains each failure of a node that has never answered. Without `quotedReason`, the
+ * secret explanation names only the kind of error.
+ */
+function addStartError(
+  result: StageResult,
+  failure: Failure,
+  { cause, line, hint, output }: StartError,
+  quotedReason: string | undefined,
+): StageResult {
   if (failure.invariant !== 'program.protocol' || failure.steps.some(({ node }) => failure.nodes.includes(node)))
     return { ...result, failure };
-  function explain(own: Explanation, isSecret: boolean): Explanation {
-    const fillIn = isSecret ? withoutQuotes : withQuotes;
+  function explain(own: Explanation, quotes: boolean): Explanation {
     const message =
       cause === undefined
-        ? [own.message, ...(line === undefined || isSecret ? [] : [line])].join(' ')
-        : `The program cannot start, because ${fillIn(cause)}`;
+        ? [own.message, ...(line !== undefined && quotes ? [line] : [])].join(' ')
+        : `The program cannot start, because ${quotes ? withQuotes(cause) : withoutQuotes(cause)}`;
     return createExplanation(message, hint === undefined ? own.facts : [{ text: hint }], own.advice);
   }
-  const secret = explain(failure.secret, true);
-  return { ...result, failure: { ...failure, ...explain(failure, false), secret }, startOutput: output };
+  const secret =
+    quotedReason === undefined
+      ? explain(failure.secret, false)
+      : explain({ ...failure.secret, message: endSentence(`At the start, ${quotedReason}`) }, true);
+  return { ...result, failure: { ...failure, ...explain(failure, true), secret }, startOutput: output };
 }

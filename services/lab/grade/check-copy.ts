@@ -1,6 +1,6 @@
 /** Checks the copy of a submission in this process, which is that of a container unless the lecturer trusts it. */
 import { lchownSync } from 'node:fs';
-import { type BuildResult, secretBuildProblem } from '../check/build.ts';
+import type { BuildResult } from '../check/build.ts';
 import type { Program } from '../check/options.ts';
 import { runCheck } from '../check/run-check.ts';
 import type { CheckPlan } from '../check/stages.ts';
@@ -43,14 +43,14 @@ export const createChecker =
     function onBuild({ problem, output }: BuildResult): void {
       report({ buildOutput: output });
       if (problem !== undefined)
-        report({ outcome: 'not-started', stopReason: secretBuildProblem, fullStopReason: problem });
+        report({ outcome: 'not-started', stopReason: 'the build failed', fullStopReason: problem });
     }
 
     try {
       const hasFinished = await runCheck(plan, program, {
         jobs,
         signal,
-        isCopy: true,
+        isGraded: true,
         onProgress: (progress) => report({ progress }),
         onBuild,
         onStage({ failure }, results) {

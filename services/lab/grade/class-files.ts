@@ -5,9 +5,9 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { usageFailure } from '../failure.ts';
+import { fileKinds } from '../file-kinds.ts';
 import { locateOutputFolder, type Output, type OutputOptions, openOutput, tryToWrite } from '../output.ts';
 import { findRealFile } from '../real-path.ts';
-import { reportKind, scoresKind } from './file-kinds.ts';
 import type { GradebookOptions } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
 import type { Summary } from './summary.ts';
@@ -40,7 +40,7 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
   const { gradebook, reports: reportFolder } = flags;
   const submitted = existsSync(path) ? realpathSync(path) : path;
   const options: OutputOptions = { submitted, inputs: [path, ...inputs, gradebook ?? []].flat() };
-  const scores = flags.csv === undefined ? undefined : openOutput(flags.csv, scoresKind, options);
+  const scores = flags.csv === undefined ? undefined : openOutput(flags.csv, fileKinds.scores, options);
   const realFolder = reportFolder === undefined ? undefined : locateOutputFolder(reportFolder, submitted);
   const uploadPaths = (gradebook === undefined ? [] : listUploadPaths(gradebook)).map((each) =>
     findRealFile(each, submitted),
@@ -51,7 +51,10 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
   function openReport({ name }: Submission): Output | undefined {
     if (reportFolder === undefined || realFolder === undefined) return undefined;
     const file = `${name}.txt`;
-    return openOutput(join(reportFolder, file), reportKind, { ...options, realPath: join(realFolder, file) });
+    return openOutput(join(reportFolder, file), fileKinds.studentReport, {
+      ...options,
+      realPath: join(realFolder, file),
+    });
   }
 
   async function open(submissions: readonly Submission[]): Promise<ClassFiles> {

@@ -48,6 +48,7 @@ export function summarise(
     ...grade,
     assignment: plan.assignment.name,
     stopReason: flags.reveal ? fullStopReason : stopReason,
+    hidesOutput: !flags.reveal,
     whyNoMark: flags.gradebook === undefined ? undefined : whyNoMark,
     replayCommandOf: flags.reveal
       ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)

@@ -5,9 +5,9 @@ import { reasonOf, usageFailure } from '../failure.ts';
 import { readStart } from '../input.ts';
 import { type FileKind, type Output, type OutputOptions, openOutput } from '../output.ts';
 import { stemOf } from './entries.ts';
-import { feedbackKind, filledGradebookKind } from './file-kinds.ts';
 import { type Filled, type GradebookOptions, type Mark, readGradebook } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
+import { feedbackKind, filledGradebookKind } from './upload-kinds.ts';
 
 const maxGradebookBytes = 50e6;
 const advice = {

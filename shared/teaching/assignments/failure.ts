@@ -118,7 +118,7 @@ const maxWarningLength = 200;
  * Every node gives the same warnings, and the trace may leave out their steps. So they move from the trace to the hint.
  * Those of later steps are less often the cause, and follow the facts.
  */
-function addWarnings(
+export function addWarnings(
   initActions: readonly ProgramAction[],
   { message, facts, advice }: Explanation,
   laterActions: readonly ProgramAction[] = [],

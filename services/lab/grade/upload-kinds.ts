@@ -1,23 +1,17 @@
-/** Recognises the files of an earlier run of `grade`, also after a spreadsheet has saved them. */
+/** Recognises the files that `grade` has written for an upload. */
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
+import { fileKinds } from '../file-kinds.ts';
 import type { FileKind } from '../output.ts';
 import { isZipName } from './file-names.ts';
-
-const isReport = (start: string): boolean => /^.+?: (?:\d+ of \d+ stages? passed|no mark, because )/.test(start);
 
 /** Canvas gets a report in a zip file of its own, if the student has submitted one. */
 const hasOnlyReports = (zip: Uint8Array): boolean =>
   Object.entries(unzipSync(zip)).every(([name, bytes]) =>
-    isZipName(name) ? hasOnlyReports(bytes) : isReport(strFromU8(bytes.subarray(0, 1_000))),
+    isZipName(name)
+      ? hasOnlyReports(bytes)
+      : fileKinds.studentReport.matches(strFromU8(bytes.subarray(0, 1_000)), name),
   );
-
-export const scoresKind: FileKind = {
-  noun: 'a table of scores',
-  matches: (start) => /^"?submission\W+score\W+max_score\W/.test(start),
-};
-
-export const reportKind: FileKind = { noun: 'a report', matches: isReport };
 
 export const feedbackKind: FileKind = {
   noun: 'a zip file of reports',
