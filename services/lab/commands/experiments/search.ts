@@ -4,6 +4,7 @@
  * fencing token.
  */
 
+import { totalmem } from 'node:os';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
@@ -25,6 +26,7 @@ import { searchRegister } from '../../../../shared/simulation/model-check/regist
 import type { Timeline } from '../../../../shared/simulation/model-check/replay.ts';
 import { reproduce } from '../../../../shared/simulation/model-check/reproduce.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
+import { withSmallHeap } from '../../../common/engine.ts';
 import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
 import { addChecksum, uneditedFile } from '../../file-kinds.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
@@ -49,6 +51,22 @@ Examples:
  * lease.
  */
 const holdTime = milliseconds(200);
+
+/**
+ * A search stops this far below the memory of its machine or container. The limit of Node's heap does not matter, because
+ * the states are stored outside it. `process.availableMemory` would stop it too early where it counts the file cache as
+ * used: in a container, and in older versions of Node on macOS.
+ */
+const reservedBytes = 32 * 2 ** 20;
+const isMemoryFull = (): boolean =>
+  process.memoryUsage.rss() + reservedBytes > Math.min(process.constrainedMemory() || Infinity, totalmem());
+const memoryAdvice = 'Too little memory is left to finish the search. Search with fewer nodes, entries or faults.';
+
+/** Why a search was stopped early, and how far it had come. */
+interface Stop {
+  readonly cause: 'interrupted' | 'out of memory';
+  readonly depth: number;
+}
 
 interface Flags {
   readonly nodes: number;
@@ -112,35 +130,39 @@ export function registerSearch(program: Command): void {
       const flags = planted === undefined ? given : { ...given, mutant: planted };
       const search = startSearch(name, flags);
       if (flags.scenario !== undefined) openOutput(flags.scenario, counterexampleFile());
-      const { outcome, interruptedAtDepth } = await runLongTask(flags, (task) => runSearch(search, flags.states, task));
+      const { outcome, stop } = await withSmallHeap(() =>
+        runLongTask(flags, (task) => runSearch(search, flags.states, task)),
+      );
       const { states, complete, violation, timelines } = outcome;
-      const isPartial = interruptedAtDepth !== undefined;
       for (const line of unusedOptionWarnings(command, [name], optionScopes)) console.error(line);
-      const lines = isPartial
-        ? [
-            `Partial result: interrupted after ${states} states. A counterexample may exist, with ${pluralise(interruptedAtDepth, 'step')} or more.`,
-          ]
-        : violation === null
-          ? [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`]
-          : [
-              `${violation.rule} is violated after ${pluralise(violation.steps.length, 'step')}, found in ${states} states:`,
-              ...violation.steps.map((step, i) => `${`${i + 1}`.padStart(3)}. ${step}`),
-            ];
+      const lines =
+        stop !== undefined
+          ? [
+              `Partial result: ${stop.cause} after ${states} states. A counterexample may exist, with ${pluralise(stop.depth, 'step')} or more.`,
+            ]
+          : violation === null
+            ? [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`]
+            : [
+                `${violation.rule} is violated after ${pluralise(violation.steps.length, 'step')}, found in ${states} states:`,
+                ...violation.steps.map((step, i) => `${`${i + 1}`.padStart(3)}. ${step}`),
+              ];
       // Print the result first, because writing the scenario can fail.
       if (flags.json !== true) console.log(lines.join('\n'));
+      if (stop?.cause === 'out of memory') console.error(memoryAdvice);
       if (flags.scenario !== undefined && violation !== null)
         writeScenario(flags.scenario, name, flags, violation.rule, timelines);
       if (flags.scenario !== undefined && violation === null)
         console.error(
-          `${flags.scenario} was not written: ${isPartial ? 'the search was interrupted' : 'no violation was found'}`,
+          `${flags.scenario} was not written: ${complete ? 'no violation was found' : 'the search did not finish'}`,
         );
       if (flags.json === true)
-        console.log(JSON.stringify({ states, complete, violation, ...(isPartial && { partial: true }) }));
-      process.exitCode = isPartial
-        ? exitCodes.interrupted
-        : violation === null && complete
-          ? exitCodes.success
-          : exitCodes.failed;
+        console.log(JSON.stringify({ states, complete, violation, ...(stop && { partial: true }) }));
+      process.exitCode =
+        stop?.cause === 'interrupted'
+          ? exitCodes.interrupted
+          : violation === null && complete
+            ? exitCodes.success
+            : exitCodes.failed;
     });
 }
 
@@ -159,16 +181,17 @@ async function runSearch(
   search: Search<SearchOutcome>,
   maxStates: number,
   task: LongTask,
-): Promise<{ readonly outcome: SearchOutcome; readonly interruptedAtDepth: number | undefined }> {
-  let interruptedAtDepth: number | undefined;
+): Promise<{ readonly outcome: SearchOutcome; readonly stop: Stop | undefined }> {
+  let stop: Stop | undefined;
   for (;;) {
-    const step = search.next(interruptedAtDepth !== undefined);
-    if (step.done === true) return { outcome: step.value, interruptedAtDepth };
+    const step = search.next(stop !== undefined);
+    if (step.done === true) return { outcome: step.value, stop };
     if (!task.shouldPause()) continue;
     const { states, depth } = step.value;
     task.show(`${states} of at most ${maxStates} states, at depth ${depth}`);
     await task.pause();
-    if (task.signal.aborted) interruptedAtDepth = depth;
+    if (task.signal.aborted) stop = { cause: 'interrupted', depth };
+    else if (isMemoryFull()) stop = { cause: 'out of memory', depth };
   }
 }
 

@@ -107,7 +107,7 @@ const Checkbox = ({ label, isOn, set, isVisible }: CheckboxProps) =>
 function Result({ states, complete, violation, run }: SearchOutcome) {
   if (violation === null)
     return (
-      <p role="status" class="good">
+      <p role="status" class={complete ? 'good' : 'warn'}>
         {states} states, {complete ? 'no violation' : 'no violation so far. The search stopped at its limit'}.
       </p>
     );

@@ -68,10 +68,26 @@ it.each([
   ['central --crashes 1', /Whole nodes.* did not violate mutex.exclusion/],
   ['register --unfenced', /this search has no lock/],
   ['ricart-agrawala --nodes 2', /no violation was found/],
+  ['ricart-agrawala --states 10', /the search did not finish/],
 ])('search %s writes nothing, and says why', async (options, reason) => {
   const { file, errors } = await searchInto(options);
   expect(existsSync(file)).toBe(false);
   expect(errors).toMatch(reason);
+});
+
+it('stops before the memory runs out, says how far it came, and does not pass', async () => {
+  vi.spyOn(process, 'constrainedMemory').mockReturnValue(2 ** 20);
+  const search = ['search', 'ricart-agrawala', '--nodes', '5'];
+  expect(await lockstep(...search)).toEqual({
+    code: 1,
+    output: expect.stringMatching(
+      /^Partial result: out of memory after \d+ states.* may exist, with \d+ steps? or more/,
+    ),
+    errors: expect.stringMatching(/Too little memory/),
+  });
+  const { code, output, errors } = await lockstep(...search, '--json');
+  expect([code, errors]).toEqual([1, expect.stringMatching(/Too little memory/)]);
+  expect(JSON.parse(output)).toMatchObject({ complete: false, violation: null, partial: true });
 });
 
 const subjects = [
