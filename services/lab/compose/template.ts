@@ -2,7 +2,8 @@
  * Reads, edits and prints the checked-in Compose and Docker Swarm stack files. They are edited as YAML documents, not
  * as plain objects, so that their anchors and comments are kept.
  */
-import { type Document, isMap, isScalar, type Node, Pair, parseDocument, Scalar, visit, type YAMLMap } from 'yaml';
+import { type Document, isMap, isScalar, type Node, Pair, Scalar, visit, type YAMLMap } from 'yaml';
+import { parseYaml } from '../../../shared/simulation/scenario/file/yaml.ts';
 import { clusterOf, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
 import { liveElectionTimeout, scaleIntervals } from '../launcher/scaled-intervals.ts';
 
@@ -11,9 +12,7 @@ export type Mapping = YAMLMap<Scalar<string>, Node>;
 export function parseTemplate(text: string): Document {
   // The failsafe schema keeps each scalar as it is written. The default schema would print the octal file mode 0400 as
   // 400.
-  const document = parseDocument(text, { schema: 'failsafe' });
-  const [error] = document.errors;
-  if (error !== undefined) throw error;
+  const document = parseYaml(text, { schema: 'failsafe' });
   visit(document, { Map: (_, map) => attachCommentsToKeys(map, text) });
   return document;
 }

@@ -135,12 +135,14 @@ async function readSubmitters(metadata: Entry): Promise<readonly (readonly [fold
   const describe = (who: Submitter): string => [who[':name'], who[':sid'], who[':email']].filter(Boolean).join(' ');
   if (metadata.kind !== 'file' || metadata.bytes > maxMetadataBytes)
     throw new Error(`it is not a file of at most ${maxMetadataBytes / 1e6} MB`);
-  const { parse } = await import('yaml');
+  const { parseYaml } = await import('../../../shared/simulation/scenario/file/yaml.ts');
   // Some exports end a YAML document between two submissions.
   const text = (await readText(metadata.read())).replaceAll(/^\.\.\.\r?$/gm, '');
   // The failsafe schema reads every value as text, so a student number keeps its leading zeros.
-  const options = { schema: 'failsafe', logLevel: 'error', maxAliasCount: -1 } as const;
-  const records: Readonly<Record<string, { readonly ':submitters': readonly Submitter[] }>> = parse(text, options);
+  const document = parseYaml(text, { schema: 'failsafe', logLevel: 'error' });
+  const records: Readonly<Record<string, { readonly ':submitters': readonly Submitter[] }>> = document.toJS({
+    maxAliasCount: -1,
+  });
   return Object.entries(records)
     .filter(([name]) => /^\w[\w.-]*$/.test(name))
     .map(([name, record]) => [name, record[':submitters'].map(describe).join(' and ')]);

@@ -193,6 +193,12 @@ describe('the list of submissions', () => {
     ]);
   });
 
+  test("says that Gradescope's list is nested too deeply", async () => {
+    const files = { 'submission_metadata.yml': `\n${'['.repeat(100)}`, 'submission_1/bully.py': '' };
+    const { notices } = await openSubmissions(asFolder(files));
+    expect(notices).toContainEqual(expect.stringMatching(/submission_metadata.yml .*line 2: .* nested too deeply/));
+  });
+
   test('has the last attempt of a student in Blackboard, with the original names', async () => {
     const attempt = (day, files) =>
       Object.entries({ '.txt': '', ...files }).map(([end, text]) => [
