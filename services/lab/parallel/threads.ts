@@ -35,7 +35,7 @@ const bytesPerThread = 150e6;
 const usableShareOfMemory = 0.5;
 
 /** The memory of the machine, or the limit of the container. */
-const memoryLimit = (): number => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+export const memoryLimit = (): number => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 
 export function chooseThreadCount(
   { parts, steps, bytesPerPart = 0 }: WorkSize,

@@ -4,7 +4,6 @@
  * fencing token.
  */
 
-import { totalmem } from 'node:os';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
@@ -33,6 +32,7 @@ import { type LongTask, runLongTask } from '../../long-task.ts';
 import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';
 import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
 import { type FileKind, openOutput } from '../../output.ts';
+import { memoryLimit } from '../../parallel/threads.ts';
 
 const examples = `
 Examples:
@@ -58,8 +58,7 @@ const holdTime = milliseconds(200);
  * used: in a container, and in older versions of Node on macOS.
  */
 const reservedBytes = 32 * 2 ** 20;
-const isMemoryFull = (): boolean =>
-  process.memoryUsage.rss() + reservedBytes > Math.min(process.constrainedMemory() || Infinity, totalmem());
+const isMemoryFull = (): boolean => process.memoryUsage.rss() + reservedBytes > memoryLimit();
 const memoryAdvice = 'Too little memory is left to finish the search. Search with fewer nodes, entries or faults.';
 
 /** Why a search was stopped early, and how far it had come. */
