@@ -1,6 +1,6 @@
 /**
  * Programs for the lab sheet's four tasks, each a JavaScript solution with one ordinary mistake. `failed` lists the
- * stages that it fails in 0.8.0, or is `all`, and `says` is what the first failure's hint must tell the student.
+ * stages that it fails, or is `all`, and `says` is what the first failure's hint must tell the student.
  */
 import type { AssignmentName } from '../../shared/teaching/assignments/types.ts';
 
@@ -36,7 +36,7 @@ export const mistakes: readonly Mistake[] = [
     [
       'gives the period in milliseconds',
       [['period = 2', 'period = 2000']],
-      'drift lost-messages',
+      'drift lost-messages crashes',
       /timer "ask".*2000 s/,
     ],
     [

@@ -1,4 +1,4 @@
-/** Programs with one ordinary mistake keep their marks, and no hint states what its run does not show. */
+/** Programs with one ordinary mistake fail the stages that they should, and no hint states what its run does not show. */
 import { expect, it } from 'vitest';
 import { assignments, shrinkFailure } from '../../../../shared/teaching/assignments/index.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
