@@ -14,10 +14,10 @@ describe.skipIf(!hasPython)('a submission', () => {
     expect(failures.map((failure) => failure.invariant)).toContain(invariant);
   });
 
-  // The last two keep every rule that is checked, as docs/reference/assignments.md says.
+  // No check sees that the last two use another algorithm. The roll call only misses a leader that returns during it.
   it.each([
     ['token-ring', 'should-not-score/token_ring_no_ring.py', 0],
-    ['bully', 'should-not-score/bully_roll_call.py', 6],
+    ['bully', 'should-not-score/bully_roll_call.py', 5],
     ['chang-roberts', 'should-not-score/chang_roberts_no_ids.py', 10],
   ])('as %s, %s gets %d points', (name, path, points) => {
     const [assignment, launch] = [loadAssignment(name), launchSubmission(path)];
