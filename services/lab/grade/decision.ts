@@ -26,12 +26,8 @@ const pointsIn = ({ results }: Attempt): number => scoreOf(results).score;
 export const isFull = (attempt: Attempt): boolean => pointsIn(attempt) === scoreOf(attempt.results).maxScore;
 
 /** The cause may be on the lecturer's side, such as a missing module. */
-const failsAtStart = ({ results }: Pick<Grade, 'results'>): boolean =>
+export const failsAtStart = ({ results }: Pick<Grade, 'results'>): boolean =>
   scoreOf(results).score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
-
-/** Whether the command has started the program, which may be wrong or too slow. */
-export const hasStarted = (grade: Pick<Grade, 'outcome' | 'results'>): boolean =>
-  (grade.outcome === 'checked' || grade.outcome === 'timed-out') && !failsAtStart(grade);
 
 /** A program for another task earns no partial score. */
 const counts = (attempt: Attempt): boolean => attempt.candidate?.task !== 'other' || isFull(attempt);

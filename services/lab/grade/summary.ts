@@ -7,7 +7,7 @@ import type { Program } from '../check/options.ts';
 import { formatTextReport, type Report } from '../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../check/stages.ts';
 import { findWantedFile } from './commands.ts';
-import { hasStarted } from './decision.ts';
+import { failsAtStart } from './decision.ts';
 import type { Mark } from './gradebook.ts';
 import { toGradescope } from './gradescope.ts';
 import type { Submission } from './platforms.ts';
@@ -28,10 +28,16 @@ export interface Summary {
   /** For the terminal. */
   readonly line: string;
   readonly json: object;
-  readonly hasStarted: boolean;
+  /** `fails` means that the program ended before its first answer, for which the command may be to blame. */
+  readonly start: 'none' | 'fails' | 'works';
   readonly olderPython: string | undefined;
   /** What went wrong in Lockstep or on the machine. */
   readonly problem: string | undefined;
+}
+
+function describeStart(grade: Grade): Summary['start'] {
+  if (grade.outcome === 'not-started' || grade.outcome === 'broke-off') return 'none';
+  return failsAtStart(grade) ? 'fails' : 'works';
 }
 
 export function summarise(
@@ -73,7 +79,7 @@ export function summarise(
       buildOutput: grade.buildOutput,
       ...(flags.layout === 'single' && { gradescope: toGradescope(grade, report, findWantedFile(program)) }),
     },
-    hasStarted: hasStarted(grade),
+    start: describeStart(grade),
     olderPython: grade.olderPython?.version,
     problem:
       grade.outcome === 'broke-off'

@@ -127,7 +127,6 @@ throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))
     'class/a.mjs': '\nlet = = 1;',
     'class/b.mjs': "import 'left-pad';",
     'class/c.mjs': tellsSeed,
-    'class/d.mjs': solution,
   });
   const { code, out } = await lockstep(
     'grade',

@@ -186,7 +186,10 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     const olderPythons = summaries.flatMap(({ olderPython }) => olderPython ?? []);
     if (olderPythons.length > 0) tell(formatPythonWarning(olderPythons, flags));
     const table = header + summaries.map(({ row }) => row).join('');
-    const hasStartedAny = summaries.some((summary) => summary.hasStarted);
+    // A program that fails at once deserves a report, but a class of them must not replace the scores of a run that worked.
+    const hasStartedAny = summaries.some(
+      ({ start }) => start === 'works' || (start === 'fails' && !files.hasEarlierRun),
+    );
     const keepsEarlierRun = interrupted.aborted && files.hasEarlierRun;
     const written = hasStartedAny && !keepsEarlierRun ? files.write(table, summaries) : undefined;
     for (const notice of written?.notices ?? []) tell(notice);
