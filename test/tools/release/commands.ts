@@ -88,7 +88,7 @@ function converse(folder: RecordFolder, input: string): string {
 
 async function recordGrades(folder: RecordFolder): Promise<void> {
   // Lecturers copy the manual's second script, so it is a program that was written against this release.
-  const [, script] = readFileSync('docs/reference/grading.md', 'utf8').match(/^#!\/bin\/bash.*?(?=^```)/gms);
+  const [script] = readFileSync('docs/reference/grading.md', 'utf8').match(/^#!\/usr\/bin\/python3.*?(?=^```)/gms);
   folder.write('grade/run_autograder', script);
   // The exit code is 1 if a mark needs the lecturer's attention.
   for (const line of folder.lines('gradebook/commands.txt')) await folder.run(line, { codes: [0, 1] });
