@@ -88,7 +88,7 @@ function describeStage({ stage, seeds, status, failure, startOutput }: StageResu
       ? secretDetails
       : [...formatDetails(failure), '', ...formatStep('Replay it', replayCommandOf(failure))];
   return [
-    stage.description,
+    failure.trial.description,
     '',
     ...formatFinding({ ...explain(failure, report), invariant: failure.invariant }),
     ...details,

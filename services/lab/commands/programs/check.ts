@@ -236,7 +236,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
     const files = filesByStage.get(stage);
     return [
       ...[
-        stage.description,
+        failure.trial.description,
         '',
         ...formatFinding(failure),
         ...formatLetteredSteps(failure),

@@ -18,7 +18,7 @@ it('fails a stage in its special case, and replays that with one seed', async ()
   const { code, out } = await checkStage('--seed', '3');
   expect([code, out]).toEqual([
     1,
-    expect.stringMatching(/FAIL +leader-dies +seed 4.*Usual mistakes.*--seed 4 --seeds 1/s),
+    expect.stringMatching(/FAIL +leader-dies +seed 4.*only one node.*Usual mistakes.*--seed 4 --seeds 1/s),
   ]);
   const findingIn = (text) => text.slice(text.indexOf('FAIL'), text.indexOf('Replay it'));
   expect(findingIn((await checkStage('--seed', '4', '--seeds', '1')).out)).toBe(findingIn(out));
