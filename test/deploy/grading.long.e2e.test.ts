@@ -6,9 +6,9 @@ import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { writeFiles } from '../programs/messy-class.ts';
+import { createClass, writeFiles } from '../programs/messy-class.ts';
 import { programOf, twoStages } from '../programs/whole-submissions.ts';
-import { createWorkspace } from '../programs/workspace.ts';
+import { createWorkspace, prototypeSource, silentBully } from '../programs/workspace.ts';
 
 const timeout = 900_000;
 const [wrong, partly, right] = [0, 1, 2].map((points) => programOf(points, 'ring.py', 'own'));
@@ -98,6 +98,17 @@ describe('by default', { timeout }, () => {
     expect(probe.note).toMatch(
       /got classmate classmate-beside stages scores notes score network checker-variable.* seed /,
     );
+  });
+
+  test('a messy class gets the same table as with --trust', async () => {
+    const { folder, lockstep } = createWorkspace();
+    const { messy } = createClass((index) => (index % 4 === 0 ? silentBully : prototypeSource('bully.py')));
+    writeFiles(join(folder, 'class'), messy);
+    const grade = async (...flags) =>
+      (await lockstep('grade', 'bully', 'class', '--seed=1', '--seeds=1', ...flags, '--', 'python3', 'bully.py')).out;
+    const table = await grade();
+    expect(table.match(/,6,6,/g)).toHaveLength(22);
+    expect(table).toBe(await grade('--trust'));
   });
 
   const java = `import java.util.Scanner;
