@@ -7,9 +7,15 @@ import { readReleased, releasedFiles } from '../released-files.ts';
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 
+/** The further runs of `check` and their key `warnings` are gone, with an upgrade step in the changelog of 0.15.0. */
+function omitFurtherRuns(name: string, value) {
+  if (name.startsWith('check bully --stage last-node ')) return undefined;
+  return name.startsWith('check ') && Array.isArray(value) ? value.filter((key) => key !== 'warnings') : value;
+}
+
 export const records = releasedFiles('*/surface*.json').map((file) => ({
   file,
-  surface: JSON.parse(readReleased(file)),
+  surface: JSON.parse(readReleased(file), omitFurtherRuns),
 }));
 
 /** The records that have a section, as rows for `it.each`. The section may be nested: `env.node`. */

@@ -9,28 +9,27 @@ import { describe, expect, test } from 'vitest';
 import { assignments } from '../../../shared/teaching/assignments/index.ts';
 import { isRunning } from '../../helpers/integration/is-running.ts';
 import { readTree } from '../../programs/messy-class.ts';
-import { createWorkspace } from '../../programs/workspace.ts';
+import { programOf, twoStages } from '../../programs/whole-submissions.ts';
+import { createWorkspace as createFolder } from '../../programs/workspace.ts';
 import { zip } from '../../programs/zip.ts';
 
-const solution = readFileSync(new URL('../../programs/solutions/cristian.mjs', import.meta.url), 'utf8').replace(
-  /'[./\w]*\/lockstep.mjs'/,
-  "'./lockstep.mjs'",
-);
+const solution = programOf(2, 'ring.mjs', '');
 const library = readFileSync(new URL('../../../services/starter/javascript/lockstep.mjs', import.meta.url), 'utf8');
-const { stages } = assignments.cristian;
+const points = 6;
+const createWorkspace = (files = {}) => createFolder({ 'lab.yaml': twoStages, ...files });
 const quick = ['--seeds', '1', '--jobs', '1'];
-const node = ['--', process.execPath, 'cristian.mjs'];
+const node = ['--', process.execPath, 'ring.mjs'];
 /** Stops `check` after the first stage. */
-const first = ['check', 'cristian', '--stage', stages[0].name, ...quick];
+const first = ['check', 'cristian', '--stage', assignments.cristian.stages[0].name, ...quick];
 
 test('a messy export gets the score of its tidy copy, and every entry gets a row', async () => {
   const messy = zip({
-    'lab1\\Cristian (1).mjs': Buffer.from(`\uFEFF${solution}`, 'utf16le'),
-    '__MACOSX/lab1/._cristian.mjs': '',
+    'lab1\\Ring (1).mjs': Buffer.from(`\uFEFF${solution}`, 'utf16le'),
+    '__MACOSX/lab1/._ring.mjs': '',
   });
   const { folder, lockstep, read } = createWorkspace({
     'class/export.zip': zip({
-      'tidy/cristian.mjs': solution,
+      'tidy/ring.mjs': solution,
       'tidy/lockstep.mjs': library,
       'ngzoë_LATE_7_81_lab1.zip': messy,
       'empty/': '',
@@ -40,7 +39,7 @@ test('a messy export gets the score of its tidy copy, and every entry gets a row
   const { code, out, err } = await lockstep(
     'grade',
     '--trust',
-    'cristian',
+    'lab.yaml',
     'class/export.zip',
     ...quick,
     '--csv',
@@ -53,35 +52,35 @@ test('a messy export gets the score of its tidy copy, and every entry gets a row
   expect(read('scores.csv').match(/^[^,]*,[^,]*/gm)).toEqual([
     'submission,score',
     'empty,0',
-    `ngzoë_7,${stages.length}`,
-    `tidy,${stages.length}`,
+    `ngzoë_7,${points}`,
+    `tidy,${points}`,
   ]);
   for (const text of [read('scores.csv'), read('feedback/ngzoë_7.txt')])
-    expect(text).toContain('lab1.zip/lab1/Cristian (1).mjs was used as cristian.mjs');
+    expect(text).toContain('lab1.zip/lab1/Ring (1).mjs was used as ring.mjs');
   expect(out).toContain('To see the accents in Excel');
   expect(readTree(join(folder, 'class'))).toEqual(before);
 });
 
 test('a class shares the files beside its folders, and the library gets no row', async () => {
   const { lockstep } = createWorkspace({
-    'class/amal/cristian.mjs': `import '../given.mjs';\n${solution.replace('./lockstep', '../lockstep')}`,
+    'class/amal/ring.mjs': `import '../given.mjs';\n${solution.replace('./lockstep', '../lockstep')}`,
     'class/given.mjs': '',
     'class/lockstep.mjs': library,
   });
-  const { out, err } = await lockstep('grade', '--trust', 'cristian', 'class', ...quick, ...node);
-  expect(out.match(/^[^,]*,[^,]*/gm)).toEqual(['submission,score', `amal,${stages.length}`, 'given,0']);
+  const { out, err } = await lockstep('grade', '--trust', 'lab.yaml', 'class', ...quick, ...node);
+  expect(out.match(/^[^,]*,[^,]*/gm)).toEqual(['submission,score', `amal,${points}`, 'given,0']);
   expect(err).toBe('Read as a plain folder with 2 submissions.\n');
 });
 
 test('the scores and the reports go back to Moodle, and a submission without a row is named', async () => {
   const worksheet = 'Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 7,Ana Gil,Submitted,,20.00\n';
   const { folder, lockstep, read } = createWorkspace({
-    'class/Ana Gil_7_assignsubmission_file/cristian.mjs': solution,
+    'class/Ana Gil_7_assignsubmission_file/ring.mjs': solution,
     'class/late/notes.txt': '',
     'class/grades.csv': worksheet,
   });
   const flags = ['--csv', 'scores.csv', '--reports', 'feedback', '--gradebook', 'class/grades.csv'];
-  const { code, out, err } = await lockstep('grade', '--trust', 'cristian', 'class', ...quick, ...flags, ...node);
+  const { code, out, err } = await lockstep('grade', '--trust', 'lab.yaml', 'class', ...quick, ...flags, ...node);
   expect([code, err]).toEqual([1, 'late has no row of its own in class/grades.csv. Enter its score in Moodle.\n']);
   expect(out).toContain('Column "Grade" (20 points): 1 mark entered, 0 kept, 0 left empty.');
   expect(out).toMatch(/first class.grades-filled.csv .* then class.grades-feedback.zip/);
@@ -100,14 +99,14 @@ test('--replace enters a new score, but none for a program that could not start'
     'Identifier,Full name,Grade,Maximum grade\nParticipant 1,Ana,95,100\nParticipant 2,Bea,60,100\nParticipant 3,Chen,,100\n';
   const { lockstep, read } = createWorkspace({
     'class/Ana_1_assignsubmission_file/lab.rar': '',
-    'class/Bea_2_assignsubmission_file/cristian.mjs': solution,
-    'class/Chen_3_assignsubmission_file/cristian.mjs': "import 'left-pad';",
+    'class/Bea_2_assignsubmission_file/ring.mjs': solution,
+    'class/Chen_3_assignsubmission_file/ring.mjs': "import 'left-pad';",
     'grades.csv': worksheet,
   });
   const { code, err } = await lockstep(
     'grade',
     '--trust',
-    'cristian',
+    'lab.yaml',
     'class',
     ...quick,
     '--gradebook',
@@ -131,7 +130,7 @@ throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))
   const { code, out } = await lockstep(
     'grade',
     '--trust',
-    'cristian',
+    'lab.yaml',
     'class',
     ...quick,
     '--seed',
@@ -142,7 +141,7 @@ throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))
   );
   expect(code).toBe(0);
   const causes = {
-    a: ['because of a syntax error in cristian.mjs, line 2: SyntaxError', 'because of a syntax error.'],
+    a: ['because of a syntax error in ring.mjs, line 2: SyntaxError', 'because of a syntax error.'],
     b: ['the module left-pad is missing', 'a module is missing'],
     c: ['Error: my seed is 0.', 'the program exited with an error.'],
   };
@@ -169,7 +168,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     const { out } = await lockstep(
       'grade',
       '--trust',
-      'cristian',
+      'lab.yaml',
       'class',
       ...quick,
       '--reports',
@@ -188,7 +187,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     async (reveals) => {
       const { folder, lockstep, read } = createWorkspace({
         'class/broken/build.sh': 'echo compiling; echo "a.c:3: error: no semicolon" >&2; exit 3',
-        'class/works/build.sh': 'echo "warning: old style"; cp source.txt cristian.mjs',
+        'class/works/build.sh': 'echo "warning: old style"; cp source.txt ring.mjs',
         'class/works/source.txt': solution,
         'class/works/lockstep.mjs': library,
       });
@@ -197,7 +196,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
       const { out } = await lockstep(
         'grade',
         '--trust',
-        'cristian',
+        'lab.yaml',
         'class',
         ...quick,
         '--build',
@@ -256,7 +255,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
 
   test('grade writes nothing through the links that a program makes', async () => {
     const { folder, lockstep, read } = createWorkspace({
-      'class/a/cristian.mjs': solution,
+      'class/a/ring.mjs': solution,
       'mine/kept.txt': 'kept',
       'feedback/old.txt': '',
     });
@@ -264,7 +263,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     await lockstep(
       'grade',
       '--trust',
-      'cristian',
+      'lab.yaml',
       'class',
       ...quick,
       '--csv',
@@ -278,7 +277,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     expect([read('mine/kept.txt'), read('scores.csv'), read('feedback/a.txt')]).toEqual([
       'kept',
       expect.stringMatching(/\na,\d/),
-      expect.stringMatching(/^cristian: \d/),
+      expect.stringMatching(/^lab: \d/),
     ]);
   });
 

@@ -115,7 +115,10 @@ describe.runIf(hasPython)('a class', () => {
 
   test('gets no mark from a check that reaches its time limit, nor the 0 of the last run', async () => {
     const { folder, grade, read } = createClass(moodle(''), { [`${ana}/ring.py`]: `while True: pass\n${right}` });
-    writeFiles(folder, { 'grades-filled.csv': moodle(0), [`feedback/${ana}.txt`]: 'lab: 0 of 1 stage passed, 0 of 3 points.' });
+    writeFiles(folder, {
+      'grades-filled.csv': moodle(0),
+      [`feedback/${ana}.txt`]: 'lab: 0 of 1 stage passed, 0 of 3 points.',
+    });
     expect(await grade(['--time-limit', '50ms', '--reports', 'feedback'])).toMatchObject({
       code: 1,
       err: expect.stringMatching(/no mark.*time limit/),

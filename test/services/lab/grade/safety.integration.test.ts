@@ -46,7 +46,7 @@ test('one late answer costs no point, and an endless loop fails', async () => {
     'late/ring.mjs': before("if (this.id === 2 && !existsSync('once')) { writeFileSync('once', ''); for (;;); }"),
     'loops/ring.mjs': before('if (this.id === 3) for (;;);'),
   });
-  const { out } = await grade('--trust', '--timeout', '400ms', '--json', ...node);
+  const { out } = await grade('--trust', '--timeout', '200ms', '--json', ...node);
   expect(JSON.parse(out).submissions).toMatchObject([
     { submission: 'late', score: 6 },
     { submission: 'loops', score: 3, whyNoMark: null, note: expect.stringContaining('endless loop') },
