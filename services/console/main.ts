@@ -150,8 +150,9 @@ async function run(config: Config): Promise<void> {
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;
   const url =
     launcher === undefined ? webUiUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
-  const restartCommandOf =
-    runtime === 'docker' ? (node: string): string => containerCommand(orchestrator, 'restart', node) : undefined;
+  // A container that is restarted before its next process has read the kill marker would stay down.
+  const restartCommandOf = (node: string): string | undefined =>
+    runtime === 'docker' && !relay?.isBeingKilled(node) ? containerCommand(orchestrator, 'restart', node) : undefined;
   const logProgress = progressLogger(log, url, undefined, config.logFormat, restartCommandOf);
   let lastTickUs = nowUs();
   ticker.onTick(() => {

@@ -29,14 +29,14 @@ const partNames: Readonly<Record<(typeof switchedParts)[number], string>> = {
 
 /**
  * Returns the function to call with each state. `url` is the URL of the web UI, or `undefined` if `lockstep up` prints
- * it instead. `restartCommandOf` gives the shell command that restarts a node's container, if the nodes have containers.
+ * it instead. `restartCommandOf` gives the shell command that restarts a node's container, if that would bring it back now.
  */
 export function progressLogger(
   log: Logger,
   url: string | undefined,
   nowMs: () => number = () => performance.now(),
   format: LogFormat = 'json',
-  restartCommandOf?: (node: string) => string,
+  restartCommandOf: (node: string) => string | undefined = () => undefined,
 ): (state: StateView) => void {
   /** The last state of each node that has run. */
   const states = new Map<string, NodeState>();
@@ -62,9 +62,11 @@ export function progressLogger(
 
   /** Such a node's container still runs, so `docker compose start` would do nothing. */
   function logKilledNodes({ nodes, faults }: StateView): void {
-    if (restartCommandOf === undefined || format !== 'text') return;
+    if (format !== 'text') return;
     const isKilled = (name: string): boolean => faults.some(({ verb, args }) => verb === 'kill' && args[0] === name);
-    const killed = nodes.filter(({ name, state }) => state === 'down' && isKilled(name)).map(({ name }) => name);
+    const killed = nodes
+      .filter(({ name, state }) => state === 'down' && isKilled(name) && restartCommandOf(name) !== undefined)
+      .map(({ name }) => name);
     for (const name of killed.filter((each) => !killedNodes.includes(each)))
       log.info(`to bring ${name} back, press Restart in the web UI, or type: ${restartCommandOf(name)}`);
     killedNodes = killed;

@@ -19,6 +19,8 @@ import { ProcessTracker } from './process-tracker.ts';
 
 export interface LogRelay {
   isRelayed(node: NodeRecord): boolean;
+  /** Whether the node has agreed to kill itself, and its next process has not reported yet. */
+  isBeingKilled(name: string): boolean;
   /** Call this before the monitor gets the frame. */
   handleFrame(node: NodeRecord, frame: NodeFrame): void;
   /** Call this with the close code of each connection to a node. */
@@ -50,6 +52,7 @@ export function createLogRelay(
   const startMarker = join(dirname(config.keyFile), 'compose-started');
   const lastComposeStart = (): number | undefined => statSync(startMarker, { throwIfNoEntry: false })?.mtimeMs;
   const nodes = new Map<NodeRecord, RelayedNode>();
+  const beingKilled = new Set<string>();
 
   function stateOf(node: NodeRecord): RelayedNode {
     const state = nodes.get(node) ?? {
@@ -63,12 +66,14 @@ export function createLogRelay(
 
   return {
     isRelayed: (node) => stateOf(node).print !== undefined,
+    isBeingKilled: (name) => beingKilled.has(name),
     handleFrame(node, frame) {
       const state = stateOf(node);
       if (frame.type === 'events') state.print?.(frame.events.filter(({ seq }) => seq > node.seq));
       if (frame.type !== 'hello' && frame.type !== 'down') return;
       if (frame.processUs !== undefined) state.process.recordProcess(frame.processUs);
       state.isWaiting = frame.type === 'down';
+      beingKilled.delete(node.name);
       if (frame.type === 'hello' && frame.incarnation !== node.incarnation)
         state.print = state.process.isHidden ? createPrinter(node.name, config, openLog) : undefined;
     },
@@ -79,6 +84,7 @@ export function createLogRelay(
       const { process, isWaiting } = stateOf(node);
       const reply = await send(node, verb, args);
       if (reply.ok && !isWaiting && (verb === 'kill' || verb === 'restart')) process.recordOwnEnd();
+      if (reply.ok && !isWaiting && verb === 'kill') beingKilled.add(node.name);
       return reply;
     },
   };

@@ -152,6 +152,16 @@ it('names the command that brings a node back, once after each kill through the 
   expect([...states, { ...crashed, faults }].map(advice)).toEqual([[], told, [], [], [], told]);
 });
 
+it('names that command only when it would work', () => {
+  let command: string | undefined;
+  const at = start(url, 'text', () => command);
+  const killed = { ...healthy, nodes: [up('kmc'), down('mit')], faults: [{ verb: 'kill', args: ['mit'] }] };
+  const advice = () => at(0, killed).filter((line) => line.includes('to bring'));
+  expect(advice()).toEqual([]);
+  command = 'revive';
+  expect(advice()).toEqual([expect.stringContaining('type: revive')]);
+});
+
 it('logs each part of a switch once, but not the first setup', () => {
   const at = start(url);
   const first = {
