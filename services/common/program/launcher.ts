@@ -82,7 +82,7 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
         send({ type: 'ask', id, line });
         let outcome = receive(timeoutMs);
         const isLate = outcome === undefined;
-        if (isLate) send({ type: 'time-out', id, timeoutMs });
+        if (isLate) send({ type: 'timeout', id, timeoutMs });
         outcome ??= receive(threadTimeoutMs);
         if (isCancelled()) {
           close();

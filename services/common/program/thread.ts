@@ -20,7 +20,7 @@ export interface ThreadData {
 export type Request =
   | { readonly type: 'start' | 'end'; readonly id: number; readonly isFork: boolean }
   | { readonly type: 'ask'; readonly id: number; readonly line: string }
-  | { readonly type: 'time-out'; readonly id: number; readonly timeoutMs: number }
+  | { readonly type: 'timeout'; readonly id: number; readonly timeoutMs: number }
   | { readonly type: 'close' };
 
 const { plan, forkPlan, port, replies } = workerData as ThreadData;
@@ -65,7 +65,7 @@ port.on('message', (request: Request) => {
       return child === undefined
         ? reply({ reason: 'the program has been ended', output: '' })
         : void child.ask(request.line).then(reply);
-    case 'time-out':
+    case 'timeout':
       return child?.timeOut(request.timeoutMs);
     case 'end':
       byId.delete(request.id);
