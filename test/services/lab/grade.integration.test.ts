@@ -178,8 +178,10 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
       'node.sh',
     );
     expect(out.match(/I saw [1-9]/g)).toHaveLength(3);
-    for (const name of ['warns', 'imitates-shell', 'fails-at-once', 'wrong-action'])
+    for (const name of ['warns', 'imitates-shell', 'fails-at-once', 'wrong-action']) {
+      expect(read(`feedback/${name}.txt`), name).toMatch(/^lab: 0 of 2 stages passed.*== two: /s);
       expect(read(`feedback/${name}.txt`), name).not.toContain('I saw');
+    }
   });
 
   test.each([true, false])(
