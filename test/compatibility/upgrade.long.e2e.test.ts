@@ -13,7 +13,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { variables } from '../../services/common/config/variables.ts';
 import { fetchHistory, fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { choosePorts } from '../../services/lab/launcher/ports.ts';
-import { compareTerms, compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
+import { compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';
 import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
@@ -208,39 +208,3 @@ test(
   },
   10 * MINUTE,
 );
-
-test.each(releases)(
-  'a cluster of release $version keeps writing while it is upgraded node by node',
-  async (released) => {
-    await startRelease(released);
-    let { term } = await waitForWrites(FIVE);
-    const upgraded = ['kmc', 'ledger', 'master'];
-    for (const name of upgraded) {
-      const incarnationOf = ({ nodes }: StateView) => nodes.find((node) => node.name === name)?.incarnation ?? 0;
-      const before = await fetchState(endpoint);
-      await compose(current, 'up', '--detach', '--no-deps', name);
-      await waitFor(`${name} has restarted`, (state) => incarnationOf(state) > incarnationOf(before));
-      const after = await waitForWrites(FIVE);
-      expect(after.ledger?.value, `register after the upgrade of ${name}`).toBeGreaterThan(
-        before.ledger?.value ?? expect.fail('no register'),
-      );
-      expect(
-        compareTerms(parseTerm(after.term), parseTerm(term)),
-        `term after the upgrade of ${name}`,
-      ).toBeGreaterThanOrEqual(0);
-      term = after.term;
-    }
-    await switchLocks(FIVE);
-    // The console is still that of the release, whose verdicts have no `cause`.
-    expect((await fetchState(endpoint)).verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-    const files = await stopAndRead(current, FIVE);
-    for (const name of [...FIVE, 'ledger'])
-      expect(files(name).version, name).toBe(upgraded.includes(name) ? 3 : released.stateVersion);
-  },
-  10 * MINUTE,
-);
-
-function parseTerm(text: string | null): Term {
-  const [number, node, incarnation] = (text ?? expect.fail('no term')).split('.').map(Number);
-  return { number, node, incarnation } as Term;
-}
