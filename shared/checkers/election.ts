@@ -164,6 +164,6 @@ function maxDelayOf(config: ElectionConfig, kind: string, members: number): Dura
  */
 export function settlingTimeOf(config: ElectionConfig, members: number): Duration {
   const { algorithm, mode, begins, detector, listen } = config;
-  const detection = begins === 'by-itself' ? detectorTimeout(detector) + detector.every + listen : 0;
+  const detection = begins === 'auto' ? detectorTimeout(detector) + detector.every + listen : 0;
   return microseconds(detection + waitsOf(electionDescriptorOf(algorithm, mode), config, members).election);
 }

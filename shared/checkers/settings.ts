@@ -92,7 +92,7 @@ function describeDelay({ delays }: ClusterSettings, measure: (delay: Delay) => n
 
 /** In safe mode no node leads without votes, and in a manual election nobody asks for them. */
 function findMissingLeader({ election, mutex, hasElect }: ClusterSettings): readonly SettingsConflict[] {
-  if (election?.mode !== 'safe' || election.begins !== 'when-told' || hasElect) return [];
+  if (election?.mode !== 'safe' || election.begins !== 'manual' || hasElect) return [];
   const needsLeader = mutex && locks[mutex.algorithm].basis !== 'permission';
   const parts: readonly ProgramPart[] = needsLeader ? ['election', 'clock', 'mutex'] : ['election', 'clock'];
   const sentence =

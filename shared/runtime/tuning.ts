@@ -8,7 +8,6 @@ import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../
 import { type ElectionConfig, type ElectionSettings, electionDefaults } from '../algorithms/elections/config.ts';
 import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
-import { matchName } from '../core/text/names.ts';
 import { type Duration, longest, microseconds, sum } from '../core/time.ts';
 import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
 import type { LinkFault } from './faults/types.ts';
@@ -172,22 +171,6 @@ export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []):
     resend: longest(resend, roundTrip),
     ...mutex,
   };
-}
-
-const electionStarts = {
-  auto: 'by-itself',
-  manual: 'when-told',
-  'by-itself': 'by-itself',
-  'when-told': 'when-told',
-} as const;
-
-/**
- * Parses `auto` or `manual`, in any letter case. The old names `by-itself` and `when-told` are accepted too, because
- * histories store them.
- */
-export function parseElectionStart(text: string): ElectionConfig['begins'] | undefined {
-  const name = matchName(text, Object.keys(electionStarts) as (keyof typeof electionStarts)[]);
-  return name && electionStarts[name];
 }
 
 /** The shortest silence after which a member suspects its leader. */

@@ -27,7 +27,7 @@ type ElectionValues = Pick<
  * ELECTION_OK_MS. Slow links lengthen the timeouts that are not set.
  */
 export function electionConfig(values: ElectionValues): ElectionConfig {
-  const { ELECTION: algorithm = 'bully', ELECTION_BEGINS: begins = 'by-itself', MODE: mode = 'classic' } = values;
+  const { ELECTION: algorithm = 'bully', ELECTION_BEGINS: begins = 'auto', MODE: mode = 'classic' } = values;
   const { HEARTBEAT_MS: every, ELECTION_OK_MS: answerWithin, ELECTION_RING: ring } = values;
   const { ELECTION_OK_MIN_MS: minAnswerWithin, WAIT_FOR_MEMBERS: waitsForMembers } = values;
   const election = {

@@ -1,12 +1,13 @@
 /** The environment variables of a node, with their allowed values and defaults. */
 
 import { z } from 'zod';
+import { electionStarts } from '../../../shared/algorithms/elections/options.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { listChoices, matchName } from '../../../shared/core/text/names.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/core/time.ts';
 import { type Delay, delayExamples, parseDelaySetting } from '../../../shared/runtime/faults/delay.ts';
 import { runnable } from '../../../shared/runtime/node/switch-arguments.ts';
-import { mutexConfigOf, parseElectionStart } from '../../../shared/runtime/tuning.ts';
+import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { choices } from '../../../shared/runtime/wire/wire.ts';
 import { membersOf, parseCluster } from '../cluster.ts';
 import type { TrueTimeSource } from '../host-clock.ts';
@@ -114,14 +115,7 @@ export const variables = {
   RHO_PPM: { type: rate(0, 100_000).optional(), allowed: 'parts per million, 0 to 100000' },
   CLOCK: { type: choice(runnable.clock).default('berkeley'), allowed: listChoices(runnable.clock) },
   ELECTION: { type: choice(runnable.election).default('bully'), allowed: listChoices(runnable.election) },
-  ELECTION_BEGINS: {
-    type: z
-      .string()
-      .transform(parseElectionStart)
-      .pipe(z.enum(['by-itself', 'when-told']))
-      .default('by-itself'),
-    allowed: 'auto or manual',
-  },
+  ELECTION_BEGINS: { type: choice(electionStarts).default('auto'), allowed: listChoices(electionStarts) },
   ELECTION_RING: {
     type: idList.optional(),
     allowed: 'the ring order: the id of each member once, separated by commas',

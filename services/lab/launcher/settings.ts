@@ -1,5 +1,6 @@
 /** Reads the settings that `lockstep up` takes from `--set NAME=value` and from a file in the format of `.env`. */
 import { didYouMean } from '../../../shared/core/text/names.ts';
+import { readElectionStart } from '../../../shared/simulation/formats/election-start.ts';
 import { decodeSource } from '../../../shared/simulation/scenario/file/source.ts';
 import { variables as nodeVariables } from '../../common/config/variables.ts';
 import { sanitise } from '../../common/log.ts';
@@ -60,7 +61,7 @@ export function readSettings(file: string | undefined, options: readonly string[
   for (const { source, text, isInFile } of assignments) {
     const [, typed, rest = ''] = /^\s*(?:export\s+)?([\w-]+)\s*=(.*)$/s.exec(text) ?? [];
     const name = typed?.toUpperCase().replaceAll('-', '_');
-    const value = isInFile ? unquote(rest) : rest.trim();
+    const value = isInFile ? migrate(name, unquote(rest)) : rest.trim();
     const unused = name === undefined ? undefined : explainUnused(name);
     const variable = variables.get(name ?? '');
     if (name === undefined)
@@ -77,6 +78,10 @@ export function readSettings(file: string | undefined, options: readonly string[
   if (errors.length > 0) throw usageFailure(errors.slice(0, 20).join('\n'));
   return { values, notices };
 }
+
+/** A saved file may have the former name of a value. */
+const migrate = (name: string | undefined, value: string | undefined): string | undefined =>
+  (name === 'ELECTION_BEGINS' && readElectionStart(value ?? '')) || value;
 
 const show = (text: string): string => sanitise(text.trim()).slice(0, 80) || 'nothing';
 

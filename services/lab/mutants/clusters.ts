@@ -59,7 +59,7 @@ export function singleElectionScenario(
     nodes: members(size),
     // Failure detection is off, because a second election would hide a mistake in the first.
     election: {
-      begins: 'when-told',
+      begins: 'manual',
       detector: fixedLeaderConfig.detector,
       answerWithin: milliseconds(30),
       coordinatorWithin: milliseconds(60),
@@ -95,7 +95,7 @@ export const contentionScenario = (lock: Partial<MutexConfig>, size = 6): Scenar
   ...nameAndTitle('a crowd'),
   nodes: members(size),
   ...withoutClocks,
-  election: { begins: 'when-told' },
+  election: { begins: 'manual' },
   mutex: { workload: saturatedLoad, ...lock },
   timeline:
     lock.workload !== onDemand

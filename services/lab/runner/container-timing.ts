@@ -24,7 +24,7 @@ export function withContainerTiming(scenario: Scenario): Scenario {
     kills.length + elects.length === timeline.length &&
     kills.every(({ at }) => at < start) &&
     elects.every(({ at }) => at === start);
-  if (!isSingleElection || election?.begins !== 'when-told' || mutex !== undefined) return scenario;
+  if (!isSingleElection || election?.begins !== 'manual' || mutex !== undefined) return scenario;
   const wait = seconds(5 + kills.length / 2);
   const answerWithin = longest(minAnswerTimeout, electionConfigOf(scenario).answerWithin);
   return {

@@ -23,7 +23,7 @@ export function sharedEnvironment(scenario: Scenario): Environment {
     TRUE_TIME: 'counter',
     ELECTION: algorithm,
     MODE: mode,
-    ELECTION_BEGINS: scenario.election === undefined ? 'when-told' : begins,
+    ELECTION_BEGINS: scenario.election === undefined ? 'manual' : begins,
     ...(ring && { ELECTION_RING: ring.join() }),
     // A scenario has the simulator's timeout, also in the containers of the Compose file.
     ELECTION_OK_MIN_MS: inMs(minAnswerWithin),

@@ -31,8 +31,8 @@ export const electionDefaults: ElectionConfig = { ...optionDefaults, algorithm: 
  */
 export const fixedLeaderConfig: ElectionConfig = {
   ...electionDefaults,
-  begins: 'when-told',
+  begins: 'manual',
   detector: { every: seconds(1_000_000), missed: 3 },
 };
 /** An election starts only on command. */
-export const manualElectionConfig: ElectionConfig = { ...electionDefaults, begins: 'when-told' };
+export const manualElectionConfig: ElectionConfig = { ...electionDefaults, begins: 'manual' };

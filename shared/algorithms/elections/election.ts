@@ -63,7 +63,7 @@ export interface ElectionProtocol extends Protocol<Election> {
 export function election(config: ElectionConfig): ElectionProtocol {
   const descriptor = electionDescriptorOf(config.algorithm, config.mode);
   const variant = descriptor.variant(config) as Variant<AnyElection>;
-  const isAutomatic = config.begins === 'by-itself';
+  const isAutomatic = config.begins === 'auto';
   /**
    * In safe mode (Bully with majority votes), a node that trusts only a minority starts no election. It tries again
    * when it trusts another node.

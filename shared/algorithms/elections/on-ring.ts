@@ -74,7 +74,7 @@ export type HopsTimeout = (view: View, hops: number) => Duration | undefined;
 export const timeoutOfHighest =
   ({ answerWithin, hopWithin = answerWithin, begins }: ElectionOptions): HopsTimeout =>
   ({ member: { self, members }, suspects }, hops) => {
-    const applies = begins === 'by-itself' && members.every((id) => id <= self || suspects.has(id));
+    const applies = begins === 'auto' && members.every((id) => id <= self || suspects.has(id));
     // `hopWithin` covers a round trip, which is two hops. One more of it allows for a detour around an unreachable node.
     const forLinks = (hops / 2 + 1) * hopWithin;
     return applies ? microseconds(forLinks + (hops / members.length) * (answerWithin - hopWithin)) : undefined;

@@ -4,14 +4,17 @@ import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../../core/time.ts';
 import { type DetectorConfig, detectorDefaults } from '../failure-detector/heartbeat.ts';
 
+export const electionStarts = ['auto', 'manual'] as const;
+export type ElectionStart = (typeof electionStarts)[number];
+
 export interface ElectionOptions {
   /**
-   * `by-itself` (auto): nodes start elections when needed. `when-told` (manual): the highest node leads from the start,
-   * and only a command starts an election, as on the lab sheet, where one node detects the crash. In safe mode (Bully
-   * with majority votes), no node leads without votes, even at the start.
+   * `auto`: nodes start elections when needed. `manual`: the highest node leads from the start, and only a command
+   * starts an election, as on the lab sheet, where one node detects the crash. In safe mode (Bully with majority
+   * votes), no node leads without votes, even at the start.
    */
-  readonly begins: 'by-itself' | 'when-told';
-  /** Whether a member that starts waits for the others (`shared/runtime/node/startup-waits.ts`). Only with `by-itself`. */
+  readonly begins: ElectionStart;
+  /** Whether a member that starts waits for the others (`shared/runtime/node/startup-waits.ts`). Only with `auto`. */
   readonly waitsForMembers?: boolean;
   readonly detector: DetectorConfig;
   /** How long a node listens for a leader after a start or a pause, before it starts an election. */
@@ -53,7 +56,7 @@ export const applyMutant = <P>({ plant }: ElectionOptions, algorithm: P): P =>
   plant === undefined ? algorithm : (plant(algorithm as never) as P);
 
 export const optionDefaults: ElectionOptions = {
-  begins: 'by-itself',
+  begins: 'auto',
   detector: detectorDefaults,
   listen: milliseconds(500),
   answerWithin: milliseconds(100),

@@ -169,13 +169,13 @@ export function agreement(
     const settlingSince = at - Math.max(0, settle() - aftermath - 1) - maxBackoff(at - settle() - maxElectionBackoff);
     // An election that starts only on command repairs what happened before it began, and nothing later.
     const since = (
-      begins === 'by-itself' ? settlingSince : Math.min(settlingSince, election.began + aftermath + 1)
+      begins === 'auto' ? settlingSince : Math.min(settlingSince, election.began + aftermath + 1)
     ) as TrueTime;
-    const calm = begins === 'by-itself' ? 'trusted' : 'quiet';
+    const calm = begins === 'auto' ? 'trusted' : 'quiet';
     const findDisturbance = () => observer.calm.findDisturbance(calm, { since, at });
     // The first election takes time, and so does one that a command starts in a calm cluster.
     const isElecting =
-      begins === 'by-itself'
+      begins === 'auto'
         ? lastAgreedAt === undefined && findDisturbance()?.assumption === 'stable-membership'
         : (hasTimeLeft(at, goesOn) || isCalled(at)) && findDisturbance() === undefined;
     if (isElecting) return [];
@@ -209,8 +209,7 @@ export function agreement(
         const { node, trueUs: at } = event;
         count += 1;
         // An election on command has no backoff.
-        if (begins === 'by-itself')
-          backoffs.set(node, recordElection(backoffs.get(node) ?? initialBackoff, readingAt(at)));
+        if (begins === 'auto') backoffs.set(node, recordElection(backoffs.get(node) ?? initialBackoff, readingAt(at)));
         const isNew = at - election.joined > observer.limits.aftermath;
         election = { began: isNew ? at : election.began, joined: at };
         if (firstAttemptAt === undefined || (isNew && decodeReason(event.why).kind === 'commanded'))

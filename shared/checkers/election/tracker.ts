@@ -209,7 +209,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   /** Whether the future winner may still be waiting for its detector to suspect the higher nodes. */
   function awaitsDetector(election: RunningElection, at: TrueTime): boolean {
     const { config, down, last: since } = election;
-    const isOpen = config.begins === 'by-itself' && down.length > 0 && !isDecided(election);
+    const isOpen = config.begins === 'auto' && down.length > 0 && !isDecided(election);
     return isOpen && elapsed(since, at) < faults.detectionTime + config.answerWithin;
   }
 

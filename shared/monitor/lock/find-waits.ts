@@ -64,7 +64,7 @@ function createRecord(facts: LockFacts, { atUs, algorithm, stateOf }: Moment): C
       stateOf(one.id) === 'running' && one.isOpen && (one.algorithm === undefined || one.algorithm === algorithm),
   );
   const leader = running.find(({ id, leader }) => leader === id && running.every((one) => one.leader === id))?.id;
-  const canElect = election?.begins === 'by-itself' && election.algorithm !== 'program';
+  const canElect = election?.begins === 'auto' && election.algorithm !== 'program';
   const lacksMajority = election?.mode === 'safe' && 2 * running.length <= members.length;
   return {
     options: config,

@@ -36,7 +36,7 @@ export function beginWait(
   ledger: NodeId | undefined,
   now: MonoTime,
 ): Wait | undefined {
-  if (config.waitsForMembers !== true || config.begins !== 'by-itself') return undefined;
+  if (config.waitsForMembers !== true || config.begins !== 'auto') return undefined;
   const deadline = later(now, startupWaitOf(config.detector));
   return { kind: 'start', missing: new Set(peers(member)), ledger, deadline, endedAt: undefined };
 }

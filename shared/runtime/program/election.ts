@@ -62,7 +62,7 @@ export function programElection(
   }
 
   function reportPeer({ leadership }: ElectionState, peer: NodeId): Actions {
-    return begins === 'when-told'
+    return begins === 'manual'
       ? []
       : current().ask({ type: leadership.suspects.has(peer) ? 'suspect' : 'trust', peer });
   }

@@ -7,6 +7,7 @@
 
 import { isSilent } from '../../core/node-state.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import { storedStarts } from './election-start.ts';
 import type { RunInfo, RunRecord } from './run-record.ts';
 import { historyFormat } from './version.ts';
 
@@ -61,7 +62,15 @@ export const writeFirstLine = (
   { version, run }: { readonly version: number; readonly run?: RunRecord | undefined },
   eventCount: number,
   event: object,
-): string => writeLine({ format: historyFormat.id, version, ...(run && { eventCount, run }), ...event });
+): string => writeLine({ format: historyFormat.id, version, ...(run && { eventCount, run: toStored(run) }), ...event });
+
+function toStored(run: RunRecord): object {
+  const { election } = run.config;
+  return {
+    ...run,
+    config: { ...run.config, election: election && { ...election, begins: storedStarts[election.begins] } },
+  };
+}
 
 /** The part of a run from the first of `events` to `untilUs`. It must have every node's events up to `untilUs`. */
 export interface HistorySpan {

@@ -5,12 +5,14 @@
  */
 import { z } from 'zod';
 import { averages } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
+import { electionStarts } from '../../algorithms/elections/options.ts';
 import { nodeId } from '../../core/protocol.ts';
 import { anyNodeId, count, integer, offset } from '../../core/schema.ts';
 import { type Ppm, ppm, type TrueTime } from '../../core/time.ts';
 import { parseDelay } from '../../runtime/faults/delay.ts';
 import { isVariant, runnable, whichIsSafe } from '../../runtime/node/switch-arguments.ts';
 import { setup } from '../../runtime/wire/node-events.ts';
+import { readElectionStart } from './election-start.ts';
 import type { RunRecord } from './run-record.ts';
 
 /**
@@ -43,7 +45,7 @@ const election = z
   .object({
     algorithm: setup.election,
     mode: setup.mode,
-    begins: z.enum(['by-itself', 'when-told']),
+    begins: z.string().transform(readElectionStart).pipe(z.enum(electionStarts)),
     detector: z.object({ every: duration, missed: count }),
     listen: duration,
     answerWithin: duration,

@@ -87,7 +87,7 @@ export function* searchElection(
   mode: Mode,
   { nodes, mostStates, nameOf = String, ...bounds }: ElectionBounds,
 ): Search<ReplayableResult> {
-  const protocol = election({ ...electionDefaults, algorithm, mode, begins: 'when-told' });
+  const protocol = election({ ...electionDefaults, algorithm, mode, begins: 'manual' });
   const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   const live = members.slice(0, -1);
   const member = (self: NodeId, start: number) => ({ self, incarnation: incarnation(start), members });

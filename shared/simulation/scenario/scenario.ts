@@ -274,7 +274,7 @@ export function checkedClusterOf({
   const { nodes, delay, loss, links, timeline, mutex, fencing = true } = scenario;
   const election = scenario.election && electionConfigOf(scenario);
   const settings = { servers: 'leader' as const, ...configOf(scenario, 'member'), nodes, delays: delaysOf(scenario) };
-  const isCounted = election !== undefined && election.algorithm !== 'program' && election.begins === 'when-told';
+  const isCounted = election !== undefined && election.algorithm !== 'program' && election.begins === 'manual';
   return {
     clocks: clockAssumptionsOf(scenario),
     election,

@@ -172,7 +172,7 @@ const tuningSection = ({ tuning: { cristian = {}, berkeley = {}, servers } = {} 
 function electionSection(scenario: Scenario): object {
   if (scenario.election === undefined) return {};
   const { algorithm, mode, begins } = electionConfigOf(scenario);
-  const first = { algorithm, mode, begins: begins === 'when-told' ? 'manual' : 'auto' };
+  const first = { algorithm, mode, begins };
   return { election: { ...first, ...formatSection('election', scenario.election), ...first } };
 }
 

@@ -296,7 +296,7 @@ function findBrokenAssumption(experiment: ElectionExperiment): BrokenAssumption 
 const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000) };
 
 function configOf({ algorithm, mode, delay, loss, span, config }: ElectionExperiment): ElectionConfig {
-  const derived = electionConfigOf({ election: { algorithm, mode, begins: 'when-told' }, delay });
+  const derived = electionConfigOf({ election: { algorithm, mode, begins: 'manual' }, delay });
   // Without message loss or leases to renew, no failure detection is needed.
   const { detector } = loss > 0 || mode === 'safe' || span !== undefined ? derived : fixedLeaderConfig;
   return { ...derived, detector, ...config };

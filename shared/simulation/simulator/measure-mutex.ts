@@ -306,7 +306,7 @@ const subtractCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
  */
 function electionOf({ down, delay, loss, nodes, lock }: MutexExperiment): ElectionConfig {
   const needsDetector = loss > 0 || down.length > 0 || lock.onCrash === 'suspect';
-  const derived = electionConfigOf({ election: { begins: down.includes(nodes) ? 'by-itself' : 'when-told' }, delay });
+  const derived = electionConfigOf({ election: { begins: down.includes(nodes) ? 'auto' : 'manual' }, delay });
   return needsDetector ? derived : { ...derived, detector: { every: seconds(1), missed: 1_000_000 } };
 }
 

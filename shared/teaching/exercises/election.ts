@@ -69,7 +69,7 @@ export function electionScenario(
   return {
     ...baseScenario(algorithm, title),
     nodes: ids.toSorted((a, b) => a - b).map(processNode),
-    election: { algorithm, begins: 'when-told', ...(algorithm !== 'bully' && { ring: ids }) },
+    election: { algorithm, begins: 'manual', ...(algorithm !== 'bully' && { ring: ids }) },
     delay: constantDelay(delay),
     timeline: [
       ...down.map((id) => ({ at: milliseconds(100), verb: 'kill', node: processName(id) }) as const),

@@ -66,7 +66,7 @@ export const mutex: Exercise = {
     const scenario: Scenario = {
       ...baseScenario('mutex', title),
       nodes: ids.map((id) => ({ ...processNode(id), name: processName(processOf(question, id)) })),
-      election: { begins: 'when-told' },
+      election: { begins: 'manual' },
       mutex: {
         algorithm,
         tree: treeOf(question),

@@ -117,7 +117,7 @@ function findConsoleVariables() {
 const consoleVariables = findConsoleVariables();
 
 /** The default in a variable's schema, as a user would type it. */
-const defaultOf = (variable) => variable?.type?.def.defaultValue?.toString().replace('by-itself', 'auto');
+const defaultOf = (variable) => variable?.type?.def.defaultValue?.toString();
 
 const variableTable = (entries, before) =>
   table(

@@ -231,8 +231,7 @@ function goalsOf(scenario: Scenario) {
     if (leader === undefined) {
       // Nobody replaces a leader if elections are manual, or if safe mode has no majority.
       const needsMajority = (first.switched?.mode ?? config.election?.mode) === 'safe';
-      const isPromised =
-        config.election?.begins === 'by-itself' && (!needsMajority || 2 * members.length > memberCount);
+      const isPromised = config.election?.begins === 'auto' && (!needsMajority || 2 * members.length > memberCount);
       return isPromised ? miss('leader', `there is no common leader (${list(termOf)})`) : [];
     }
     const apart = findApartClock(group, leader, at);

@@ -49,7 +49,7 @@ describe('a cluster', () => {
   });
 
   it('is never calm if its settings cannot work together', () => {
-    const election = { ...electionDefaults, begins: 'by-itself', mode: 'safe', lease: 1 };
+    const election = { ...electionDefaults, begins: 'auto', mode: 'safe', lease: 1 };
     const settings = { nodes: [1, 2, 3].map((id) => ({ id, name: `p${id}`, role: 'member' })), delays: [], election };
     expect(disturbanceOf(historyWith({ settings }), 'quiet')?.description.toString()).toContain('election.lease is');
   });

@@ -42,5 +42,5 @@ export function cost(
 export const timeoutsOf = ({ answerWithin, coordinatorWithin, begins }: ElectionOptions): BullyTimeouts => ({
   answerWithin,
   coordinatorWithin,
-  hasDetector: begins === 'by-itself',
+  hasDetector: begins === 'auto',
 });

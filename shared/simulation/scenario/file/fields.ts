@@ -1,9 +1,11 @@
 /** The schema of a scenario file. docs/reference/scenario.schema.json is generated from it, descriptions included. */
 import { z } from 'zod';
+import { electionStarts } from '../../../algorithms/elections/options.ts';
 import type { VerdictKind } from '../../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../../core/text/names.ts';
-import { parseElectionStart, type Tuning } from '../../../runtime/tuning.ts';
+import type { Tuning } from '../../../runtime/tuning.ts';
 import { choices, runnable } from '../../../runtime/wire/wire.ts';
+import { readElectionStart } from '../../formats/election-start.ts';
 import { fileVersion } from '../text.ts';
 import { nodesField } from './nodes.ts';
 import {
@@ -53,13 +55,11 @@ const election = mapping({
   mode: choice(choices.mode)
     .prefault('classic')
     .describe('safe: a leader needs the votes of a majority. Only for bully.'),
-  begins: scalar('auto or manual', { enum: ['auto', 'manual', 'by-itself', 'when-told'] }, parseElectionStart, (text) =>
-    didYouMean(text, ['auto', 'manual']),
+  begins: scalar('auto or manual', { enum: electionStarts }, readElectionStart, (text) =>
+    didYouMean(text, electionStarts),
   )
     .prefault('auto')
-    .describe(
-      'manual: the highest member leads, and only `elect` starts an election. by-itself and when-told are old names.',
-    ),
+    .describe('manual: the highest member leads, and only `elect` starts an election.'),
   waitsForMembers: onOrOff
     .optional()
     .describe(

@@ -199,7 +199,7 @@ function readElection(
   const { algorithm, mode } = settings;
   if (!isVariant(algorithm, mode))
     report(['election', 'mode'], `found safe with ${algorithm}, expected classic: ${whichIsSafe}`);
-  if (settings.waitsForMembers === true && settings.begins === 'when-told')
+  if (settings.waitsForMembers === true && settings.begins === 'manual')
     report(
       ['election', 'waitsForMembers'],
       'members wait only for an election that they start themselves: set begins to auto',

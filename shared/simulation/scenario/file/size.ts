@@ -30,7 +30,7 @@ export function estimateRunSize(scenario: Scenario): RunSize {
   const members = nodes.filter(({ role }) => role === 'member');
   const running = members.filter(({ name }) => !down.has(name)).length;
   const highest = members.toSorted((a, b) => a.id - b.id).at(-1);
-  const hasLeader = highest !== undefined && (election?.begins === 'by-itself' ? running > 0 : !down.has(highest.name));
+  const hasLeader = highest !== undefined && (election?.begins === 'auto' ? running > 0 : !down.has(highest.name));
   const { period, settle } = clock === 'berkeley' ? berkeley : cristian;
   const oneWay = p90DelayOf(delay) / 2;
   // An exchange is a request and a reply, each sent and received. If the period is too short for all exchanges, the

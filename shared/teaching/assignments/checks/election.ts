@@ -74,7 +74,7 @@ function continuesElection({ run, steps }: Observed, period: QuietPeriod): boole
  * node is asked to start an election.
  */
 export function electionPeriodsOf(observed: Observed): readonly QuietPeriod[] {
-  const hasDetector = observed.run.scenario.election?.begins !== 'when-told';
+  const hasDetector = observed.run.scenario.election?.begins !== 'manual';
   return quietPeriodsOf(observed.run).filter(
     (period) =>
       period.from + electionTime < period.until &&

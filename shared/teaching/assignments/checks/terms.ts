@@ -102,7 +102,7 @@ export const checkQuorum: Check = (observed) => {
 /** Checks each partition that divides all nodes, and during whose first 10 s no other fault is active. */
 export const checkMajoritySide: Check = ({ run, steps }) => {
   const { timeline, nodes, span, election } = run.scenario;
-  if (election?.begins === 'when-told') return undefined;
+  if (election?.begins === 'manual') return undefined;
   const choices = choicesOf(steps);
   return timeline.flatMap((entry): readonly Violation[] => {
     if (entry.verb !== 'partition' || entry.oneWay === true || entry.sides.flat().length < nodes.length) return [];

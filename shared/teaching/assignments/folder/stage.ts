@@ -250,7 +250,7 @@ function findUncheckedEnd(
         ];
   if (last.from + time > span) return tooShort(`${slow} is checked from ${formatLength(time)} after ${last.cause}`);
   const isCommanded = last.isStartOrElect || findInterruptedElect(setup, last) !== undefined;
-  return slow.startsWith('election') && election?.begins === 'when-told' && !isCommanded
+  return slow.startsWith('election') && election?.begins === 'manual' && !isCommanded
     ? [
         {
           path: ['timeline'],

@@ -3,6 +3,7 @@
  * Bully must survive a crash during an election; the ring algorithms assume that there is none.
  */
 
+import type { ElectionStart } from '../../../algorithms/elections/options.ts';
 import { pick, type Random, randomInteger } from '../../../core/random.ts';
 import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } from '../../../core/time.ts';
 import { constantDelay } from '../../../runtime/faults/delay.ts';
@@ -52,12 +53,7 @@ export const afterQuietTime = (random: Random, last: Duration = none): Duration 
  * Each sender has its own constant delay. That varies the order of arrivals, and no message overtakes another on a
  * link. One message of the node `slow` takes longer than two messages of the others.
  */
-export function drawCluster(
-  random: Random,
-  count: number,
-  begins: 'by-itself' | 'when-told' = 'by-itself',
-  slow?: number,
-): Setup {
+export function drawCluster(random: Random, count: number, begins: ElectionStart = 'auto', slow?: number): Setup {
   const drawDelay = (id?: number) => {
     const [least, most] = slow === undefined ? [5, 15] : id === slow ? [15, 15] : [5, 7];
     return constantDelay(milliseconds(randomInteger(random, least, most)));
@@ -108,7 +104,7 @@ function drawOneNotices(context: DrawContext, findLeader: FindLeader, second: Ra
     const ids = fromWeakest(context, candidates);
     return pick(random, { weakest: ids.slice(0, 1), middle: ids.slice(1, -1), strongest: ids.slice(-1) }[rank]);
   }
-  const cluster = drawCluster(random, 5, 'when-told');
+  const cluster = drawCluster(random, 5, 'manual');
   const leader = findLeader(context, cluster);
   const down = second === 'none' ? [leader] : [leader, choose(othersOf(cluster, leader), second)];
   const at = afterQuietTime(random);
@@ -121,7 +117,7 @@ function drawOneNotices(context: DrawContext, findLeader: FindLeader, second: Ra
 }
 
 function drawLeaderDies(context: DrawContext, findLeader: FindLeader, count: number, slow?: number): Setup {
-  const cluster = drawCluster(context.random, count, 'by-itself', slow);
+  const cluster = drawCluster(context.random, count, 'auto', slow);
   return withFaults(cluster, [crash(findLeader(context, cluster), afterQuietTime(context.random))]);
 }
 

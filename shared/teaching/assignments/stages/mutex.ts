@@ -49,7 +49,7 @@ export function createSetup(
   return {
     ...idleClock,
     nodes: drawNodes(random, count),
-    election: { begins: 'when-told' },
+    election: { begins: 'manual' },
     mutex: {
       algorithm: 'program',
       workload: { think, shortest: milliseconds(shortest), longest: milliseconds(longest) },

@@ -147,7 +147,7 @@ function electionTask(assignment: 'bully' | 'ring', { given, scenario }: Task): 
     given: withoutAlgorithm(given),
     scenario: {
       ...scenario,
-      election: { algorithm: 'program', begins: 'when-told' },
+      election: { algorithm: 'program', begins: 'manual' },
       tuning: { berkeley: { settle: never } },
       timeline,
       span: sum(microseconds(Math.max(...starts)), electionTime),

@@ -146,9 +146,9 @@ describe('a valid configuration', () => {
   });
 
   it('can start elections only on command', () => {
-    expect(config({ ELECTION: 'ring', ELECTION_BEGINS: 'when-told' }).node.election).toMatchObject({
+    expect(config({ ELECTION: 'ring', ELECTION_BEGINS: 'manual' }).node.election).toMatchObject({
       algorithm: 'ring',
-      begins: 'when-told',
+      begins: 'manual',
     });
   });
 

@@ -109,3 +109,6 @@ it.each([
 it.each(releasesSince('0.8.0'))('reads the file that $version accepted', ({ commit }) =>
   expect(readSettings(releasedPath(`${commit}/lab.env`), [])).toEqual({ values: { LINK_DELAY: '50ms' }, notices: [] }),
 );
+
+it('reads the former name of an election start from a saved file', () =>
+  expect(readFile('ELECTION_BEGINS=when-told').values).toEqual({ ELECTION_BEGINS: 'manual' }));

@@ -48,7 +48,7 @@ describe.each(scenarios)('$name', (scenario) => {
       const { election: simulatedElection, ...simulated } = configOf(scenario, role);
       expect(node).toEqual(simulated);
       // Without elections, the highest node always leads. Real nodes get this behaviour from manual elections.
-      expect(election).toEqual(simulatedElection ?? expect.objectContaining({ begins: 'when-told' }));
+      expect(election).toEqual(simulatedElection ?? expect.objectContaining({ begins: 'manual' }));
       const links = (scenario.links ?? []).flatMap((entry) => rulesOfFault(mapFaultNodes(entry, idOf)));
       expect(read.config.rules).toEqual([...links, ...baseLinkRulesOf(scenario)]);
     }

@@ -50,7 +50,7 @@ describe('a postponed election', () => {
     });
   });
   // If elections begin only when told, the switch keeps the lower leader.
-  it.each(['by-itself', 'when-told'] as const)(
+  it.each(['auto', 'manual'] as const)(
     'starts if a lower node became the leader during the wait, before a switch to Bully that begins %s',
     (begins) => {
       const backoff = {

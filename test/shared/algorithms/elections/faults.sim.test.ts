@@ -157,7 +157,7 @@ it('a leader of the safe variant that has lost its disk does not vote before its
 
 it.each(modes)('%s Bully starts again if the winner crashes between its OK and its announcement', (mode) => {
   const kinds = ['bully.ok', 'bully.coordinator'];
-  const cluster = new ElectionCluster({ size: 5, election: { mode, begins: 'when-told' }, down: [5] });
+  const cluster = new ElectionCluster({ size: 5, election: { mode, begins: 'manual' }, down: [5] });
   cluster.at(seconds(1), () => cluster.startElection(2)).at(seconds(1.02), () => cluster.process(4).crash());
   cluster.run(seconds(5));
   const sentKinds = cluster.events('message.sent', 4).map((e) => e.message.kind);

@@ -87,7 +87,7 @@ describe('rings', () => {
         : input,
     ]);
     const crashInitiator = (mutate: Mutation): ElectionCluster => {
-      const cluster = new ElectionCluster({ size: 5, election: { algorithm: 'ring', begins: 'when-told' }, mutate });
+      const cluster = new ElectionCluster({ size: 5, election: { algorithm: 'ring', begins: 'manual' }, mutate });
       return cluster
         .at(milliseconds(100), () => cluster.startElection(2))
         .at(milliseconds(101), () => cluster.process(2).crash())

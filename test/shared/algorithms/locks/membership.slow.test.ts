@@ -164,7 +164,7 @@ const changes = [
 describe.each([
   ['a classic election', { algorithm: 'bully', mode: 'classic' }],
   ['a safe election', { algorithm: 'bully', mode: 'safe' }],
-  ['an appointed leader', { algorithm: 'bully', mode: 'classic', begins: 'when-told' }],
+  ['an appointed leader', { algorithm: 'bully', mode: 'classic', begins: 'manual' }],
 ] as const)('with %s, the ledger accepts writes again and its token never falls', (_, election) => {
   const afterSwitches = (): Disks => {
     const disks: Disks = new Map();
@@ -184,7 +184,7 @@ function randomDeployment(random: Random): Deployment {
   const algorithm = pick(random, ['bully', ...electionNames] as const);
   const mode = algorithm === 'bully' ? pick(random, ['classic', 'safe'] as const) : 'classic';
   // A safe election appoints no leader, so it must begin by itself.
-  const begins = mode === 'safe' ? 'by-itself' : pick(random, ['by-itself', 'by-itself', 'when-told'] as const);
+  const begins = mode === 'safe' ? 'auto' : pick(random, ['auto', 'auto', 'manual'] as const);
   return {
     members: chosen.length === 0 ? [8] : chosen,
     lock: pick(random, lockNames),

@@ -253,7 +253,7 @@ describe('election.agreement', () => {
     );
   });
   it('is not required in manual mode until an election starts', () => {
-    const manual = new ElectionHistory({ begins: 'when-told' }).stops(5).after(90_000);
+    const manual = new ElectionHistory({ begins: 'manual' }).stops(5).after(90_000);
     expect(manual.found('agreement')).toBe('expected-violation');
     manual.emit(1, 'election.started', { number: 2, why: 'the operator asked for one' });
     expect(manual.found('agreement')).toBe('unchecked');

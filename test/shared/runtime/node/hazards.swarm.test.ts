@@ -119,11 +119,11 @@ const hazards: Readonly<Record<string, Hazard>> = {
   'answers that arrive after the timeout': {
     without: fiveMembers(manualElection, {
       delay: twentyEachWay,
-      election: { answerWithin: milliseconds(30), begins: 'when-told' },
+      election: { answerWithin: milliseconds(30), begins: 'manual' },
     }),
     hardened: fiveMembers(manualElection, {
       delay: twentyEachWay,
-      election: { answerWithin: milliseconds(30), begins: 'by-itself' },
+      election: { answerWithin: milliseconds(30), begins: 'auto' },
     }),
     rule: 'election.counts',
     cause: /took 20.0 ms, more than the allowed 15.0 ms/,

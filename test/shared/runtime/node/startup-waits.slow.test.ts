@@ -297,7 +297,7 @@ it('raises no alarm in a scenario while a lone member waits', () => {
 });
 
 it('waits for no member, and so reports none as missing, if elections start on command', () => {
-  const election = { ...electionDefaults, begins: 'when-told', waitsForMembers: true };
+  const election = { ...electionDefaults, begins: 'manual', waitsForMembers: true };
   const cluster = new ElectionCluster({ size: 3, election, down: [1] });
   cluster.sim.run(seconds(5));
   expect(abandonedMembers(cluster.process(3).state)).toEqual([]);

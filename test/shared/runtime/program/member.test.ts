@@ -129,7 +129,7 @@ describe('an election', () => {
 
   test('the failure detector is withheld if elections begin on command', () => {
     const scenario = scenarioOf('election', {
-      election: { algorithm: 'program', begins: 'when-told' },
+      election: { algorithm: 'program', begins: 'manual' },
       timeline: [...timeline, at(4, 'elect', 'n1')],
     });
     expect(inputsOf(runProgram(scenario, onInit([])), 1).map(({ type }) => type)).toEqual(['init', 'elect']);

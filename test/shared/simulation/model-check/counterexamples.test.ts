@@ -40,7 +40,7 @@ describe('every execution of an election', () => {
       lockstep: 1,
       name: 'two-leaders',
       nodes: { p1: null, p2: null, p3: null },
-      election: { begins: 'when-told' },
+      election: { begins: 'manual' },
       delay: 'constant:1ms',
       span: '12s',
       timeline: ['2s kill p3', ...timeline],

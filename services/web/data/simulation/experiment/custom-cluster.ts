@@ -80,7 +80,7 @@ export function scenarioOf({
     seed: 1,
     nodes,
     clock: 'berkeley',
-    election: searched ? { begins: 'when-told' } : {},
+    election: searched ? { begins: 'manual' } : {},
     mutex: searched
       ? { links: 'fair-loss', yields, workload: { think, shortest: milliseconds(500), longest: milliseconds(500) } }
       : { workload: { think, shortest: milliseconds(50), longest: milliseconds(200) } },

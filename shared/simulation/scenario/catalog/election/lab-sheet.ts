@@ -36,7 +36,7 @@ const electionScenario = (
   nodes: names
     .slice(0, size)
     .map((n, i) => ({ id: nodeId(i + 1), name: n, role: 'member', offset: milliseconds(0), drift: ppm(0) })),
-  election: { algorithm, begins: 'when-told' },
+  election: { algorithm, begins: 'manual' },
   clock: 'berkeley',
   delay: constantDelay(milliseconds(10)),
   loss: 0,

@@ -126,7 +126,7 @@ const cyclicQuorums = (
   title,
   nodes: mutexNodes(3),
   // The highest node is the leader from the start, so the nodes do not first listen for a leader for a random time.
-  election: { begins: 'when-told' },
+  election: { begins: 'manual' },
   delay: constantDelay(milliseconds(100)),
   mutex: {
     ...manualMutex('maekawa'),

@@ -12,7 +12,7 @@ const ms = 1_000;
 const usable = 1_000 * ms - 1 * ms - 10 * ms;
 
 it('the lease of a leader counts from its vote request, and its expiry ends the leadership', () => {
-  const safe = election({ ...electionDefaults, mode: 'safe', begins: 'when-told' });
+  const safe = election({ ...electionDefaults, mode: 'safe', begins: 'manual' });
   const bench = new Bench<Election>(safe, member(three));
   // With an empty disk, the node would have to wait before it may vote.
   bench.state = safe.start(member(three), reading(0), { term: null }).state;
