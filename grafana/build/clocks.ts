@@ -17,15 +17,15 @@ import { commandsToTry, stat, timeline, timeSeries } from './panels.ts';
 import { presentOffsets } from './present-offsets.ts';
 import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
-const offset = `lockstep_clock_offset_seconds{${node}}`;
-const trueOffset = `lockstep_clock_true_offset_seconds{${node}}`;
+const offset = `lockstep_clock_offset_from_leader_seconds{${node}}`;
+const trueOffset = `lockstep_clock_true_offset_from_leader_seconds{${node}}`;
 
 const leaderId = 'lockstep_election_leader_id';
 /**
  * If the highest member starts very late, another member leads before it. An
  * uncorrected clock is far from each of them. Its offset from such a leader is left out, because it would be a spike.
  */
-const aheadOfLeader = `-(${trueOffset} unless on (node) (lockstep_clock_state{state="unknown"} == 1 and on (node) ${leaderId} < ${leaderId} offset -15s))`;
+const aheadOfLeader = `(${trueOffset} unless on (node) (lockstep_clock_state{state="unknown"} == 1 and on (node) ${leaderId} < ${leaderId} offset -15s))`;
 
 /** The axis is never narrower than the range of clocks in sync, so that such clocks are drawn as one line. */
 const aroundZero = { axisCenteredZero: true, axisSoftMin: -maxInSyncSeconds, axisSoftMax: maxInSyncSeconds };
@@ -152,7 +152,7 @@ const offsets = timeSeries({
   title: 'Offset as each node estimates it',
   description:
     "Each node's own estimate of its clock minus the leader's clock. A positive value means that the node is ahead. A node learns of a jump of its clock only in a later round.",
-  queries: [{ expr: `-${offset}`, legend: '{{node}}' }],
+  queries: [{ expr: offset, legend: '{{node}}' }],
   unit: 's',
   axis: aroundZero,
 });

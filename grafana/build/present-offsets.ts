@@ -10,12 +10,12 @@ const targetsOf = (role: string): string => `max by (node) (up{job="lockstep",ro
 const follows = `count_values by (node) ("leader", ${latest('lockstep_election_leader_id')})`;
 const leads = `(${follows} and on (node) ${latest('lockstep_election_is_leader')} == 1)`;
 
-/** While the console is down, each node says how far its leader is ahead. These offsets have one origin only if one node leads. */
-const ownOffsets = `0 - max by (node) (${latest('lockstep_clock_true_offset_seconds')}) and on () count(${leads}) == 1`;
+/** While the console is down, each node exports its offset from its leader. These offsets have one origin only if one node leads. */
+const ownOffsets = `max by (node) (${latest('lockstep_clock_true_offset_from_leader_seconds')}) and on () count(${leads}) == 1`;
 const ofMembers = `(${byPeer(latest('lockstep_console_clock_ahead_seconds'))} or (${ownOffsets}))`;
 const ofLeaders = `max by (leader) (${leads} * on (node) group_left () ${ofMembers})`;
-/** A device exports how far its own leader is ahead of it. */
-const ofDevices = `(${follows} * on (leader) group_left () ${ofLeaders} - on (node) ${latest('lockstep_clock_true_offset_seconds')})`;
+/** A device exports its offset from its own leader. */
+const ofDevices = `(${follows} * on (leader) group_left () ${ofLeaders} + on (node) ${latest('lockstep_clock_true_offset_from_leader_seconds')})`;
 
 export const presentOffsets = numberRow({
   id: 41,

@@ -6,38 +6,38 @@ tests:
     interval: 1s
     input_series:
       # Synchronised for ten seconds, then drifting away, then slewed back.
-      - {series: 'lockstep_clock_offset_seconds{node="kmc"}', values: '0.001x10 0.06+0.001x20 0.08-0.004x20 0x20'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="kmc"}', values: '0.001x10 0.06+0.001x20 0.08-0.004x20 0x20'}
       # The same offset, but constant, and measured with jitter.
-      - {series: 'lockstep_clock_offset_seconds{node="sols"}', values: '0.001x30 0.0701 0.0699 0.0702 0.0700 0.0698 0.0701 0.0697 0.0700 0.0699 0.0697 0.0698 0.0696 0.0697x20 0.001x20'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="sols"}', values: '0.001x30 0.0701 0.0699 0.0702 0.0700 0.0698 0.0701 0.0697 0.0700 0.0699 0.0697 0.0698 0.0696 0.0697x20 0.001x20'}
       # The same offset, but shrinking.
-      - {series: 'lockstep_clock_offset_seconds{node="mit"}', values: '-0.4+0.005x60'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="mit"}', values: '-0.4+0.005x60'}
     alert_rule_test:
       - {eval_time: 10s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
       - eval_time: 20s
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: kmc, severity: warning}
-            exp_annotations: {summary: 'The leader is 0.069 s ahead of kmc, and the offset is not shrinking.'}
+            exp_annotations: {summary: 'The offset of kmc from the leader is +0.069 s, and it is not shrinking.'}
       - eval_time: 50s
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: sols, severity: warning}
-            exp_annotations: {summary: 'The leader is 0.070 s ahead of sols, and the offset is not shrinking.'}
+            exp_annotations: {summary: 'The offset of sols from the leader is +0.070 s, and it is not shrinking.'}
       - {eval_time: 70s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
 
   - name: LockstepClockBoundBroken
     interval: 1s
     input_series:
-      - {series: 'lockstep_clock_offset_seconds{node="kmc"}', values: '0.002x10 0.009x10 0.002x10'}
-      - {series: 'lockstep_clock_true_offset_seconds{node="kmc"}', values: '0x30'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="kmc"}', values: '0.002x10 0.009x10 0.002x10'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="kmc"}', values: '0x30'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="kmc"}', values: '0.005x30'}
       # A single scrape, taken just as the node resumes.
-      - {series: 'lockstep_clock_offset_seconds{node="sols"}', values: '0.002x14 0.009 0.002x14'}
-      - {series: 'lockstep_clock_true_offset_seconds{node="sols"}', values: '0x30'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="sols"}', values: '0.002x14 0.009 0.002x14'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="sols"}', values: '0x30'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="sols"}', values: '0.005x30'}
       # The estimate is wrong, but the node reports no error bound.
-      - {series: 'lockstep_clock_offset_seconds{node="mit"}', values: '0.5x30'}
-      - {series: 'lockstep_clock_true_offset_seconds{node="mit"}', values: '0x30'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="mit"}', values: '0.5x30'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="mit"}', values: '0x30'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="mit"}', values: 'Inf+0x30'}
     alert_rule_test:
       - {eval_time: 5s, alertname: LockstepClockBoundBroken, exp_alerts: []}
@@ -51,13 +51,13 @@ tests:
   - name: LockstepClockBoundBroken, once for clocks that were stepped together
     interval: 1s
     input_series:
-      - {series: 'lockstep_clock_offset_seconds{node="kmc"}', values: '0x100'}
-      - {series: 'lockstep_clock_offset_seconds{node="mit"}', values: '0x100'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="kmc"}', values: '0x100'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="mit"}', values: '0x100'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="kmc"}', values: '0.005x100'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="mit"}', values: '0.005x100'}
       # Both are stepped, one scrape apart. mit recovers and kmc does not. Later, only mit is stepped.
-      - {series: 'lockstep_clock_true_offset_seconds{node="kmc"}', values: '0x29 -0.48x39 0x30'}
-      - {series: 'lockstep_clock_true_offset_seconds{node="mit"}', values: '0x30 0.24x5 0x42 0.1x20'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="kmc"}', values: '0x29 -0.48x39 0x30'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="mit"}', values: '0x30 0.24x5 0x42 0.1x20'}
       - {series: 'lockstep_clock_faults_total{node="kmc",kind="step"}', values: '0x29 1x70'}
       - {series: 'lockstep_clock_faults_total{node="mit",kind="step"}', values: '0x30 1x48 2x20'}
     alert_rule_test:

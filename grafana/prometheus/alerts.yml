@@ -10,21 +10,21 @@ groups:
       # The offset is above 50 ms and not shrinking. A change below 1 ms per second is jitter; a slew changes it by 50 ms per second.
       - alert: LockstepClockOffsetHigh
         expr: >-
-          (lockstep_clock_offset_seconds > 0.05 and deriv(lockstep_clock_offset_seconds[10s]) >= -0.001)
-          or (lockstep_clock_offset_seconds < -0.05 and deriv(lockstep_clock_offset_seconds[10s]) <= 0.001)
+          (lockstep_clock_offset_from_leader_seconds > 0.05 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) >= -0.001)
+          or (lockstep_clock_offset_from_leader_seconds < -0.05 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) <= 0.001)
         for: 5s
         labels: {severity: warning}
-        annotations: {summary: 'The leader is {{ $value | printf "%.3f" }} s ahead of {{ $labels.node }}, and the offset is not shrinking.'}
+        annotations: {summary: 'The offset of {{ $labels.node }} from the leader is {{ $value | printf "%+.3f" }} s, and it is not shrinking.'}
 
       - alert: LockstepClockBoundBroken
         # On several hosts, true time is only as accurate as the hosts' clocks, so their error is added to the bound.
         # Clocks that were stepped together, as by `lockstep scramble`, raise one alert without the label `node` for 30 seconds.
         expr: >-
-          abs(lockstep_clock_offset_seconds - lockstep_clock_true_offset_seconds)
+          abs(lockstep_clock_offset_from_leader_seconds - lockstep_clock_true_offset_from_leader_seconds)
           > lockstep_clock_offset_bound_seconds + on () group_left () (max(lockstep_true_time_error_seconds) or vector(0))
           unless on (node) (changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0
             and on () count(changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0) > 1)
-          or max(abs(lockstep_clock_offset_seconds - lockstep_clock_true_offset_seconds)
+          or max(abs(lockstep_clock_offset_from_leader_seconds - lockstep_clock_true_offset_from_leader_seconds)
           > lockstep_clock_offset_bound_seconds + on () group_left () (max(lockstep_true_time_error_seconds) or vector(0))
           and on (node) (changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0
             and on () count(changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0) > 1))

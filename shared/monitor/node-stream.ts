@@ -14,7 +14,7 @@ import type { MaybeLate } from '../checkers/silences.ts';
 import { parseTerm } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
 import { type EventBody, type EventOf, type HistoryEvent, isClockEvent } from '../runtime/history.ts';
-import { clockAt, pendingAt } from '../runtime/oracle.ts';
+import { clockAt, pendingAt, storedOffsetAt } from '../runtime/oracle.ts';
 import { HistorySummary, topicOf } from '../simulation/replay/history-summary.ts';
 import type { NodeRecord } from './node-record.ts';
 import type { HelloFrame } from './types.ts';
@@ -293,7 +293,7 @@ function leaderIn(segment: EventOf<'clock.line'> | undefined): readonly EventBod
 
 /** Returns the part of a clock segment that begins at `at`. */
 function continueSegment(segment: EventOf<'clock.line'>, at: TrueTime): HistoryEvent {
-  const { trueOffsetUs: _, ...now } = clockAt(segment, undefined, at);
+  const { offsetFromLeaderUs, trueOffsetFromLeaderUs, ...now } = clockAt(segment, undefined, at);
   const times = { trueUs: at, clockUs: at + now.errorUs, pendingUs: pendingAt(segment, at) };
-  return { ...segment, ...now, ...times, seq: 0 } as HistoryEvent;
+  return { ...segment, ...now, ...times, offsetUs: storedOffsetAt(segment, at), seq: 0 } as HistoryEvent;
 }

@@ -9,6 +9,7 @@
  * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
  */
 
+import { describeClockReason } from '../core/offset.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { later, type TrueTime } from '../core/time.ts';
 import { clockAt, slewAt } from '../runtime/oracle.ts';
@@ -147,7 +148,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     status: segment.status,
     // The status event may come just before or after this instant, so use its reason only if its status equals the
     // segment's status.
-    why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,
+    why: node.lastStatus?.status === segment.status ? describeClockReason(node.lastStatus.why) : null,
     driftPpm: segment.driftPpm,
     frequencyPpm: segment.frequencyPpm,
     slewing: segment.slewing,
@@ -182,8 +183,8 @@ export function withWaitingFor(node: NodeView, { waits, tokenAt }: Waits): NodeV
 /** The clock of a node that is down or has not reported yet. */
 export const unknownClock: ClockView = {
   errorUs: null,
-  offsetUs: null,
-  trueOffsetUs: null,
+  offsetFromLeaderUs: null,
+  trueOffsetFromLeaderUs: null,
   boundUs: null,
   status: 'unknown',
   why: null,

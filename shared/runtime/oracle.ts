@@ -5,6 +5,7 @@
  * Algorithms must not import this file; a test enforces that.
  */
 import type { Status } from '../algorithms/clocks/sync-state.ts';
+import { toOffset } from '../core/offset.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { type Duration, driftOver, elapsed, minus, type Ppm, ppm, sum, type TrueTime } from '../core/time.ts';
 
@@ -27,8 +28,8 @@ export interface ClockSegment {
   readonly pendingUs: Duration;
   readonly slewing: boolean;
   /**
-   * The node's estimate of the leader's clock minus its own, or `null` if it has no error bound. This is the stored
-   * sign: `toOffset` converts it for people.
+   * The node's estimate of the leader's clock minus its own, or `null` if it has no error bound. Only segments,
+   * which histories store, have this sign.
    */
   readonly offsetUs: Duration | null;
   readonly offsetPpm: Ppm;
@@ -43,11 +44,11 @@ export interface ClockSegment {
   readonly term: string | null;
 }
 
-/** A clock at one instant. Both offsets have the stored sign, as in `ClockSegment`. */
+/** A clock at one instant. Both offsets are positive if it is ahead of the leader's clock. */
 export interface ClockAt {
   readonly errorUs: Duration;
-  readonly offsetUs: Duration | null;
-  readonly trueOffsetUs: Duration | null;
+  readonly offsetFromLeaderUs: Duration | null;
+  readonly trueOffsetFromLeaderUs: Duration | null;
   readonly boundUs: Duration | null;
   readonly steadyUs?: Duration;
 }
@@ -74,31 +75,29 @@ export const targetErrorAt = (segment: ClockSegment, at: TrueTime): Duration =>
  */
 export function clockAt(segment: ClockSegment, leader: ClockSegment | undefined, at: TrueTime): ClockAt {
   const errorUs = errorAt(segment, at);
-  const offsetUs = segment.offsetUs === null ? null : extrapolate(segment, segment.offsetUs, segment.offsetPpm, at);
-  const trueOffsetUs =
-    leader === undefined || leader.term !== segment.term ? null : minus(errorAt(leader, at), errorUs);
-  const boundUs = segment.boundUs === null ? null : extrapolate(segment, segment.boundUs, segment.boundPpm, at);
-  if (segment.steadyUs === undefined) return { errorUs, offsetUs, trueOffsetUs, boundUs };
-  return {
+  const isComparable = leader !== undefined && leader.term === segment.term;
+  const clock = {
     errorUs,
-    offsetUs,
-    trueOffsetUs,
-    boundUs,
-    steadyUs: extrapolate(segment, segment.steadyUs, segment.steadyPpm ?? ppm(0), at),
+    offsetFromLeaderUs: toOffset(storedOffsetAt(segment, at)),
+    trueOffsetFromLeaderUs: isComparable ? minus(errorUs, errorAt(leader, at)) : null,
+    boundUs: segment.boundUs === null ? null : extrapolate(segment, segment.boundUs, segment.boundPpm, at),
   };
+  if (segment.steadyUs === undefined) return clock;
+  return { ...clock, steadyUs: extrapolate(segment, segment.steadyUs, segment.steadyPpm ?? ppm(0), at) };
 }
+
+/** The `offsetUs` of a segment that would continue this one at `at`. */
+export const storedOffsetAt = (segment: ClockSegment, at: TrueTime): Duration | null =>
+  segment.offsetUs === null ? null : extrapolate(segment, segment.offsetUs, segment.offsetPpm, at);
 
 /**
  * Whether the true offset is within the error bound, or `undefined` if either is unknown. Each of the three values is
  * rounded to a microsecond, so the comparison tolerates three microseconds.
  */
-export function isWithinBound({
-  offsetUs,
-  trueOffsetUs,
-  boundUs,
-}: Pick<ClockAt, 'offsetUs' | 'trueOffsetUs' | 'boundUs'>): boolean | undefined {
-  if (offsetUs === null || trueOffsetUs === null || boundUs === null) return undefined;
-  return Math.abs(offsetUs - trueOffsetUs) <= boundUs + rounding;
+export function isWithinBound(clock: Omit<ClockAt, 'errorUs'>): boolean | undefined {
+  const { offsetFromLeaderUs: estimate, trueOffsetFromLeaderUs: truth, boundUs } = clock;
+  if (estimate === null || truth === null || boundUs === null) return undefined;
+  return Math.abs(estimate - truth) <= boundUs + rounding;
 }
 
 const rounding = 3;

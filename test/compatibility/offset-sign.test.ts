@@ -23,12 +23,17 @@ const reportOf = (run: Run): string => formatRunReport(run, checkRun(run), { wit
 const withSpaces = (text: string): string => text.replaceAll('\u00a0', ' ');
 
 it('converts zero to zero, and leaves an unknown value unknown', () =>
-  expect([0, null, undefined].map(toOffset)).toEqual([0, null, null]));
+  expect([0, null].map(toOffset)).toEqual([0, null]));
 
 describe('a clock that is 80 ms ahead', () => {
   // The last event of this run is the start of the slew.
   const run = runOf('slew-backward', { span: milliseconds(1_000) });
   const clock = [...finalClocks(run).values()].find(({ errorUs }) => errorUs > 0) ?? expect.fail();
+
+  it('is positive in the keys of the state, from which the metrics are set', () => {
+    expect(clock.offsetFromLeaderUs).toBeCloseTo(80_000, -3);
+    expect(clock.trueOffsetFromLeaderUs).toBeCloseTo(80_000, -3);
+  });
 
   it('is positive in the transcript', () =>
     expect(reportOf(run)).toMatch(/mobile +~ error \+80\.000ms .* offset \+80\.000ms/));
@@ -95,7 +100,13 @@ it('charts a clock above zero if it is further ahead than its node believes', ()
   const past = { errorUs: [0], deviationUs: [2_000], boundUs: [5_000] };
   store.apply(hello, 0);
   store.apply({ v: 1, seq: 1, type: 'past', atUs: [900_000], nodes: [past, past] }, 0);
-  store.apply(tick(1_000_000, stateView({ nodes: [nodeView('kmc', { offsetUs: -1_000, trueOffsetUs: -4_000 })] })), 0);
+  store.apply(
+    tick(
+      1_000_000,
+      stateView({ nodes: [nodeView('kmc', { offsetFromLeaderUs: 1_000, trueOffsetFromLeaderUs: 4_000 })] }),
+    ),
+    0,
+  );
   expect(store.curves.between(0, 1e6).map(({ points }) => points[0].deviationUs)).toEqual([2_000, 3_000]);
 });
 

@@ -79,8 +79,8 @@ describe('Prometheus', () => {
     // The last scrape may be older than the first synchronisation of a node.
     for (const series of [
       'lockstep_clock_error_seconds',
-      'lockstep_clock_offset_seconds',
-      'lockstep_clock_true_offset_seconds',
+      'lockstep_clock_offset_from_leader_seconds',
+      'lockstep_clock_true_offset_from_leader_seconds',
       'lockstep_clock_offset_bound_seconds',
     ])
       await expect.poll(async () => nodesOf(await query(series)), { message: series }).toEqual([...NODES].sort());

@@ -106,8 +106,8 @@ const shown = ({ messages }: StateView): Readonly<Record<string, number>> =>
 /** The field of `/api/state`, in microseconds, that corresponds to each clock metric. */
 const clocks = {
   lockstep_clock_error_seconds: 'errorUs',
-  lockstep_clock_offset_seconds: 'offsetUs',
-  lockstep_clock_true_offset_seconds: 'trueOffsetUs',
+  lockstep_clock_offset_from_leader_seconds: 'offsetFromLeaderUs',
+  lockstep_clock_true_offset_from_leader_seconds: 'trueOffsetFromLeaderUs',
   lockstep_clock_offset_bound_seconds: 'boundUs',
 } as const;
 
@@ -240,7 +240,7 @@ async function expectLastEvent({ at, figuresOf }: Screen, event: string | RegExp
 function expectFurthestAhead({ figuresOf }: Screen, name: string, states: readonly StateView[]): void {
   const figures = figuresOf('Furthest ahead in the graph');
   expect(Object.keys(figures)).toEqual([name]);
-  const ahead = states.map((state) => -(named(state, name).clock.trueOffsetUs ?? 0) / 1e6);
+  const ahead = states.map((state) => (named(state, name).clock.trueOffsetFromLeaderUs ?? 0) / 1e6);
   expect(figures[name]).toBeCloseTo(Math.max(...ahead), 2);
 }
 
@@ -279,7 +279,7 @@ describe('a run', () => {
     // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
     const [furthest] = Object.values(screen.figuresOf('Furthest ahead in the graph'));
     const kmc = observed.answers.map((state) => named(state, 'kmc')).filter(({ leader }) => leader === 'master');
-    const aheadUs = kmc.map(({ clock }) => -(clock.trueOffsetUs ?? 0));
+    const aheadUs = kmc.map(({ clock }) => clock.trueOffsetFromLeaderUs ?? 0);
     // No scrape may see an offset that lasts less than a second. Ten answers take longer than that.
     const lastingUs = aheadUs.slice(9).map((_, i) => Math.min(...aheadUs.slice(i, i + 10)));
     expect(furthest).toBeGreaterThan(Math.max(0, ...lastingUs) / 1e6 - 0.005);

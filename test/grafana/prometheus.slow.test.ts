@@ -350,8 +350,8 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
   test('shows a clock that is ahead of the leader as positive', () => {
     const scrapes = {
-      'lockstep_clock_true_offset_seconds{node="kmc"}': 'NaN -0.5x4 0x20',
-      'lockstep_clock_true_offset_seconds{node="mit"}': '0.75x25',
+      'lockstep_clock_true_offset_from_leader_seconds{node="kmc"}': 'NaN 0.5x4 0x20',
+      'lockstep_clock_true_offset_from_leader_seconds{node="mit"}': '-0.75x25',
     };
     const graph = queryOf('Offset from the leader (above zero: ahead of the leader)');
     expect(checkResults(graph, scrapes, { '3s': { '{node="kmc"}': 0.5, '{node="mit"}': -0.75 } })).toBe('ok');
@@ -375,11 +375,11 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
   test("shows the members' own offsets while the console is down, unless two of them lead", () => {
     const scrapes = {
-      'lockstep_clock_true_offset_seconds{node="kmc"}': '0.25x10',
+      'lockstep_clock_true_offset_from_leader_seconds{node="kmc"}': '-0.25x10',
       'lockstep_election_leader_id{node="kmc"}': '5x4 1x5',
       'lockstep_election_is_leader{node="kmc"}': '0x4 1x5',
       'up{job="lockstep",node="kmc",role="member"}': '1x10',
-      'lockstep_clock_true_offset_seconds{node="master"}': '0x10',
+      'lockstep_clock_true_offset_from_leader_seconds{node="master"}': '0x10',
       'lockstep_election_leader_id{node="master"}': '5x10',
       'lockstep_election_is_leader{node="master"}': '1x10',
       'up{job="lockstep",node="master",role="member"}': '1x10',
@@ -404,7 +404,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
         [`lockstep_election_is_leader{node="${leader}"}`]: '1x5',
         [`lockstep_election_leader_id{node="${leader}"}`]: `${id}x5`,
         [`lockstep_election_leader_id{node="${device}"}`]: `${id}x5`,
-        [`lockstep_clock_true_offset_seconds{node="${device}"}`]: '0.125x5',
+        [`lockstep_clock_true_offset_from_leader_seconds{node="${device}"}`]: '-0.125x5',
         [`up{job="lockstep",node="${device}",role="device"}`]: '1x5',
       });
     const devices = substituteVariables(panels.find(({ title }) => title.startsWith('Offsets now')).targets[1].expr);

@@ -215,7 +215,7 @@ export function measureAccuracy(events: readonly HistoryEvent[], from: TrueTime,
     for (const [node, segment] of current) {
       if (segment === undefined || segment.leader === null || segment.leader === node) continue;
       const clock = clockAt(segment, current.get(segment.leader), at);
-      if (clock.trueOffsetUs !== null) errors.push(Math.abs(clock.trueOffsetUs));
+      if (clock.trueOffsetFromLeaderUs !== null) errors.push(Math.abs(clock.trueOffsetFromLeaderUs));
       if (clock.boundUs !== null) bounds.push(clock.boundUs);
       if (clock.steadyUs !== undefined) steady.push(clock.steadyUs);
       contained.push(isWithinBound(clock) ?? true);

@@ -4,7 +4,6 @@
  */
 
 import { clauseOf } from '../../../shared/checkers/verdict.ts';
-import { toOffset } from '../../../shared/core/offset.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import type { Part } from '../../../shared/core/text/clause.ts';
 import { describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
@@ -93,12 +92,12 @@ function formatClocks(scenario: Scenario, clocks: ReadonlyMap<NodeId, ClockAt>):
     all.length <= maxClocks
       ? all
       : all.toSorted(([, a], [, b]) => Math.abs(b.errorUs) - Math.abs(a.errorUs)).slice(0, maxClocks - 1);
-  const rows = shown.map(([id, { errorUs, offsetUs, trueOffsetUs, boundUs }]) => [
+  const rows = shown.map(([id, { errorUs, offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs }]) => [
     `  ${printable(nameOf(names, id))}`,
     format(errorUs),
     ...(boundUs === null
       ? ['-', '-', '-']
-      : [format(toOffset(offsetUs)), describeBound(boundUs), format(toOffset(trueOffsetUs))]),
+      : [format(offsetFromLeaderUs), describeBound(boundUs), format(trueOffsetFromLeaderUs)]),
   ]);
   return [
     ...formatTable([['Clocks at the end:', 'error', 'offset', 'bound', 'true offset'], ...rows]),

@@ -1,6 +1,5 @@
 /** The state of the cluster as text: its leader, a table of the nodes, what happened last, and the verdicts. */
 
-import { toOffset } from '../../../shared/core/offset.ts';
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeAge, describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
@@ -52,7 +51,7 @@ const columns: readonly Column[] = [
   },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }, _, { offset }) => formatOptional(clock.errorUs, offset) },
-  { title: 'offset', cell: ({ clock }, _, { offset }) => formatOptional(toOffset(clock.offsetUs), offset) },
+  { title: 'offset', cell: ({ clock }, _, { offset }) => formatOptional(clock.offsetFromLeaderUs, offset) },
   { title: 'bound', cell: ({ clock }, _, { bound }) => formatOptional(clock.boundUs, bound) },
   {
     title: 'drift',

@@ -27,8 +27,8 @@ export function setClockGauges(meters: Meters, { line, clock, state }: LocalSnap
   const growth = clock.boundUs === null || error === null || error === undefined ? null : clock.boundUs - error;
   const gauges = {
     lockstep_clock_error_seconds: inSeconds(clock.errorUs),
-    lockstep_clock_offset_seconds: inSeconds(clock.offsetUs),
-    lockstep_clock_true_offset_seconds: inSeconds(clock.trueOffsetUs),
+    lockstep_clock_offset_from_leader_seconds: inSeconds(clock.offsetFromLeaderUs),
+    lockstep_clock_true_offset_from_leader_seconds: inSeconds(clock.trueOffsetFromLeaderUs),
     lockstep_clock_offset_bound_seconds: inSeconds(clock.boundUs, Number.POSITIVE_INFINITY),
     lockstep_clock_offset_steady_bound_seconds: inSeconds(clock.steadyUs, Number.POSITIVE_INFINITY),
     lockstep_clock_drift_estimate_ratio: ratio(driftOf(state)?.rate ?? Number.NaN),

@@ -27,7 +27,7 @@ export function describeNodeState(snapshot: LocalSnapshot, nameOf: (id: number) 
     term: term === undefined ? null : formatTerm(term),
     ...setupOf(snapshot),
     status: line.status,
-    offsetUs: clock.offsetUs,
+    offsetFromLeaderUs: clock.offsetFromLeaderUs,
     boundUs: clock.boundUs,
     clock: {
       ...clock,

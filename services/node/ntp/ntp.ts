@@ -128,11 +128,11 @@ export class NtpServer {
  * not corrected yet. A node without an error bound reports that it is not synchronised.
  */
 export function serverStateOf({
-  clock: { offsetUs, boundUs },
+  clock: { offsetFromLeaderUs, boundUs },
   state,
 }: Pick<LocalSnapshot, 'clock' | 'state'>): ServerState {
   const { status, leading, leader, errorBound } = syncStateOf(state);
-  if (offsetUs === null || boundUs === null || leader === undefined)
+  if (offsetFromLeaderUs === null || boundUs === null || leader === undefined)
     return {
       leap: 3,
       stratum: 0,
@@ -146,7 +146,7 @@ export function serverStateOf({
     leap: 0,
     stratum: 2,
     rootDelay: sum(error, error),
-    rootDispersion: sum(minus(boundUs, error), magnitude(offsetUs)),
+    rootDispersion: sum(minus(boundUs, error), magnitude(offsetFromLeaderUs)),
     reference: referenceIdOf(leader),
   };
 }

@@ -1,6 +1,5 @@
 /** Number formats of the web UI. A value is signed if its sign has a meaning. A dash stands for an unknown value. */
 
-import { toOffset } from '../../../shared/core/offset.ts';
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import type { LimitsView } from '../../../shared/monitor/frames/live-frames.ts';
@@ -20,11 +19,11 @@ export const formatSigned = onPage(describeSigned);
 export const formatErrorBound = onPage(describeBound);
 /** An estimated offset with its error bound: `+0.02 ms ±5.64 ms`. */
 export const formatEstimate = (
-  clock: { readonly offsetUs: number | null; readonly boundUs: number | null } | undefined,
+  clock: { readonly offsetFromLeaderUs: number | null; readonly boundUs: number | null } | undefined,
 ): string =>
-  `${formatSigned(toOffset(clock?.offsetUs))}${clock?.offsetUs == null || clock.boundUs === null ? '' : ` ${formatErrorBound(clock.boundUs)}`}`;
-export const formatTrueOffset = (clock: { readonly trueOffsetUs: number | null } | undefined): string =>
-  formatSigned(toOffset(clock?.trueOffsetUs));
+  `${formatSigned(clock?.offsetFromLeaderUs)}${clock?.offsetFromLeaderUs == null || clock.boundUs === null ? '' : ` ${formatErrorBound(clock.boundUs)}`}`;
+export const formatTrueOffset = (clock: { readonly trueOffsetFromLeaderUs: number | null } | undefined): string =>
+  formatSigned(clock?.trueOffsetFromLeaderUs);
 export const formatPpm = (rate: number | null | undefined): string =>
   rate === null || rate === undefined ? dash : `${rate < 0 ? '−' : '+'}${Math.abs(rate).toFixed(0)}${gap}ppm`;
 /** What a rate adds in one minute, without its sign: `4.8 ms` for 80 ppm. */

@@ -8,7 +8,6 @@
  */
 
 import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
-import { toOffset } from '../../core/offset.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause } from '../../core/text/clause.ts';
 import { type Duration, magnitude, minus, none, sum, type TrueTime } from '../../core/time.ts';
@@ -136,8 +135,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     const { node, leader } = segment;
     const clock = clockAt(segment, leaderOf(segment), at);
     const hostUncertainty = leader === null ? none : hosts.uncertaintyBetween(node, leader);
-    const { offsetUs, trueOffsetUs } = clock;
-    if (offsetUs === null || trueOffsetUs === null) return;
+    const { offsetFromLeaderUs, trueOffsetFromLeaderUs } = clock;
+    if (offsetFromLeaderUs === null || trueOffsetFromLeaderUs === null) return;
     const leaderSteps = bases.get(node)?.[0]?.leaderSteps ?? none;
     for (const boundKind of kinds) {
       const bound = boundKind.of(clock);
@@ -145,18 +144,18 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
       boundKind.checked += 1;
       // The leader's offset to itself is zero by definition, and is no evidence.
       if (leader !== node) boundKind.ofFollowers += 1;
-      if (isWithinBound({ offsetUs, trueOffsetUs, boundUs: minus(sum(bound, leaderSteps), hostUncertainty) }))
+      if (isWithinBound({ ...clock, boundUs: minus(sum(bound, leaderSteps), hostUncertainty) }))
         boundKind.contained += 1;
       else {
         const { of, since } = findSources(node, leader ?? node, at);
-        const unsure = isWithinBound({ offsetUs, trueOffsetUs, boundUs: sum(bound, leaderSteps, hostUncertainty) })
+        const unsure = isWithinBound({ ...clock, boundUs: sum(bound, leaderSteps, hostUncertainty) })
           ? { unsure: hostClockUncertainty([node, leader ?? node], at, hostUncertainty) }
           : {};
-        const message = clause`${observer.cluster.name(node)} reports an offset of ${amount(toOffset(offsetUs), 'offset')} ${amount(bound, 'bound')}, but the true offset is ${amount(toOffset(trueOffsetUs), 'offset')}`;
+        const message = clause`${observer.cluster.name(node)} reports an offset of ${amount(offsetFromLeaderUs, 'offset')} ${amount(bound, 'bound')}, but the true offset is ${amount(trueOffsetFromLeaderUs, 'offset')}`;
         const basis = bases.get(node);
         const canDependOn = ({ proof: [event] }: BrokenAssumption): boolean =>
           event?.kind !== 'node.lies' || isHeard(event, segment, basis);
-        const misfitOf = compareSizes(Math.abs(offsetUs - trueOffsetUs), at, basis?.at(-1)?.at);
+        const misfitOf = compareSizes(Math.abs(offsetFromLeaderUs - trueOffsetFromLeaderUs), at, basis?.at(-1)?.at);
         const cause = { at, since, of, canDependOn, misfitOf };
         report(boundKind, {
           kind: 'wrong-value',

@@ -6,7 +6,7 @@ import type { NodeView } from './live-frames.ts';
 
 export interface CurvePoints {
   readonly errorUs: number | null;
-  /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
+  /** The node's true offset minus its estimated offset. */
   readonly deviationUs: number | null;
   readonly boundUs: number | null;
   /** The drift of the raw clock, to one decimal. */
@@ -18,10 +18,10 @@ const noPoints: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null,
 /** A node that is down has no values. A node without an estimate has no deviation. */
 export function pointsOf(node: NodeView | undefined): CurvePoints {
   if (node === undefined || !node.up) return noPoints;
-  const { errorUs, offsetUs, trueOffsetUs, boundUs, driftPpm } = node.clock;
+  const { errorUs, offsetFromLeaderUs: estimate, trueOffsetFromLeaderUs: truth, boundUs, driftPpm } = node.clock;
   return {
     errorUs,
-    deviationUs: offsetUs === null || trueOffsetUs === null ? null : offsetUs - trueOffsetUs,
+    deviationUs: estimate === null || truth === null ? null : truth - estimate,
     boundUs,
     driftPpm: driftPpm && Math.round(10 * driftPpm) / 10,
   };

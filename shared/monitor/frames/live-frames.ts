@@ -35,10 +35,10 @@ export type VerdictName = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | '
 export interface ClockView extends ClockRecord {
   /** The disciplined clock (the raw clock plus all corrections) minus true time; positive: this clock is ahead. */
   readonly errorUs: number | null;
-  /** The leader's clock minus this one, as the node estimates it; positive: the leader is ahead. */
-  readonly offsetUs: number | null;
+  /** This clock minus the leader's, as the node estimates it; positive: this clock is ahead. */
+  readonly offsetFromLeaderUs: number | null;
   /** The true value of the same difference. */
-  readonly trueOffsetUs: number | null;
+  readonly trueOffsetFromLeaderUs: number | null;
   /** The node's error bound: the maximum difference between its estimated and its true offset. */
   readonly boundUs: number | null;
   /**
@@ -47,7 +47,7 @@ export interface ClockView extends ClockRecord {
    */
   readonly steadyUs?: number;
   readonly status: SyncStatus;
-  /** The reason for the status, as the node reported it; `null` if it reported none. */
+  /** The reason for the status, in words; `null` if the node reported none. */
   readonly why: string | null;
   /** The true drift of the raw (uncorrected hardware) clock; positive: it runs fast. */
   readonly driftPpm: number | null;
@@ -348,7 +348,7 @@ export interface PastFrame {
 
 export interface PastCurves {
   readonly errorUs: readonly (number | null)[];
-  /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
+  /** The node's true offset minus its estimated offset. */
   readonly deviationUs: readonly (number | null)[];
   readonly boundUs: readonly (number | null)[];
   /** The console of an older release does not send it. */

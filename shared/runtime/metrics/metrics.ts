@@ -140,13 +140,13 @@ export const metrics = {
   }),
 
   lockstep_clock_error_seconds: gauge(clockNodes, 'Disciplined clock minus true time; positive: this clock is ahead.'),
-  lockstep_clock_offset_seconds: gauge(
+  lockstep_clock_offset_from_leader_seconds: gauge(
     clockNodes,
-    "Leader's clock minus this clock, unfinished slews included, as this node estimates it; positive: the leader is ahead. The sign is opposite to that of the clock error. NaN if there is no estimate.",
+    "This clock minus the leader's clock, unfinished slews included, as this node estimates it; positive: this clock is ahead. NaN if there is no estimate.",
   ),
-  lockstep_clock_true_offset_seconds: gauge(
+  lockstep_clock_true_offset_from_leader_seconds: gauge(
     clockNodes,
-    "True value of the leader's clock minus this clock; positive: the leader is ahead. NaN while there is no data from the leader.",
+    "True value of this clock minus the leader's clock; positive: this clock is ahead. NaN while there is no data from the leader.",
   ),
   lockstep_clock_offset_bound_seconds: gauge(
     clockNodes,

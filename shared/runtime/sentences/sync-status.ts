@@ -11,8 +11,8 @@ interface ShownNode<Status> {
   readonly leader: string | null;
   readonly clock: {
     readonly status: Status;
-    readonly offsetUs: number | null;
-    readonly trueOffsetUs: number | null;
+    readonly offsetFromLeaderUs: number | null;
+    readonly trueOffsetFromLeaderUs: number | null;
     readonly slewing: boolean;
     readonly strobeUs?: number | undefined;
   };
@@ -32,8 +32,8 @@ export function shownStatusOf<Status extends string>(
 ): Status | 'catching-up' | 'unknown' {
   if (clock.status !== 'synchronized') return clock.status;
   if (keepsJumping(clock)) return 'unknown';
-  if (isFar(clock.offsetUs)) return 'catching-up';
-  if (isFar(clock.trueOffsetUs)) return 'unknown';
+  if (isFar(clock.offsetFromLeaderUs)) return 'catching-up';
+  if (isFar(clock.trueOffsetFromLeaderUs)) return 'unknown';
   if (leader !== name || cluster === undefined || !isApartFromGroup(name, cluster)) return clock.status;
   return clock.slewing ? 'catching-up' : 'unknown';
 }
@@ -45,7 +45,7 @@ export function shownStatusOf<Status extends string>(
 function isApartFromGroup(leader: string, { nodes, setup }: ShownCluster): boolean {
   if (setup?.clock !== 'berkeley') return false;
   const offsetsUs = nodes.flatMap((node) =>
-    node.role === 'member' && node.leader === leader ? (node.clock.trueOffsetUs ?? []) : [],
+    node.role === 'member' && node.leader === leader ? (node.clock.trueOffsetFromLeaderUs ?? []) : [],
   );
   return [1, -1].some((sign) => 2 * offsetsUs.filter((us) => sign * us > maxInSyncUs).length > offsetsUs.length);
 }

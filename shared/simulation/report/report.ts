@@ -3,7 +3,6 @@
  * sheet's output.
  */
 
-import { type Offset, toOffset } from '../../core/offset.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { Part } from '../../core/text/clause.ts';
 import { printable } from '../../core/text/printable.ts';
@@ -100,14 +99,14 @@ const formatLabelled = (rows: readonly (readonly string[])[], labelWidth: number
   formatTable(rows, { leftColumns: 2, gap: ' ', minWidths: [labelWidth] });
 
 function formatClocks(clocks: ReportParts['clocks'], names: Names): readonly string[] {
-  const rows = [...clocks].map(([id, { errorUs, offsetUs, trueOffsetUs, boundUs }]) => {
+  const rows = [...clocks].map(([id, { errorUs, offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs }]) => {
     const estimate =
       boundUs === null
         ? 'no error bound'
-        : `offset ${formatOffset(toOffset(offsetUs))} ${formatBound(boundUs)}, true offset ${formatOffset(toOffset(trueOffsetUs))}`;
+        : `offset ${formatOffset(offsetFromLeaderUs)} ${formatBound(boundUs)}, true offset ${formatOffset(trueOffsetFromLeaderUs)}`;
     return [printable(nameOf(names, id)), `error ${format(errorUs)}, ${estimate}`];
   });
   return formatLabelled(rows, nameWidth(names));
 }
 
-const formatOffset = (us: Offset | null): string => (us === null ? 'unknown' : format(us));
+const formatOffset = (us: Duration | null): string => (us === null ? 'unknown' : format(us));

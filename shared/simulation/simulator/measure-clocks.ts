@@ -207,8 +207,14 @@ class ReadingStatistics {
 
   #addSample(node: NodeId, at: TrueTime): void {
     const clock = this.#checker.bound.at(node, at);
-    if (clock === undefined || clock.offsetUs === null || clock.trueOffsetUs === null || clock.boundUs === null) return;
-    const error = Math.abs(clock.offsetUs - clock.trueOffsetUs);
+    if (
+      clock === undefined ||
+      clock.offsetFromLeaderUs === null ||
+      clock.trueOffsetFromLeaderUs === null ||
+      clock.boundUs === null
+    )
+      return;
+    const error = Math.abs(clock.offsetFromLeaderUs - clock.trueOffsetFromLeaderUs);
     const { sums } = this;
     sums.samples += 1;
     sums.contained += error <= clock.boundUs ? 1 : 0;

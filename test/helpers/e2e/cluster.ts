@@ -267,9 +267,9 @@ export async function whileDisconnected(
 
 /** Returns a node's error bound and the actual error of its offset, if both are known. */
 export function errorBoundOf({ name, clock }: NodeView): { name: string; gapUs: number; boundUs: number } | undefined {
-  const { offsetUs, trueOffsetUs, boundUs } = clock;
-  if (offsetUs === null || trueOffsetUs === null || boundUs === null) return undefined;
-  return { name, gapUs: Math.abs(offsetUs - trueOffsetUs), boundUs };
+  const { offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs } = clock;
+  if (offsetFromLeaderUs === null || trueOffsetFromLeaderUs === null || boundUs === null) return undefined;
+  return { name, gapUs: Math.abs(offsetFromLeaderUs - trueOffsetFromLeaderUs), boundUs };
 }
 
 export const hasCorrectBound = (node: NodeView): boolean => {

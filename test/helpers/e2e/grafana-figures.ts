@@ -118,13 +118,13 @@ const minuteCount = (name: string, total: (state: StateView) => number | undefin
 /** What a panel must show, by its title. */
 const expectations: Readonly<Record<string, Expectation>> = {
   'Offset from the leader (above zero: ahead of the leader)': clockFigure(({ clock }) =>
-    scaled(clock.trueOffsetUs, -1e-6),
+    scaled(clock.trueOffsetFromLeaderUs, 1e-6),
   ),
   'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)': {
     figures: (state) => byNode(clockNodes(state), ({ id }) => scaled(presentOffsetsOf(state).offsetsUs.get(id), 1e-3)),
     tolerance: 1,
   },
-  'Offset as each node estimates it': clockFigure(({ clock }) => scaled(clock.offsetUs, -1e-6)),
+  'Offset as each node estimates it': clockFigure(({ clock }) => scaled(clock.offsetFromLeaderUs, 1e-6)),
   'Clock error (above zero: ahead of true time)': clockFigure(({ clock }) => scaled(clock.errorUs, 1e-6)),
   'Hardware clock drift': { ...clockFigure(({ clock }) => scaled(clock.driftPpm, 1)), tolerance: 1 },
   'Term of each node': clockFigure(({ term }) => (term === null ? undefined : Number.parseInt(term, 10))),

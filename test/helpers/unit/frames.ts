@@ -12,8 +12,8 @@ import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 
 const synchronised: ClockView = {
   errorUs: 1_000,
-  offsetUs: 200,
-  trueOffsetUs: 150,
+  offsetFromLeaderUs: -200,
+  trueOffsetFromLeaderUs: -150,
   boundUs: 900,
   status: 'synchronized',
   why: null,

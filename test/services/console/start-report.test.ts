@@ -63,6 +63,6 @@ it('suggests no node to kill before there is a leader', () => {
 
 it('is not ready while the clocks are more than 10 ms apart', () => {
   report(stateView({ nodes: [kmc, nodeView('mit', { errorUs: 15_000 })] }));
-  report(stateView({ nodes: [kmc, nodeView('mobile', { status: 'synchronized', offsetUs: 14_000 })] }));
+  report(stateView({ nodes: [kmc, nodeView('mobile', { status: 'synchronized', offsetFromLeaderUs: -14_000 })] }));
   expect(lines).toEqual([]);
 });

@@ -40,8 +40,11 @@ const delivered = ({ messages }: StateView, kind: string): number => messages[ki
 /** Returns the nodes whose true offset is outside their error bound. */
 const wrongBounds = ({ nodes }: StateView): readonly NodeView[] =>
   nodes.filter(
-    ({ clock: { offsetUs, trueOffsetUs, boundUs } }) =>
-      offsetUs !== null && trueOffsetUs !== null && boundUs !== null && Math.abs(offsetUs - trueOffsetUs) > boundUs + 3,
+    ({ clock: { offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs } }) =>
+      offsetFromLeaderUs !== null &&
+      trueOffsetFromLeaderUs !== null &&
+      boundUs !== null &&
+      Math.abs(offsetFromLeaderUs - trueOffsetFromLeaderUs) > boundUs + 3,
   );
 
 /** Waits for at least `count` events of a kind after sequence number `since`, and returns them. */
@@ -69,7 +72,9 @@ describe('a cluster of processes', () => {
     let checked = 0;
     const checkBounds = (state: StateView): StateView => {
       expect(wrongBounds(state)).toEqual([]);
-      checked += state.nodes.filter(({ clock }) => clock.boundUs !== null && clock.trueOffsetUs !== null).length;
+      checked += state.nodes.filter(
+        ({ clock }) => clock.boundUs !== null && clock.trueOffsetFromLeaderUs !== null,
+      ).length;
       return state;
     };
     const boundOf = ({ clock }: NodeView): number => clock.boundUs ?? 0;
@@ -139,7 +144,7 @@ describe('a cluster of processes', () => {
     const gone = await cluster.until((state) => !nodeOf('mit', state).up);
     expect(nodeOf('mit', gone)).toMatchObject({
       leader: null,
-      clock: { errorUs: null, offsetUs: null, boundUs: null, status: 'unknown' },
+      clock: { errorUs: null, offsetFromLeaderUs: null, boundUs: null, status: 'unknown' },
     });
     expect(await cluster.lockstep('kill', 'mit')).toMatchObject({ code: 1, err: `mit is not running ${where}\n` });
     expect(await cluster.lockstep('restart', '2', '--json')).toMatchObject({
@@ -206,7 +211,8 @@ describe('a clock with a fault', () => {
     // The bound from before the jump is wrong after it. The broken assumption explains that, so it is not a bug.
     await cluster.until((state) => verdictOf('clock.bound', state) === 'expected-violation');
     const back = await cluster.until(
-      (state) => synchronized(state) && Math.abs(nodeOf('mit', state).clock.trueOffsetUs ?? Infinity) < 50_000,
+      (state) =>
+        synchronized(state) && Math.abs(nodeOf('mit', state).clock.trueOffsetFromLeaderUs ?? Infinity) < 50_000,
     );
     expect(wrongBounds(back)).toEqual([]);
     expect(failures(back)).toEqual([]);

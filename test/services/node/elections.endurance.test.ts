@@ -102,12 +102,13 @@ class Cluster {
   #until(matches: (state: StateView) => boolean): Promise<StateView> {
     return this.#up.until((state) => {
       for (const { name, clock } of state.nodes) {
-        const { offsetUs, trueOffsetUs, boundUs } = clock;
-        if (offsetUs === null || trueOffsetUs === null || boundUs === null) continue;
+        const { offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs } = clock;
+        if (offsetFromLeaderUs === null || trueOffsetFromLeaderUs === null || boundUs === null) continue;
         this.#checked += 1;
-        expect(Math.abs(offsetUs - trueOffsetUs), `${name} claims ${offsetUs} +- ${boundUs} us`).toBeLessThanOrEqual(
-          boundUs + 3,
-        );
+        expect(
+          Math.abs(offsetFromLeaderUs - trueOffsetFromLeaderUs),
+          `${name} claims ${offsetFromLeaderUs} +- ${boundUs} us`,
+        ).toBeLessThanOrEqual(boundUs + 3);
       }
       return matches(state);
     });

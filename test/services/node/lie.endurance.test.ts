@@ -9,8 +9,11 @@ import { up } from '../../helpers/integration/lab/command-line.ts';
 
 const synchronized = ({ nodes }: StateView): boolean =>
   nodes.every((n) => n.up && (n.role === 'ledger' || (n.clock.status === 'synchronized' && n.clock.boundUs !== null)));
-const hasCorrectBound = ({ clock: { offsetUs, trueOffsetUs, boundUs } }: NodeView): boolean =>
-  offsetUs !== null && trueOffsetUs !== null && boundUs !== null && Math.abs(offsetUs - trueOffsetUs) <= boundUs + 3;
+const hasCorrectBound = ({ clock: { offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs } }: NodeView): boolean =>
+  offsetFromLeaderUs !== null &&
+  trueOffsetFromLeaderUs !== null &&
+  boundUs !== null &&
+  Math.abs(offsetFromLeaderUs - trueOffsetFromLeaderUs) <= boundUs + 3;
 
 it('a false time from one of three members does not break the error bound of a device that asks all', async () => {
   const cluster = await up(['--nodes', '3'], { SERVERS: 'all' });

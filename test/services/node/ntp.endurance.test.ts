@@ -135,7 +135,9 @@ describe("a node's clock", () => {
     await startNode(1, { OFFSET_MS: '-300', DRIFT_PPM: '-80' });
     await until('node 1 has slewed to the leader', async () => {
       const { status, clock } = await cluster.state(1);
-      return status === 'synchronized' && clock.offsetUs !== null && Math.abs(clock.offsetUs) < 3_000;
+      return (
+        status === 'synchronized' && clock.offsetFromLeaderUs !== null && Math.abs(clock.offsetFromLeaderUs) < 3_000
+      );
     });
     const before = await errorOf(1);
     const [own, leaders, answer] = [await read(1), await read(2), await ask(1)];

@@ -26,9 +26,9 @@ describe('a cluster', () => {
     for (const id of [1, 2, 3, 101]) {
       const { leader, clock } = await waitUntilSynchronised(cluster, id);
       expect(leader).toBe('n3');
-      expect(Math.abs((clock.offsetUs ?? Number.NaN) - (clock.trueOffsetUs ?? Number.NaN))).toBeLessThanOrEqual(
-        (clock.boundUs ?? 0) + 3,
-      );
+      expect(
+        Math.abs((clock.offsetFromLeaderUs ?? Number.NaN) - (clock.trueOffsetFromLeaderUs ?? Number.NaN)),
+      ).toBeLessThanOrEqual((clock.boundUs ?? 0) + 3);
     }
     const rounds = (): number =>
       watchers[2]?.events.filter(({ kind }) => kind === 'berkeley.round-finished').length ?? 0;

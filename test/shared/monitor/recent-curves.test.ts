@@ -19,7 +19,11 @@ const snapshotAt = (at: number, nodes: number): Snapshot => ({
   state: {
     nodes: Array.from(
       { length: nodes },
-      () => ({ up: true, clock: { errorUs: at, offsetUs: 5, trueOffsetUs: 2, boundUs: 9 } }) as NodeView,
+      () =>
+        ({
+          up: true,
+          clock: { errorUs: at, offsetFromLeaderUs: -5, trueOffsetFromLeaderUs: -2, boundUs: 9 },
+        }) as NodeView,
     ),
   } as unknown as Snapshot['state'],
 });

@@ -77,8 +77,16 @@ describe('the instant of a snapshot', () => {
 
 describe('a clock', () => {
   it.each([
-    ['at the start of its segment', 100_000, { errorUs: 2_000, offsetUs: -1_500, trueOffsetUs: -2_000, boundUs: 900 }],
-    ['later in its segment', 1_100_000, { errorUs: 1_950, offsetUs: -1_450, trueOffsetUs: -1_950, boundUs: 1_300 }],
+    [
+      'at the start of its segment',
+      100_000,
+      { errorUs: 2_000, offsetFromLeaderUs: 1_500, trueOffsetFromLeaderUs: 2_000, boundUs: 900 },
+    ],
+    [
+      'later in its segment',
+      1_100_000,
+      { errorUs: 1_950, offsetFromLeaderUs: 1_450, trueOffsetFromLeaderUs: 1_950, boundUs: 1_300 },
+    ],
   ])('is read %s', (_, at, expected) => {
     const monitor = createMonitor();
     const { kmc, ...others } = startNodes(monitor, {});
@@ -132,11 +140,14 @@ describe('a clock', () => {
     const monitor = createMonitor();
     const { kmc, master } = startNodes(monitor, { kmc: 700 });
     kmc?.sendSegment({ trueUs: 50_000, term: '1.5.3' });
-    expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.trueOffsetUs).toBeNull();
+    expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.trueOffsetFromLeaderUs).toBeNull();
     kmc?.sendSegment({ trueUs: 60_000 });
-    expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.trueOffsetUs).toBe(0);
+    expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.trueOffsetFromLeaderUs).toBe(0);
     monitor.handleDisconnect(master?.node ?? expect.fail());
-    expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock).toMatchObject({ trueOffsetUs: null, errorUs: 0 });
+    expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock).toMatchObject({
+      trueOffsetFromLeaderUs: null,
+      errorUs: 0,
+    });
   });
 
   it('is unknown before its first segment, although its node is up', () => {

@@ -33,8 +33,8 @@ describe('a clock segment', () => {
     const claim = segment({ offsetUs: us(40), offsetPpm: ppm(-20), boundUs: us(100), boundPpm: ppm(400) });
     expect(clockAt(claim, segment({ errorUs: us(530) }), at(11))).toEqual({
       errorUs: 500,
-      offsetUs: 20,
-      trueOffsetUs: 30,
+      offsetFromLeaderUs: -20,
+      trueOffsetFromLeaderUs: -30,
       boundUs: 500,
     });
   });
@@ -48,8 +48,8 @@ describe('a clock segment', () => {
   it('has no offset or bound if the node reported none', () => {
     expect(clockAt(segment({}), segment({}), at(12))).toEqual({
       errorUs: 500,
-      offsetUs: null,
-      trueOffsetUs: 0,
+      offsetFromLeaderUs: null,
+      trueOffsetFromLeaderUs: 0,
       boundUs: null,
     });
   });
@@ -57,20 +57,22 @@ describe('a clock segment', () => {
 
 describe('the true offset', () => {
   it("is the leader's clock minus the node's own, so that a fast leader is ahead", () => {
-    expect(clockAt(segment({ errorUs: us(100) }), segment({ errorUs: us(900) }), at(10)).trueOffsetUs).toBe(800);
+    expect(clockAt(segment({ errorUs: us(100) }), segment({ errorUs: us(900) }), at(10)).trueOffsetFromLeaderUs).toBe(
+      -800,
+    );
   });
   it('is unknown while the leader is down', () =>
-    expect(clockAt(segment({}), undefined, at(10)).trueOffsetUs).toBeNull());
+    expect(clockAt(segment({}), undefined, at(10)).trueOffsetFromLeaderUs).toBeNull());
   it('is unknown if the leader is in another term than its follower', () => {
-    expect(clockAt(segment({}), segment({ term: '1.5.2' }), at(10)).trueOffsetUs).toBeNull();
+    expect(clockAt(segment({}), segment({ term: '1.5.2' }), at(10)).trueOffsetFromLeaderUs).toBeNull();
   });
 });
 
 describe('an error bound', () => {
   const claim = (offset: number | null, truth: number | null, bound: number | null) =>
     isWithinBound({
-      offsetUs: offset as Duration | null,
-      trueOffsetUs: truth as Duration | null,
+      offsetFromLeaderUs: offset as Duration | null,
+      trueOffsetFromLeaderUs: truth as Duration | null,
       boundUs: bound as Duration | null,
     });
 

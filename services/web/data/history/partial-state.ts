@@ -71,6 +71,6 @@ function withTrueOffsets(nodes: readonly NodeView[]): readonly NodeView[] {
   return nodes.map((node) =>
     node.clock.errorUs === null
       ? node
-      : { ...node, clock: { ...node.clock, trueOffsetUs: leaderUs - node.clock.errorUs } },
+      : { ...node, clock: { ...node.clock, trueOffsetFromLeaderUs: node.clock.errorUs - leaderUs } },
   );
 }

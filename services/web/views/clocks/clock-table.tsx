@@ -1,6 +1,5 @@
 /** One row for each clock: its state, its true error, and its offset from the leader. */
 
-import { describeClockReason } from '../../../../shared/core/offset.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
@@ -70,7 +69,7 @@ function ClockRow({ node, hue }: { readonly node: NodeView; readonly hue: number
         </button>
         {isLeading(node) && <Crown />}
       </th>
-      <td class={`standing ${tones[state]}`} title={clock?.why == null ? undefined : describeClockReason(clock.why)}>
+      <td class={`standing ${tones[state]}`} title={clock?.why ?? undefined}>
         <Icon /> {stateWords[state]}
       </td>
       <td>{formatTrueOffset(clock)}</td>

@@ -9,7 +9,6 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { describeClockReason } from '../../../../shared/core/offset.ts';
 import type { CurvePoints } from '../../../../shared/monitor/frames/curves.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -157,16 +156,16 @@ export function ClockTracking() {
 }
 
 function describeBound(node: NodeView): string {
-  const { offsetUs, trueOffsetUs, boundUs, steadyUs, status, why } = node.clock;
+  const { offsetFromLeaderUs, trueOffsetFromLeaderUs, boundUs, steadyUs, status, why } = node.clock;
   if (!node.up) return `The node is ${stateWords[node.state]} and has no error bound.`;
-  if (boundUs === null || offsetUs === null)
+  if (boundUs === null || offsetFromLeaderUs === null)
     return why === null || status === 'synchronized'
       ? 'The node has no error bound now.'
-      : `The node has no error bound now: ${describeClockReason(why)}.`;
-  if (trueOffsetUs === null)
+      : `The node has no error bound now: ${why}.`;
+  if (trueOffsetFromLeaderUs === null)
     return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
   if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
-  const deviation = offsetUs - trueOffsetUs;
+  const deviation = trueOffsetFromLeaderUs - offsetFromLeaderUs;
   const narrower =
     steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
   return `The estimate is ${format.formatTimeSpan(deviation)} off, ${Math.abs(deviation) <= boundUs ? 'within' : 'which violates'} its bound of ${format.formatErrorBound(boundUs)}${narrower}.`;

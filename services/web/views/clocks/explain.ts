@@ -1,6 +1,5 @@
 /** Turns a correction into a title, a picture and its arithmetic, in the form of the lessons. */
 
-import { toOffset } from '../../../../shared/core/offset.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { ConsoleEventOf } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -134,7 +133,7 @@ function explainSelection(
 export function explainOffsets(subject: string, outcome: string, clocks: readonly Clock[]): Explanation {
   const { signed } = formatterFor(10);
   const rows = clocks.flatMap((clock) => {
-    const us = clock.up ? toOffset(clock.clock.trueOffsetUs) : null;
+    const us = clock.up ? clock.clock.trueOffsetFromLeaderUs : null;
     return us === null ? [] : [rowOf(clock, us, signed(us))];
   });
   return {

@@ -26,7 +26,9 @@ export const endsSynchronised: Expectation = {
       .map((segment) => errorAt(segment, end) + pendingAt(segment, end));
     const bounds = clocks.map((c) => c.boundUs);
     if (clocks.length !== run.scenario.nodes.length || bounds.some((b) => b === null)) return false;
-    const within = clocks.every((c) => Math.abs((c.offsetUs ?? 0) - (c.trueOffsetUs ?? 0)) <= (c.boundUs ?? 0) + 3);
+    const within = clocks.every(
+      (c) => Math.abs((c.offsetFromLeaderUs ?? 0) - (c.trueOffsetFromLeaderUs ?? 0)) <= (c.boundUs ?? 0) + 3,
+    );
     return within && Math.max(...errors) - Math.min(...errors) <= 2 * Math.max(...bounds.map((b) => b ?? 0));
   },
 };

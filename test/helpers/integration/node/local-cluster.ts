@@ -154,8 +154,8 @@ export interface State {
   readonly status: string;
   readonly clock: {
     readonly errorUs: number;
-    readonly offsetUs: number | null;
-    readonly trueOffsetUs: number | null;
+    readonly offsetFromLeaderUs: number | null;
+    readonly trueOffsetFromLeaderUs: number | null;
     readonly boundUs: number | null;
   };
   readonly peers: readonly { readonly id: number; readonly up: boolean }[];
@@ -165,7 +165,7 @@ export interface State {
 export const waitUntilSynchronised = (cluster: LocalCluster, id: number): Promise<State> =>
   until(`node ${id} is synchronized`, async () => {
     const state = await cluster.state(id);
-    return state.status === 'synchronized' && state.clock.trueOffsetUs !== null && state;
+    return state.status === 'synchronized' && state.clock.trueOffsetFromLeaderUs !== null && state;
   });
 
 async function freePorts(count: number): Promise<readonly number[]> {

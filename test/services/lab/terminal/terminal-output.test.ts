@@ -17,8 +17,8 @@ type Node = StateView['nodes'][number];
 
 const clock: Node['clock'] = {
   errorUs: 1_250,
-  offsetUs: -1_200,
-  trueOffsetUs: -1_250,
+  offsetFromLeaderUs: 1_200,
+  trueOffsetFromLeaderUs: 1_250,
   boundUs: 850,
   status: 'synchronized',
   why: null,
@@ -47,8 +47,8 @@ const down = {
   clock: {
     ...clock,
     errorUs: null,
-    offsetUs: null,
-    trueOffsetUs: null,
+    offsetFromLeaderUs: null,
+    trueOffsetFromLeaderUs: null,
     boundUs: null,
     driftPpm: null,
     status: 'unknown' as const,
@@ -79,7 +79,7 @@ const lineWith = (...facts: readonly string[]) =>
 const allInSync = lineWith('every', 'in sync', '2.5 ms');
 
 it('neither the table nor the changes call a clock in sync that is 40 ms off', () => {
-  const off = node('kmc', { clock: { ...clock, offsetUs: 40_000, trueOffsetUs: 40_000 } });
+  const off = node('kmc', { clock: { ...clock, offsetFromLeaderUs: -40_000, trueOffsetFromLeaderUs: -40_000 } });
   const apart = state({ nodes: [off, node('master')] });
   expect(formatStatusTable(apart, plain).find((line) => line.includes('kmc'))).toContain('catching up');
   expect(changesOf(state(), apart)).toEqual([lineWith('kmc', 'catching up')]);

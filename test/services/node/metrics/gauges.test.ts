@@ -47,7 +47,13 @@ const samples = Array.from(
 it('a follower exports each value under its own name', () => {
   const values = gauges({
     line: { driftPpm: 110, frequencyPpm: -40, pendingUs: 1_200, status: 'free-running' },
-    clock: { errorUs: -1_000, offsetUs: 2_000, trueOffsetUs: 3_000, boundUs: 9_000, steadyUs: 8_000 },
+    clock: {
+      errorUs: -1_000,
+      offsetFromLeaderUs: 2_000,
+      trueOffsetFromLeaderUs: 3_000,
+      boundUs: 9_000,
+      steadyUs: 8_000,
+    },
     sync: {
       leader: nodeId(4),
       term: { number: 7, node: nodeId(4), incarnation: incarnation(9) },
@@ -59,8 +65,8 @@ it('a follower exports each value under its own name', () => {
   expect(drift).toBeCloseTo(0.00004, 6);
   expect(rest).toEqual({
     clock_error_seconds: -0.001,
-    clock_offset_seconds: 0.002,
-    clock_true_offset_seconds: 0.003,
+    clock_offset_from_leader_seconds: 0.002,
+    clock_true_offset_from_leader_seconds: 0.003,
     clock_offset_bound_seconds: 0.009,
     clock_offset_steady_bound_seconds: 0.008,
     clock_frequency_error_ratio: 0.00011,
@@ -82,12 +88,12 @@ it('a follower exports each value under its own name', () => {
 it('a leader exports an offset of zero, because it is its own reference', () => {
   const values = gauges({
     line: { driftPpm: 0, frequencyPpm: 0, pendingUs: -500, status: 'synchronized' },
-    clock: { errorUs: 4_000, offsetUs: 0, trueOffsetUs: 0, boundUs: 0 },
+    clock: { errorUs: 4_000, offsetFromLeaderUs: 0, trueOffsetFromLeaderUs: 0, boundUs: 0 },
     sync: { leader: nodeId(1), leading: true },
   });
   expect(values).toMatchObject({
     clock_error_seconds: 0.004,
-    clock_offset_seconds: 0,
+    clock_offset_from_leader_seconds: 0,
     clock_offset_bound_seconds: 0,
     clock_offset_steady_bound_seconds: Number.POSITIVE_INFINITY,
     clock_correction_pending_seconds: -0.0005,
@@ -102,11 +108,11 @@ it('a leader exports an offset of zero, because it is its own reference', () => 
 it('an unsynchronised clock exports no offset and an infinite bound', () => {
   const values = gauges({
     line: { driftPpm: 0, frequencyPpm: 0, pendingUs: 0, status: 'unknown' },
-    clock: { errorUs: 1, offsetUs: null, trueOffsetUs: null, boundUs: null },
+    clock: { errorUs: 1, offsetFromLeaderUs: null, trueOffsetFromLeaderUs: null, boundUs: null },
   });
   expect(values).toMatchObject({
-    clock_offset_seconds: Number.NaN,
-    clock_true_offset_seconds: Number.NaN,
+    clock_offset_from_leader_seconds: Number.NaN,
+    clock_true_offset_from_leader_seconds: Number.NaN,
     clock_offset_bound_seconds: Number.POSITIVE_INFINITY,
     clock_offset_steady_bound_seconds: Number.POSITIVE_INFINITY,
     clock_drift_estimate_ratio: Number.NaN,

@@ -180,10 +180,15 @@ describe('the server state', () => {
     leader: us(300),
     errorBound: { leaderPending: us(0), error: us(2_000), asOf: us(0), growth: us(900) },
   };
-  const serverState = (sync: Partial<SyncState>, offsetUs: number | null, boundUs: number | null): object => {
+  const serverState = (sync: Partial<SyncState>, offsetFromLeaderUs: number | null, boundUs: number | null): object => {
     const state = { clock: { state: { sync: { ...following, ...sync } } } };
     const { reference, ...rest } = serverStateOf({
-      clock: { errorUs: us(7), trueOffsetUs: null, offsetUs: us(offsetUs as number), boundUs: us(boundUs as number) },
+      clock: {
+        errorUs: us(7),
+        trueOffsetFromLeaderUs: null,
+        offsetFromLeaderUs: us(offsetFromLeaderUs as number),
+        boundUs: us(boundUs as number),
+      },
       state: state as never,
     });
     return { ...rest, reference: hex(reference) };

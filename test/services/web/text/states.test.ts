@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { clockStateOf, stateWords } from '../../../../services/web/text/states.ts';
 
-const wordFor = (state, status, trueOffsetUs) =>
-  stateWords[clockStateOf({ name: 'kmc', state, clock: { status, trueOffsetUs } })];
+const wordFor = (state, status, trueOffsetFromLeaderUs) =>
+  stateWords[clockStateOf({ name: 'kmc', state, clock: { status, trueOffsetFromLeaderUs } })];
 
 it('does not call a clock in sync that has jumped and not noticed', () => {
   expect([900, 30_000, -480_000].map((us) => wordFor('running', 'synchronized', us))).toEqual([

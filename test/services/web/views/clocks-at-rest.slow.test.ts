@@ -6,7 +6,6 @@ import { describeLastRejoin } from '../../../../services/web/data/analysis/rejoi
 import { createStore } from '../../../../services/web/data/state/store.ts';
 import { findLargeCorrection, listRecentCorrections } from '../../../../services/web/views/clocks/corrections.ts';
 import { describeFastestDrift, explainRest } from '../../../../services/web/views/clocks/drift-sentences.ts';
-import { toOffset } from '../../../../shared/core/offset.ts';
 import { presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
 
@@ -41,7 +40,7 @@ it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last lar
   expect(describeFastestDrift(state)).toMatch(/tapmi would gain 360\sms/);
   expect(reason).toMatch(/more than 0\.\d+\sms.*learned their rates/);
   for (const { id, clock } of state.nodes.filter(({ role }) => role !== 'ledger')) {
-    expect(presentOffsetsOf(state).offsetsUs.get(id)).toBe(toOffset(clock.trueOffsetUs));
+    expect(presentOffsetsOf(state).offsetsUs.get(id)).toBe(clock.trueOffsetFromLeaderUs);
     expect(minute.curves.get(id).at(-1).driftedUs).toBeCloseTo(60 * clock.driftPpm);
   }
   expect(findLargeCorrection(store, clock, atUs).sizeUs).toBeGreaterThan(250_000);

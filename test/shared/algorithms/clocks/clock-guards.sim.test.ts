@@ -53,7 +53,7 @@ describe.each(clockAlgorithms)('a clock that is synchronised by %s', (rule) => {
   it('adapts to a change of drift within the limit, and keeps its error bound', () => {
     const cluster = injectFault(synchronisedCluster(rule), { fault: 'drift', rate: ppm(-100) }).run(seconds(20));
     expect(statuses(cluster)).toEqual(['synchronized']);
-    expect(Math.abs(cluster.clock(follower).trueOffsetUs ?? Number.NaN)).toBeLessThan(20);
+    expect(Math.abs(cluster.clock(follower).trueOffsetFromLeaderUs ?? Number.NaN)).toBeLessThan(20);
     expect(cluster.verdictOn('clock.bound')).toBe('holds');
   });
 

@@ -24,9 +24,9 @@ describe.each(cases)('a group of $size with the average $average', ({ average, s
     cluster.at(seconds(6), () => process.crash()).at(seconds(9), () => process.start());
     cluster.run(seconds(30));
     const clocks = cluster.members.map((id) => cluster.clock(id));
-    for (const { boundUs, offsetUs } of clocks) {
+    for (const { boundUs, offsetFromLeaderUs } of clocks) {
       expect(boundUs).toBeLessThan(20_000);
-      expect(Math.abs(offsetUs ?? Number.NaN)).toBeLessThan(20_000);
+      expect(Math.abs(offsetFromLeaderUs ?? Number.NaN)).toBeLessThan(20_000);
     }
     expect(cluster.verdictOn('clock.bound')).toBe('holds');
     expect(cluster.verdictOn('clock.monotonic')).toBe('holds');

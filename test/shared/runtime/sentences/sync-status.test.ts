@@ -2,11 +2,16 @@
 import { expect, it } from 'vitest';
 import { shownStatusOf } from '../../../../shared/runtime/sentences/sync-status.ts';
 
-const node = (name: string, trueOffsetUs: number, offsetUs = trueOffsetUs, slewing = false) => ({
+const node = (
+  name: string,
+  trueOffsetFromLeaderUs: number,
+  offsetFromLeaderUs = trueOffsetFromLeaderUs,
+  slewing = false,
+) => ({
   name,
   role: 'member',
   leader: 'master',
-  clock: { status: 'synchronized', offsetUs, trueOffsetUs, slewing },
+  clock: { status: 'synchronized', offsetFromLeaderUs, trueOffsetFromLeaderUs, slewing },
 });
 
 it('is catching up if the node knows that it is far off, and not in sync until then', () => {

@@ -42,7 +42,10 @@ describe('ticks', () => {
 
   it('store the offset error beside the bound, and a gap if there is no estimate', () => {
     store.apply(tick(1_000_000), 0);
-    store.apply(tick(1_100_000, stateView({ nodes: [nodeView('kmc', { offsetUs: null, boundUs: null })] })), 100);
+    store.apply(
+      tick(1_100_000, stateView({ nodes: [nodeView('kmc', { offsetFromLeaderUs: null, boundUs: null })] })),
+      100,
+    );
     expect(curve('kmc', 'deviation')).toEqual([0.05, null]);
     expect(curve('kmc', 'bound')).toEqual([0.9, null]);
     expect(curve('mit', 'error')).toEqual([1, null]);

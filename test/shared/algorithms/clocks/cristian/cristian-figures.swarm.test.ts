@@ -16,11 +16,11 @@ const readings = amount(2_000, 10_000);
 const oneReading = { ...usual, runs: readings };
 const mean = (xs: readonly number[]): number => xs.reduce((a, x) => a + x, 0) / xs.length;
 
-/** The estimated offset minus the true offset at the end of each second, in milliseconds. */
+/** The true offset minus the estimated offset at the end of each second, in milliseconds. */
 function errors(cluster: ClockCluster, readings: number, of: NodeId = client): readonly number[] {
   return Array.from({ length: readings }, () => {
-    const { offsetUs, trueOffsetUs } = cluster.run(seconds(1), seconds(1)).clock(of);
-    return ((offsetUs ?? Number.NaN) - (trueOffsetUs ?? Number.NaN)) / 1_000;
+    const { offsetFromLeaderUs, trueOffsetFromLeaderUs } = cluster.run(seconds(1), seconds(1)).clock(of);
+    return ((trueOffsetFromLeaderUs ?? Number.NaN) - (offsetFromLeaderUs ?? Number.NaN)) / 1_000;
   });
 }
 
@@ -147,9 +147,11 @@ describe('a client that is cut off', () => {
     cluster.run(seconds(1));
     const before = cluster.clock(client).boundUs ?? Number.NaN;
     cluster.run(seconds(60));
-    const { boundUs, offsetUs, trueOffsetUs } = cluster.clock(client);
+    const { boundUs, offsetFromLeaderUs, trueOffsetFromLeaderUs } = cluster.clock(client);
     expect(Math.abs(((boundUs ?? Number.NaN) - before) / 6_000 - 1)).toBeLessThan(0.01);
-    expect(Math.abs((offsetUs ?? Number.NaN) - (trueOffsetUs ?? Number.NaN))).toBeLessThanOrEqual(boundUs ?? 0);
+    expect(Math.abs((offsetFromLeaderUs ?? Number.NaN) - (trueOffsetFromLeaderUs ?? Number.NaN))).toBeLessThanOrEqual(
+      boundUs ?? 0,
+    );
     expect(cluster.failed()).toEqual([]);
   });
 
@@ -164,7 +166,7 @@ describe('a client that is cut off', () => {
     ]);
     const [, free, unknown] = cluster.events('clock.status', client);
     expect((unknown?.trueUs ?? 0) - (free?.trueUs ?? 0)).toBeGreaterThan(89_990_000);
-    expect(cluster.clock(client)).toMatchObject({ offsetUs: null, boundUs: null });
+    expect(cluster.clock(client)).toMatchObject({ offsetFromLeaderUs: null, boundUs: null });
     expect(cluster.failed()).toEqual([]);
   });
 
