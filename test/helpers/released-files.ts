@@ -43,6 +43,12 @@ export const readReleased = (name: string): string => readFileSync(releasedPath(
 
 export const readReleasedJson = (name: string) => JSON.parse(readReleased(name));
 
+export const readReleasedLines = (name: string) =>
+  readReleased(name)
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
 /** The names of the files and folders that match a pattern without `**`. Throws if there is none. */
 export function releasedFiles(pattern: string): readonly string[] {
   const globs = pattern.split('/');
