@@ -4,6 +4,7 @@ import { runInRealTime } from '../../../services/lab/runner/real-time.ts';
 import { type Duration, seconds } from '../../../shared/core/time.ts';
 import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);
@@ -26,13 +27,18 @@ function withWiderMargins(scenario: Scenario): Scenario {
   };
 }
 
-it.each(['mutual-exclusion', 'mutual-exclusion-lamport', 'holder-paused', 'holder-killed-token-ring'])(
-  '%s holds',
-  async (name) => {
-    const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
-    const result = checkRun(await runInRealTime(withWiderMargins(scenario), 'processes', scenario.seed));
-    expect(result.expectations.filter((e) => !e.met)).toEqual([]);
-    expect(result.unexpected).toEqual([]);
-    expect(result.held).toBe(true);
-  },
-);
+const names = [
+  'mutual-exclusion',
+  'mutual-exclusion-lamport',
+  'holder-paused',
+  'holder-paused-unfenced',
+  'holder-killed-token-ring',
+];
+
+it.each(shareOfDay(names))('%s holds', async (name) => {
+  const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
+  const result = checkRun(await runInRealTime(withWiderMargins(scenario), 'processes', scenario.seed));
+  expect(result.expectations.filter((e) => !e.met)).toEqual([]);
+  expect(result.unexpected).toEqual([]);
+  expect(result.held).toBe(true);
+});

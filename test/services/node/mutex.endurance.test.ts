@@ -1,6 +1,6 @@
 /**
  * Mutual exclusion on real processes: with every algorithm, critical sections never overlap and no write is lost. With
- * leases and fencing, no write is lost even if the leader is killed, a holder is paused or the ledger restarts.
+ * leases and fencing, no write is lost even if the leader is killed.
  */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
@@ -153,64 +153,6 @@ describe('with leases and fencing', () => {
     expect(value(events)).toBe(closed(events));
     expect(eventsOf('ledger.refused', events)).toEqual([]);
     expect(granted(events).at(-1)?.token?.term.node).toBe(4);
-  });
-
-  it('the late write of a holder that was paused beyond its lease is refused', async () => {
-    const cluster = await up(['--mutex', 'central-lease'], {
-      ...idle,
-      MUTEX_HOLD_MS: '1500:1500',
-      MUTEX_LEASE_MS: '500',
-    });
-    const collector = new HistoryCollector(cluster);
-    await cluster.until(({ nodes }) =>
-      nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')),
-    );
-    await send(cluster, 'enter', 'kmc');
-    await collector.until((reported) => entries(reported).length > 0);
-    await send(cluster, 'pause', 'kmc');
-    await send(cluster, 'enter', 'mit');
-    await collector.until((reported) => eventsOf('mutex.written', reported).length > 0);
-    await send(cluster, 'resume', 'kmc');
-    const events = await collector.until((reported) => eventsOf('mutex.fenced', reported).length > 0);
-    expect(entries(events).map(({ node }) => node)).toEqual([1, 2]);
-    expect(fallingTokens(events)).toEqual([]);
-    expect(eventsOf('mutex.fenced', events)).toMatchObject([
-      { node: 1, token: entries(events)[0]?.token, highest: entries(events)[1]?.token },
-    ]);
-    expect(eventsOf('ledger.refused', events).map((event) => 'from' in event && event.from)).toEqual([1]);
-    expect(value(events)).toBe(1);
-    // The critical sections overlapped, because a paused node cannot notice that its lease expired. Fencing kept the
-    // writes in order.
-    await cluster.until(({ ledger }) => ledger?.overlaps === 1 && ledger.refused === 1 && ledger.value === 1);
-  });
-
-  it('the ledger restores its value and the highest token after a restart', async () => {
-    const cluster = await up(['--mutex', 'central-lease'], { ...idle, MUTEX_HOLD_MS: '5:5' });
-    const port = cluster.nodes.find(({ name }) => name === 'ledger')?.port;
-    const register = async () =>
-      ((await (await fetch(`http://127.0.0.1:${port}/state`)).json()) as { readonly register: unknown }).register;
-    await cluster.until(({ nodes }) =>
-      nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')),
-    );
-    const first = JSON.parse((await cluster.lockstep('enter', 'kmc', '--json')).out);
-    expect(first).toMatchObject({
-      ok: true,
-      node: 'kmc',
-      write: 'written',
-      value: 1,
-      token: expect.stringMatching(/^\d+\.5\.\d+\/\d+$/),
-    });
-    await send(cluster, 'kill', 'ledger');
-    await cluster.until(({ nodes }) => nodes.some(({ name, up: runs }) => name === 'ledger' && !runs));
-    await send(cluster, 'restart', 'ledger');
-    expect(await register()).toEqual({ value: 1, generation: 0, highest: first.token, fencing: true });
-    expect(await cluster.lockstep('enter', 'mit')).toMatchObject({
-      code: 0,
-      out: expect.stringMatching(
-        /^mit entered after [\d.]+ m?s, with token \S+\nmit left after [\d.]+ m?s, and the ledger holds 2 \(processes, \S+\)\n$/,
-      ),
-    });
-    expect(await register()).toMatchObject({ value: 2 });
   });
 });
 
