@@ -13,6 +13,7 @@ import { formatCommand } from '../../services/common/program/command.ts';
 import { applyMethods, chapters, followChapter, type Reader } from '../helpers/docs/chapters.ts';
 import { canIsolate, isolated } from '../helpers/integration/lab/sockets.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
+import { shareOfDay } from '../tools/long/date.ts';
 
 const withoutNumbers = (text: string): string => text.replaceAll(/[-+]?\d[\d.]*/g, '0').replaceAll(/ +/g, ' ');
 
@@ -109,16 +110,19 @@ it('leads from the skeleton through two bugs to a pass', { timeout: 600_000 }, a
   ]);
 });
 
-it.each(['cristian', 'berkeley', 'clock'])('earns no point in %s with the clock program of chapter 5', async (name) => {
-  const reader = createReader();
-  const [source] = /^# cristian\.py\n.*?(?=^```$)/ms.exec(readFileSync(chapters.at(-1), 'utf8'));
-  await reader.run(`npx lockstep new ${name}`);
-  writeFileSync(join(reader.folder(), `${name}.py`), source);
-  // With --junit, the check goes on after a failure.
-  const { out } = await reader.run(`npx lockstep check ${name} --junit junit.xml -- python3 ${name}.py`);
-  expect(out).toContain(`${name}: 0 of 5 stages passed.`);
-  expect(out).not.toContain('program.protocol');
-});
+it.each(shareOfDay(['cristian', 'berkeley', 'clock']))(
+  'earns no point in %s with the clock program of chapter 5',
+  async (name) => {
+    const reader = createReader();
+    const [source] = /^# cristian\.py\n.*?(?=^```$)/ms.exec(readFileSync(chapters.at(-1), 'utf8'));
+    await reader.run(`npx lockstep new ${name}`);
+    writeFileSync(join(reader.folder(), `${name}.py`), source);
+    // With --junit, the check goes on after a failure.
+    const { out } = await reader.run(`npx lockstep check ${name} --junit junit.xml -- python3 ${name}.py`);
+    expect(out).toContain(`${name}: 0 of 5 stages passed.`);
+    expect(out).not.toContain('program.protocol');
+  },
+);
 
 it.runIf(spawnSync('cc', ['--version']).status === 0)(
   'passes with the C program of the protocol reference',

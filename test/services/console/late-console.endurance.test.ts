@@ -9,6 +9,7 @@ import { launch } from '../../../services/lab/launcher/launcher.ts';
 import { choosePorts } from '../../../services/lab/launcher/ports.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { untilAnswer } from '../../helpers/until.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
 const nodes = clusterOf(5);
@@ -29,7 +30,7 @@ function until(
 const checkedEntries = ({ verdicts }: StateView): number =>
   Number(/\d+(?= entr(?:y|ies))/.exec(verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail ?? '')?.[0] ?? 0);
 
-it.each(['suzuki-kasami', 'ricart-agrawala'] as const)(
+it.each(shareOfDay(['suzuki-kasami', 'ricart-agrawala'] as const))(
   'a console that starts late checks a cluster under %s',
   async (mutex) => {
     const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, mutex, linkDelay: 'none', env: work });

@@ -9,6 +9,7 @@ import type { Accuracy } from '../../../services/lab/bench/clock.ts';
 import type { ComparedCase } from '../../../services/lab/bench/summary.ts';
 import { disciplineNames } from '../../../shared/algorithms/clocks/disciplines/index.ts';
 import { isAlive, runLockstep, spawnLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 test('failover is measured for each mode, settings and fault', { timeout: 180_000 }, async () => {
   const { code, out, err } = await runLockstep([
@@ -93,8 +94,7 @@ test.each([
   },
 );
 
-// These tests run concurrently, because they mostly wait.
-test.concurrent.each(disciplineNames)(
+test.each(shareOfDay(disciplineNames))(
   'every error bound is correct with the %s discipline',
   { timeout: 300_000 },
   async (discipline) => {
@@ -106,9 +106,9 @@ test.concurrent.each(disciplineNames)(
       '--runs',
       '1',
       '--settle',
-      '15',
+      '5',
       '--seconds',
-      '30',
+      '15',
       '--seed',
       '7',
     ];

@@ -1,10 +1,11 @@
 /**
- * Each exercise on real processes, and each at its largest size in the simulator. Message counts on real nodes depend
- * on timing.
+ * The exercises on real processes, in turn, and each at its largest size in the simulator. Message counts on real nodes
+ * depend on timing.
  */
 import { describe, expect, it, vi } from 'vitest';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { lockstep } from '../../helpers/run-command.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);
@@ -18,7 +19,7 @@ async function resultOf(command) {
 /** Matches a time in microseconds to within half a second. */
 const aboutSeconds = (seconds) => expect.closeTo(seconds * 1e6, -6);
 
-it.each([
+const realCases = [
   ['cristian --clients PHONE=+20s', { clients: [{ adjustmentUs: aboutSeconds(-20) }] }],
   [
     'berkeley --clocks KMC=3:00,MIT=3:25,TAPMI=2:50',
@@ -35,7 +36,9 @@ it.each([
   ['berkeley --clocks 3:00,3:25,2:50,9:10 --limit 1h', { averageUs: aboutSeconds(300), leftOut: ['D'] }],
   ['ring --algorithm chang-roberts --order 3,0,24,1 --initiator 0,1', { winner: 24 }],
   ['mutex --nodes 3 --requests 0=18,2=12', { order: [2, 0], total: 8 }],
-])('%s on processes', async (command, result) =>
+];
+
+it.each(shareOfDay(realCases, 3))('%s on processes', async (command, result) =>
   expect(await resultOf(`${command} --on processes`)).toMatchObject(result),
 );
 

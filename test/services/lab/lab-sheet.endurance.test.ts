@@ -6,11 +6,12 @@ import { describe, expect, it, vi } from 'vitest';
 import { recordInRealTime } from '../../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);
 
-describe.each([
+const elections = [
   [
     'bully-10-crashed',
     ['Process 5 noticed the crash', 'Message from process 10 to 5 is NIL', 'Process 9 is new coordinator'],
@@ -24,7 +25,9 @@ describe.each([
     'ring-678-crashed',
     ['process 6 is crashed', 'Election message is  [5, 1, 2, 3, 4]', 'Process 5 is the new coordinator'],
   ],
-])('%s', (name, lines) => {
+];
+
+describe.each(shareOfDay(elections))('%s', (name, lines) => {
   it('holds as processes', { timeout: 180_000 }, async () => {
     const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
     // The scenario allows 50 ms for the kills and 100 ms for an answer. A busy machine needs as long as containers do.

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { runLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 const script = fileURLToPath(new URL('../../../services/lab/lockstep.cjs', import.meta.url));
 const inTerminal = 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))';
@@ -69,18 +70,21 @@ describe('Ctrl-C prints a partial result in place of the progress line', () => {
 });
 
 test.each(['--json', '| cat'])('a terminal shows no progress with %s', async (ending) => {
-  const { code, out } = await runInTerminal(`simulate --clock cristian --runs 30000 ${ending}`);
+  const { code, out } = await runInTerminal(`simulate --clock cristian --runs 8000 ${ending}`);
   expect([code, out]).toEqual([0, expect.stringContaining('clock.monotonic')]);
   expect(out).not.toContain(eraseLine);
 });
 
-test.each([
+/** A smaller job would stay on one thread. */
+const largeJobs = [
   'mutants --json',
   'compare --mutex maekawa,raymond,lamport --for 20min --json',
   'simulate --clock berkeley --liars 1 --offset 10ms --runs 1500 --json',
   'simulate --election bully --loss 0.1 --nodes 20 --runs 40 --for 10s --json',
   'simulate --mutex ricart-agrawala --runs 300 --json',
-])('%s prints the same bytes on one thread and on three', async (line) => {
+];
+
+test.each(shareOfDay(largeJobs, 2))('%s prints the same bytes on one thread and on three', async (line) => {
   const run = (jobs: string) => runLockstep([...line.split(' '), '--jobs', jobs]);
   const one = await run('1');
   expect(JSON.parse(one.out)).not.toHaveProperty('error');

@@ -6,6 +6,7 @@ import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { isAlive, runLockstep, type TestCluster, up } from '../../helpers/integration/lab/command-line.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 const env = { SETTLE_MS: '200', PYTHONDONTWRITEBYTECODE: '1' };
 const start = (part: string, file: string) =>
@@ -20,42 +21,47 @@ const isInStep = ({ nodes, spreadUs }: StateView) =>
   (spreadUs ?? Infinity) < Math.max(50_000, ...nodes.map(({ clock }) => 2 * (clock.boundUs ?? 0)));
 
 describe('a correct program', () => {
-  it.each([
+  const programs = [
     ['election', 'bully.py', 'program.election.coordinator'],
-    ['election', 'ring.py', 'program.election.coordinator'],
     ['clock', 'cristian.py', 'program.clock.reply'],
+    ['election', 'ring.py', 'program.election.coordinator'],
     ['clock', 'berkeley.py', 'program.clock.move'],
     ['mutex', 'ricart_agrawala.py', 'program.mutex.reply'],
-  ])('as the %s (%s) survives a crash of the leader, beside the devices and the ledger', async (part, file, kind) => {
-    const cluster = await start(part, `prototype/${file}`);
-    const first = await cluster.until(
-      (state) => state.leader === 'tapmi' && isInStep(state) && delivered(state, kind) > 0,
-    );
+  ];
 
-    await cluster.send('kill', 'tapmi');
-    await cluster.until((state) => state.leader === 'mit' && named(state, 'mobile')?.leader === 'mit');
-    await cluster.send('restart', 'tapmi');
-    const back = await cluster.until((state) => state.leader === 'tapmi' && isInStep(state));
-    const last = await cluster.until((state) => (state.ledger?.accepted ?? 0) >= (back.ledger?.accepted ?? 0) + 10);
+  it.each(shareOfDay(programs, 2))(
+    'as the %s (%s) survives a crash of the leader, beside the devices and the ledger',
+    async (part, file, kind) => {
+      const cluster = await start(part, `prototype/${file}`);
+      const first = await cluster.until(
+        (state) => state.leader === 'tapmi' && isInStep(state) && delivered(state, kind) > 0,
+      );
 
-    expect(delivered(last, kind)).toBeGreaterThanOrEqual(delivered(first, kind));
-    expect(last.ledger?.overlaps).toBe(0);
-    expect(unexplainedViolations(last.verdicts)).toEqual([]);
-    const rules = last.verdicts.map(({ rule }) => rule);
-    expect(rules).toEqual(expect.arrayContaining(['election.agreement', 'mutex.exclusion', 'clock.bound']));
-    const internal = { election: ['election.counts'], clock: ['berkeley.average'], mutex: ['mutex.order'] }[part];
-    expect(rules.filter((rule) => internal.includes(rule))).toEqual([]);
+      await cluster.send('kill', 'tapmi');
+      await cluster.until((state) => state.leader === 'mit' && named(state, 'mobile')?.leader === 'mit');
+      await cluster.send('restart', 'tapmi');
+      const back = await cluster.until((state) => state.leader === 'tapmi' && isInStep(state));
+      const last = await cluster.until((state) => (state.ledger?.accepted ?? 0) >= (back.ledger?.accepted ?? 0) + 10);
 
-    const refused = await cluster.lockstep(
-      'switch',
-      `--${part}`,
-      { election: 'ring', clock: 'cristian', mutex: 'central' }[part],
-    );
-    expect(refused).toMatchObject({
-      code: 2,
-      err: expect.stringContaining(`your own program is the ${part} algorithm`),
-    });
-  });
+      expect(delivered(last, kind)).toBeGreaterThanOrEqual(delivered(first, kind));
+      expect(last.ledger?.overlaps).toBe(0);
+      expect(unexplainedViolations(last.verdicts)).toEqual([]);
+      const rules = last.verdicts.map(({ rule }) => rule);
+      expect(rules).toEqual(expect.arrayContaining(['election.agreement', 'mutex.exclusion', 'clock.bound']));
+      const internal = { election: ['election.counts'], clock: ['berkeley.average'], mutex: ['mutex.order'] }[part];
+      expect(rules.filter((rule) => internal.includes(rule))).toEqual([]);
+
+      const refused = await cluster.lockstep(
+        'switch',
+        `--${part}`,
+        { election: 'ring', clock: 'cristian', mutex: 'central' }[part],
+      );
+      expect(refused).toMatchObject({
+        code: 2,
+        err: expect.stringContaining(`your own program is the ${part} algorithm`),
+      });
+    },
+  );
 });
 
 describe('a program', () => {

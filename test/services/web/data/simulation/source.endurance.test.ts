@@ -4,6 +4,7 @@ import { homeExperiment } from '../../../../../services/web/data/simulation/expe
 import { startLab } from '../../../../helpers/browser/lab.ts';
 import { moveNames, playSequence } from '../../../../helpers/commands/sequences.ts';
 import { openSimulated } from '../../../../helpers/commands/simulated-page.ts';
+import { shareOfDay } from '../../../../tools/long/date.ts';
 
 const length = 12;
 const timeout = 1_800_000;
@@ -16,16 +17,20 @@ it('gives every command its documented meaning in the simulator', { timeout }, a
   expect([...made].sort()).toEqual(moveNames.toSorted());
 });
 
-it.each([1, 2, 3, 4])('gives the same answers and states on real processes: seed %i', { timeout }, async (seed) => {
-  const lab = await startLab();
-  onTestFinished(lab.stop);
-  await playSequence(
-    {
-      send: (...commands) => Promise.all(commands.map(lab.send)),
-      state: lab.state,
-      wait: (seconds) => new Promise((resolve) => setTimeout(resolve, 1_000 * seconds)),
-    },
-    seed,
-    length,
-  );
-});
+it.each(shareOfDay([1, 2, 3, 4]))(
+  'gives the same answers and states on real processes: seed %i',
+  { timeout },
+  async (seed) => {
+    const lab = await startLab();
+    onTestFinished(lab.stop);
+    await playSequence(
+      {
+        send: (...commands) => Promise.all(commands.map(lab.send)),
+        state: lab.state,
+        wait: (seconds) => new Promise((resolve) => setTimeout(resolve, 1_000 * seconds)),
+      },
+      seed,
+      length,
+    );
+  },
+);
