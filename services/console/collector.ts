@@ -146,9 +146,11 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
         monitor.handleDisconnect(node, true, absentUntilUs);
     });
     function handleHandshake(outcome: HandshakeOutcome): void {
+      const hadOtherVersion = node.hasOtherVersion;
+      node.hasOtherVersion = !outcome.ok && outcome.reason === 'version';
       if (!outcome.ok) {
         const { reason, detail } = outcome;
-        if (reason !== 'closed')
+        if (reason !== 'closed' && !(hadOtherVersion && node.hasOtherVersion))
           logThrottled(`${node.name} ${reason}`, (since) =>
             warn({ peer: node.name, reason, ...since }, `the handshake with ${node.name} failed: ${sanitise(detail)}`),
           );
@@ -156,7 +158,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
       }
       failures = 0;
       connections.set(node, socket);
-      listen(socket, node, outcome.session.isNewer);
+      listen(socket, node);
       keepAlive(socket, slowKeepAlive(pingMs), (silence) => {
         closeReason ??= silence;
       });
@@ -198,7 +200,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     for (const handle of waiting.splice(0)) handle();
   }
 
-  function listen(socket: WebSocket, node: NodeRecord, isNewer: boolean): void {
+  function listen(socket: WebSocket, node: NodeRecord): void {
     /** How far the monotonic clock of the node's host is ahead of the console's. */
     let aheadUs = 0;
     let isElsewhere = false;
@@ -214,15 +216,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     });
 
     function handleFrame(data: RawData, binary: boolean, arrivedUs: number): void {
-      const sender = {
-        node: node.id,
-        cluster: roles,
-        wallUs: wallUs(),
-        isNewer,
-        nowUs: arrivedUs,
-        aheadUs,
-        isElsewhere,
-      };
+      const sender = { node: node.id, cluster: roles, wallUs: wallUs(), nowUs: arrivedUs, aheadUs, isElsewhere };
       const text = String(data);
       const frame = binary ? undefined : decodeNodeFrame(text, sender);
       if (frame === undefined)

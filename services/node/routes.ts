@@ -31,7 +31,7 @@ export function serveNode(node: NodeContext, transport: Transport, watchers: Wat
         (outcome) => {
           if (outcome.ok) {
             admit();
-            watchers.add(socket, outcome.session.version);
+            watchers.add(socket);
           } else if (outcome.reason !== 'closed') reportHandshakeFailure('a console', outcome.reason, outcome.detail);
         },
       );

@@ -3,3 +3,9 @@
  * copy, and a test keeps the two equal.
  */
 export const release = '0.15.0';
+
+/** Says why a client cannot use a console of this release, if it cannot. A console before 0.15.0 names no release. */
+export const describeOtherRelease = (consoleRelease: string | undefined): string | undefined =>
+  consoleRelease === release
+    ? undefined
+    : `the cluster runs ${consoleRelease === undefined ? 'an earlier Lockstep' : `Lockstep ${consoleRelease}`}, but this is Lockstep ${release}`;

@@ -190,7 +190,7 @@ export class Monitor {
         if (frame.setup !== undefined && frame.generation !== undefined)
           this.switches.announce({ ...frame.setup, generation: frame.generation });
         node.host = frame.host;
-        node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
+        node.version = frame.version ?? 'unknown';
         if (previousIncarnation === node.incarnation) break;
         this.suspicions.recordRestart(node.id, frame.trueUs);
         this.activeFaults.handleRestart(node.name);

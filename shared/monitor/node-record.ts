@@ -47,11 +47,13 @@ export interface NodeRecord {
   absentUntilUs: number | undefined;
   /** The failure of the user's program that ended the node. The next start clears it. */
   failure: ProgramFailureView | undefined;
+  /** Whether the last handshake failed because the node has another wire version. */
+  hasOtherVersion: boolean;
   bootId: string | undefined;
   /** The error bound of the host's true time. */
   host: HostClockView | undefined;
-  /** The node's release and wire version. */
-  build: { readonly version: string; readonly wire: number } | undefined;
+  /** The version of Lockstep that the node reports. */
+  version: string;
   incarnation: Incarnation | undefined;
   /** The number of the newest event received from this incarnation. */
   seq: number;
@@ -98,9 +100,10 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   gone: true,
   absentUntilUs: undefined,
   failure: undefined,
+  hasOtherVersion: false,
   bootId: undefined,
   host: undefined,
-  build: undefined,
+  version: 'unknown',
   incarnation: undefined,
   seq: 0,
   unreadable: 0,

@@ -11,9 +11,11 @@
 
 import { describeClockReason } from '../core/offset.ts';
 import type { NodeId } from '../core/protocol.ts';
+import { release } from '../core/release.ts';
 import { later, type TrueTime } from '../core/time.ts';
 import { clockAt, slewAt } from '../runtime/oracle.ts';
 import { shownStatusOf } from '../runtime/sentences/sync-status.ts';
+import { wireVersion } from '../runtime/wire/version.ts';
 import { newestLeaderOf } from './frames/leaders.ts';
 import type {
   BuildView,
@@ -46,17 +48,14 @@ function hostsOf(nodes: readonly NodeRecord[]): readonly HostView[] {
 const maxError = (errors: readonly (number | null)[]): number | null =>
   errors.every((error) => error !== null) ? Math.max(...errors) : null;
 
-/** Groups the running nodes by build. More than one build means that the cluster is being upgraded. */
+/** Groups the running nodes by build. */
 function buildsOf(nodes: readonly NodeRecord[], up: ReadonlySet<number>): readonly BuildView[] {
-  const reported = nodes.flatMap(({ id, name, build }) =>
-    build !== undefined && up.has(id) ? [{ name, ...build }] : [],
-  );
-  const builds = Map.groupBy(reported, ({ version, wire }) => `${version} ${wire}`);
-  return [...builds.values()]
-    .flatMap((group) =>
-      group.slice(0, 1).map(({ version, wire }) => ({ version, wire, nodes: group.map(({ name }) => name) })),
-    )
-    .toSorted((a, b) => a.wire - b.wire);
+  const reported = nodes.flatMap(({ id, name, version }) => (up.has(id) ? [{ name, version }] : []));
+  return [...Map.groupBy(reported, ({ version }) => version)].map(([version, group]) => ({
+    version,
+    wire: wireVersion,
+    nodes: group.map(({ name }) => name),
+  }));
 }
 
 export interface Snapshot {
@@ -90,6 +89,7 @@ export function takeSnapshot(
   );
   const followed = newestLeaderOf({ nodes: views });
   const state: StateView = {
+    release,
     world: runtime,
     leader: followed?.leader ?? null,
     term: followed?.term ?? null,
@@ -139,6 +139,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
       clock: unknownClock,
       mutex: null,
       ...(failure && { failure }),
+      ...(node.hasOtherVersion && { hasOtherVersion: true }),
     };
   const leader = nodes.find((n) => n.id === segment.leader);
   const reference = leader === undefined || !up.has(leader.id) ? undefined : clockSegmentAt(leader, at);

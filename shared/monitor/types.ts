@@ -6,7 +6,6 @@ import type { HostClockView, MessageCount, ProgramFailureView, SetupView } from 
 export interface HelloFrame {
   readonly type: 'hello';
   readonly version?: string;
-  readonly wire?: number;
   readonly host?: HostClockView;
   readonly bootId: string;
   readonly name: string;

@@ -41,7 +41,6 @@ const elsewhere: readonly MetricName[] = [
   'lockstep_peer_auth_failures_total',
   'lockstep_messages_expected',
   'lockstep_frames_rejected_total',
-  'lockstep_frame_fields_ignored_total',
   'lockstep_ntp_requests_total',
   'lockstep_election_duration_seconds',
   'lockstep_mutex_hold_seconds',

@@ -1,4 +1,4 @@
-/** The text in which test/golden/wire/ records the schemas of a wire version. */
+/** The text in which test/golden/wire.txt records the schemas of the wire version. */
 import { z } from 'zod';
 import { events } from '../../shared/runtime/wire/events.ts';
 import { message, messages } from '../../shared/runtime/wire/messages.ts';

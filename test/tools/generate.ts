@@ -3,7 +3,7 @@
  * show a change of behaviour.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { electionNames } from '../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../shared/algorithms/locks/index.ts';
 
@@ -35,21 +35,17 @@ function completeList(family: string, names: readonly string[], list: 'messages'
   return file;
 }
 
-/** Records changed schemas. The record of a released version is frozen, so they then get the next version. */
+/** Records changed schemas, and gives them the next wire version. */
 async function recordWire(): Promise<void> {
-  const { currentSchemas } = await import('../helpers/wire-record.ts');
-  const { most } = (await import('../../shared/runtime/wire/version.ts')).wireVersions;
-  const [released] = globSync(`test/fixtures/released/*/wire-${most}.txt`);
-  const schemas = currentSchemas();
-  if (released !== undefined && read(released) === schemas) return;
-  const version = released === undefined ? most : most + 1;
-  writeFileSync(`test/golden/wire/${version}.txt`, schemas);
-  if (version === most) return;
+  const schemas = (await import('../helpers/wire-record.ts')).currentSchemas();
+  if (read('test/golden/wire.txt') === schemas) return;
+  writeFileSync('test/golden/wire.txt', schemas);
   const file = 'shared/runtime/wire/version.ts';
-  writeFileSync(file, read(file).replace(`most: ${most} }`, `most: ${version} }`));
-  console.log(
-    `The messages or events differ from released wire version ${most}, so ${file} now has version ${version}.`,
+  writeFileSync(
+    file,
+    read(file).replace(/(?<=wireVersion = )\d+/, (version) => `${Number(version) + 1}`),
   );
+  console.log(`The messages or events have changed, so ${file} has the next version.`);
 }
 
 /** Returns the paths of the JSON Schemas. */

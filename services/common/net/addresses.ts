@@ -3,8 +3,7 @@
  * gets a new IP address, and a caching name server gives out the old one for up to 30 s.
  *
  * After the handshake, the node sends the addresses of the peers that it is connected to, and closes the connection. It
- * also learns the address of the caller. An address is only a suggestion: the next handshake shows who listens there. A
- * node of release 0.1.0 answers the route with status 404.
+ * also learns the address of the caller. An address is only a suggestion: the next handshake shows who listens there.
  */
 import { isIP } from 'node:net';
 import type { WebSocket } from 'ws';

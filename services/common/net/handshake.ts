@@ -2,7 +2,7 @@
  * The handshake by which two programs of a cluster authenticate each other before they accept any other frame.
  *
  * The dialler is the side that opens the connection, and the acceptor is the other side. There are three frames: the
- * dialler's `hello`, the acceptor's `accept` (with its proof and the common wire version), and the dialler's `proof`. A
+ * dialler's `hello`, the acceptor's `accept` (with its proof), and the dialler's `proof`. A
  * node connects to another node in the role `peer`; the console connects in the role `console`, to read a node's
  * history.
  *
@@ -12,7 +12,7 @@
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
-import { negotiateVersion, type Versions, wireVersions } from '../../../shared/runtime/wire/wire.ts';
+import { wireVersion } from '../../../shared/runtime/wire/wire.ts';
 import { computeProof, type ProofInput, verifyProof } from './proof.ts';
 
 export type ConnectionRole = 'peer' | 'console';
@@ -24,18 +24,12 @@ export interface Identity {
   readonly cluster: string;
   readonly id: number;
   readonly incarnation: number;
-  /** The supported wire versions; by default those of this build. */
-  readonly versions?: Versions;
 }
 
 /** The authenticated other end of a connection. */
 export interface Session {
   readonly peer: number;
   readonly incarnation: number;
-  /** The wire version that both sides use. */
-  readonly version: number;
-  /** Whether the peer supports a newer wire version, and so may send fields that this build does not know. */
-  readonly isNewer: boolean;
 }
 
 export const handshakeFailures = ['bad_proof', 'replay', 'version', 'cluster', 'peer', 'malformed', 'timeout'] as const;
@@ -60,14 +54,16 @@ const timeoutMs = 3_000;
 const maxFrameLength = 2_048;
 
 const notAuthenticated = 4401;
-const noCommonVersion = 4406;
+const otherVersion = 4406;
+const otherVersionDetail = 'it runs another version of Lockstep. Restart all nodes together, with the same version';
 
 const count = z.int().min(0);
 const bytes32 = z.string().regex(/^[0-9a-f]{64}$/);
-/** None of the three schemas is strict, because a newer version may add fields. */
+/** Not strict, so that the hello of any release can be read as far as its version. */
 const hello = z.object({
   type: z.literal('hello'),
   role: z.enum(['peer', 'console']),
+  /** Both are the wire version. Every release reads these two keys, and so can tell its user why it is refused. */
   versions: z.object({ least: count, most: count }),
   cluster: z.string().max(64),
   from: count,
@@ -75,11 +71,8 @@ const hello = z.object({
   incarnation: count,
   nonce: bytes32,
 });
-/** `newest` is the acceptor's highest wire version. It is sent only if it is higher than the chosen `version`. */
 const accept = z.object({
   type: z.literal('accept'),
-  version: count,
-  newest: count.optional(),
   incarnation: count,
   nonce: bytes32,
   proof: bytes32,
@@ -87,11 +80,10 @@ const accept = z.object({
 const proofFrame = z.object({ type: z.literal('proof'), proof: bytes32 });
 
 export function createDialler(self: Identity, to: number, role: ConnectionRole, nonce = createNonce()): HandshakeSide {
-  const { versions = wireVersions } = self;
   const helloFrame = {
     type: 'hello',
     role,
-    versions,
+    versions: { least: wireVersion, most: wireVersion },
     cluster: self.cluster,
     from: self.id,
     to,
@@ -103,12 +95,9 @@ export function createDialler(self: Identity, to: number, role: ConnectionRole, 
     receive(text) {
       const answer = parse(accept, text);
       if (answer === undefined) return reject('malformed', 'expected an accept frame');
-      const { version, newest = version } = answer;
-      if (negotiateVersion(versions, { least: version, most: version }) !== version)
-        return reject('version', `it chose the unsupported version ${version}`);
       const proofInput: ProofInput = {
         role,
-        version,
+        version: wireVersion,
         cluster: self.cluster,
         dialler: self.id,
         acceptor: to,
@@ -121,10 +110,7 @@ export function createDialler(self: Identity, to: number, role: ConnectionRole, 
         return reject('bad_proof', 'it does not have the key of this cluster');
       return {
         send: JSON.stringify({ type: 'proof', proof: computeProof(self.key, 'dialler', proofInput) }),
-        outcome: {
-          ok: true,
-          session: { peer: to, incarnation: answer.incarnation, version, isNewer: newest > versions.most },
-        },
+        outcome: { ok: true, session: { peer: to, incarnation: answer.incarnation } },
       };
     },
   };
@@ -137,28 +123,20 @@ export function createAcceptor(
   seen: SeenNonces,
   nonce = createNonce(),
 ): HandshakeSide {
-  const { versions = wireVersions } = self;
   let proofInput: ProofInput | undefined;
-  let isNewer = false;
   return {
     receive(text) {
       if (proofInput !== undefined) return conclude(text, proofInput);
       const helloFrame = parse(hello, text);
       if (helloFrame === undefined) return reject('malformed', 'expected a hello frame');
-      const version = negotiateVersion(versions, helloFrame.versions);
-      if (version === undefined)
-        return reject(
-          'version',
-          `it supports only wire versions ${helloFrame.versions.least} to ${helloFrame.versions.most}`,
-        );
+      if (helloFrame.versions.most !== wireVersion) return reject('version', otherVersionDetail);
       if (helloFrame.cluster !== self.cluster) return reject('cluster', 'it has a different CLUSTER');
       if (helloFrame.to !== self.id || !admits(helloFrame.from, helloFrame.role))
         return reject('peer', `${helloFrame.from} may not dial ${helloFrame.to} as ${helloFrame.role}`);
       if (!seen.add(helloFrame.nonce)) return reject('replay', 'it replayed an earlier hello');
-      isNewer = helloFrame.versions.most > versions.most;
       proofInput = {
         role: helloFrame.role,
-        version,
+        version: wireVersion,
         cluster: self.cluster,
         dialler: helloFrame.from,
         acceptor: self.id,
@@ -167,18 +145,9 @@ export function createAcceptor(
         diallerNonce: helloFrame.nonce,
         acceptorNonce: nonce,
       };
-      const newest = versions.most > version ? { newest: versions.most } : {};
       const { incarnation } = self;
-      return {
-        send: JSON.stringify({
-          type: 'accept',
-          version,
-          ...newest,
-          incarnation,
-          nonce,
-          proof: computeProof(self.key, 'acceptor', proofInput),
-        }),
-      };
+      const proof = computeProof(self.key, 'acceptor', proofInput);
+      return { send: JSON.stringify({ type: 'accept', incarnation, nonce, proof }) };
     },
   };
 
@@ -187,12 +156,7 @@ export function createAcceptor(
     if (last === undefined) return reject('malformed', 'expected a proof frame');
     if (!verifyProof(last.proof, self.key, 'dialler', agreed))
       return reject('bad_proof', 'it does not have the key of this cluster');
-    return {
-      outcome: {
-        ok: true,
-        session: { peer: agreed.dialler, incarnation: agreed.diallerIncarnation, version: agreed.version, isNewer },
-      },
-    };
+    return { outcome: { ok: true, session: { peer: agreed.dialler, incarnation: agreed.diallerIncarnation } } };
   }
 }
 
@@ -213,7 +177,12 @@ export function runHandshake(
     if (send !== undefined) socket.send(send);
     if (outcome !== undefined) finishWith(outcome);
   };
-  const onClose = (): void => finishWith({ ok: false, reason: 'closed', detail: 'the connection was closed' });
+  const onClose = (code?: number): void =>
+    finishWith(
+      code === otherVersion
+        ? { ok: false, reason: 'version', detail: otherVersionDetail }
+        : { ok: false, reason: 'closed', detail: 'the connection was closed' },
+    );
   const onError = (error: NodeJS.ErrnoException): void => {
     if (error.code?.startsWith('WS_ERR_') === true)
       finishWith({ ok: false, reason: 'malformed', detail: error.message });
@@ -240,7 +209,7 @@ export function runHandshake(
     socket.on('error', () => undefined);
     socket.off('error', onError);
     if (!outcome.ok && outcome.reason !== 'closed')
-      socket.close(outcome.reason === 'version' ? noCommonVersion : notAuthenticated, outcome.reason);
+      socket.close(outcome.reason === 'version' ? otherVersion : notAuthenticated, outcome.reason);
     onEnd(outcome);
   }
 }

@@ -2,8 +2,8 @@
  * The proof that a program has the cluster key: an HMAC over the fields that both sides sent in the handshake.
  *
  * The proof uses no timestamp, because Lockstep injects clock faults. It includes the side that computed it, so that it
- * cannot be sent back to its author. It includes the protocol version, so that an attacker cannot force an older
- * version. It includes both nonces, so that an old proof cannot be replayed. Each field is prefixed with its length, so
+ * cannot be sent back to its author. It includes the wire version, so that programs of different versions cannot be
+ * made to connect. It includes both nonces, so that an old proof cannot be replayed. Each field is prefixed with its length, so
  * different lists of fields give different bytes. The key is shared, so any process that has it can impersonate any
  * node.
  */

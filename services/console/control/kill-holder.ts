@@ -23,20 +23,6 @@ const stay = '30s';
 const mayRecover = ({ nodes }: StateView): boolean =>
   nodes.some(({ role, state }) => role === 'member' && (state === 'unreachable' || state === 'starting'));
 
-/** The first release whose members have the command `stay`. */
-const minVersion = '0.13.0';
-
-/** An older member only says that it has no command `stay`, which the user has never typed. */
-function explainRefusal({ name, build }: NodeRecord, refusal: Result): Result {
-  if (build === undefined) return refusal;
-  const { version } = build;
-  if (version !== 'unknown' && version.localeCompare(minVersion, 'en', { numeric: true }) >= 0) return refusal;
-  return {
-    ok: false,
-    error: `${name} runs a version before ${minVersion}: upgrade ${name}, or kill a member by its name`,
-  };
-}
-
 /** Returns a function that kills a member with `kill` while that member is in the critical section. */
 export function createHolderKiller(
   monitor: Monitor,
@@ -71,7 +57,7 @@ export function createHolderKiller(
         if (result.ok) return { ...result, holder: next.name };
         if (reply.ok || (reply.error !== notInsideYet && reply.isUndelivered !== true)) {
           letLeave();
-          return reply.ok ? result : explainRefusal(next, reply);
+          return result;
         }
       }
       await sleep(askEveryMs);

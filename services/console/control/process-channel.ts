@@ -20,8 +20,6 @@ interface ActMessage {
   readonly node: string;
   /** The duration in microseconds, after which the command is undone. */
   readonly lasts?: number;
-  /** The console answers `confirm`. One before version 0.11.0 does not. */
-  readonly confirms?: true;
 }
 interface ActedMessage extends Result {
   readonly type: 'acted';
@@ -64,7 +62,7 @@ export function createProcessChannel(receiver: string, send: (message: ConsoleMe
         };
         pending.set(id, { waitFor, finish });
         waitFor(beginWithinMs);
-        send({ type: 'act', id, verb, node, confirms: true, ...(lasts === undefined ? {} : { lasts }) });
+        send({ type: 'act', id, verb, node, ...(lasts === undefined ? {} : { lasts }) });
       }),
     handleMessage(data) {
       const message = (data ?? {}) as Partial<ReceiverMessage>;

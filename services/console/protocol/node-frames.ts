@@ -1,7 +1,7 @@
 /**
  * Validates the frames that a node sends to the console over `/history`.
  *
- * The node has proved that it holds the cluster key, but it may still have a bug or be of another release. An event
+ * The node has proved that it holds the cluster key, but it may still have a bug. An event
  * that does not match its schema never reaches a checker: it is skipped, counted and logged. That leaves a gap in the
  * history, so a checker may be unable to prove a violation near the gap.
  */
@@ -44,7 +44,7 @@ const isCounted = (kind: string): boolean =>
 
 const error = nullable(count);
 const host = z.object({
-  source: z.enum(['counter', 'chronyd', 'kernel', 'played', 'unknown']).catch('unknown'),
+  source: z.enum(['counter', 'chronyd', 'kernel', 'played', 'unknown']),
   estimatedUs: error,
   maximumUs: error,
 });
@@ -53,7 +53,6 @@ const frameSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('hello'),
     version: text.optional(),
-    wire: count.optional(),
     host: host.optional(),
     bootId: text,
     name: text,

@@ -13,6 +13,7 @@
 import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import type { RawData, WebSocket } from 'ws';
+import { release } from '../../../shared/core/release.ts';
 import type { Highlights } from '../../../shared/monitor/frames/highlights.ts';
 import type { HelloFrame, ServerFrame, ViewerFrame } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
@@ -300,7 +301,7 @@ export function serveLive({
 
   /** A read-only viewer does not get the list of commands. */
   const helloFrame = (isOperator: boolean): EncodedFrame =>
-    encode({ type: 'hello', ...hello, wallUs: lastHello.wallUs, can: isOperator ? can() : null });
+    encode({ type: 'hello', release, ...hello, wallUs: lastHello.wallUs, can: isOperator ? can() : null });
 
   /**
    * Sends a new `hello` if the old one is out of date: the host slept, its clock was changed, or `lockstep agent`

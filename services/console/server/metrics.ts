@@ -23,7 +23,7 @@ import {
   shownClockStates,
 } from '../../../shared/runtime/metrics/metrics.ts';
 import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
-import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
+import { wireVersion } from '../../../shared/runtime/wire/wire.ts';
 import { createMeters, type Meters, type MetricText } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
 import type { Live } from './live.ts';
@@ -51,7 +51,7 @@ export function consoleMetrics(
   let expectedByKind: Readonly<Record<string, number>> = {};
   registry.set(
     'lockstep_build_info',
-    { version: own.version, wire: `${wireVersions.most}`, node_version: process.versions.node },
+    { version: own.version, wire: `${wireVersion}`, node_version: process.versions.node },
     1,
   );
   registry.set('lockstep_console_info', { url: own.url }, 1);

@@ -1,6 +1,7 @@
 /** The HTTP client for a running console. Commands and tests use it, so they see the same state as the web UI. */
 
 import { parseJson } from '../../../shared/core/json.ts';
+import { describeOtherRelease } from '../../../shared/core/release.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
@@ -33,8 +34,18 @@ export interface ConsoleEndpoint {
  */
 export class ConsoleTimeout extends Failure {}
 
-/** Sends the token only if the console requires it. */
-export async function fetchState(
+/** The console is of another release, whose state may have other keys. */
+export class OtherRelease extends Failure {}
+
+export async function fetchState(endpoint: ConsoleEndpoint, timeoutMs?: number): Promise<StateView> {
+  const state = await fetchUncheckedState(endpoint, timeoutMs);
+  const difference = describeOtherRelease(state.release);
+  if (difference !== undefined) throw new OtherRelease(`${difference}: restart all nodes together, with this version`);
+  return state;
+}
+
+/** Accepts a console of any release. Sends the token only if the console requires it. */
+export async function fetchUncheckedState(
   endpoint: ConsoleEndpoint,
   timeoutMs: number = requestTimeoutMs(),
 ): Promise<StateView> {
@@ -48,24 +59,7 @@ export async function fetchState(
   const state = parseJson(answer.body);
   if (answer.status !== 200 || !isState(state))
     throw new Failure(`the server at ${consoleUrl} is not a Lockstep console`);
-  return withNewerKeys(state);
-}
-
-/** Adds the keys that the console of an earlier release does not send. */
-function withNewerKeys(state: StateView): StateView {
-  const isPaused = (name: string): boolean =>
-    state.faults?.some(({ verb, args }) => verb === 'pause' && args[0] === name);
-  const nodes = state.nodes.map((node) => ({
-    ...node,
-    state: node.state ?? (node.up ? 'running' : isPaused(node.name) ? 'paused' : 'down'),
-  }));
-  const last = state.elections?.last;
-  if (last == null || last.winners !== undefined) return { ...state, nodes };
-  return {
-    ...state,
-    nodes,
-    elections: { last: { ...last, winners: last.leader === null ? [] : [last.leader] }, next: null },
-  };
+  return state;
 }
 
 /** Fetches, page by page, the events that the console retains after sequence number `after`. */
@@ -84,8 +78,10 @@ export const fetchNewestSeq = async (endpoint: ConsoleEndpoint): Promise<number>
   (await fetchHistoryPage(endpoint, 999_999_999_999_999, 1)).next;
 
 /** Returns the run's metadata for a history file, and the instant up to which the console has every node's events. */
-export const fetchRunInfo = (endpoint: ConsoleEndpoint): Promise<Pick<HistoryResponse, 'run' | 'completeUntilUs'>> =>
-  fetchHistoryPage(endpoint, 0, 1);
+export const fetchRunInfo = (endpoint: ConsoleEndpoint): Promise<RunSoFar> =>
+  fetchHistoryPage(endpoint, 0, 1) as Promise<RunSoFar>;
+
+type RunSoFar = Required<HistoryResponse<HistoryEvent>>;
 
 async function fetchHistoryPage(
   endpoint: ConsoleEndpoint,

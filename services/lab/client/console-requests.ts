@@ -38,8 +38,8 @@ export function serveConsoleRequests(
       const message = data as ConsoleMessage | undefined;
       if (message?.type === 'confirmed') unconfirmed.get(message.id)?.(message.isWanted);
       if (message?.type !== 'act') return;
-      const { id, verb, node, lasts, confirms } = message;
-      void control(verb, node, lasts as Duration | undefined, confirms && (() => askConsole(id))).then((result) =>
+      const { id, verb, node, lasts } = message;
+      void control(verb, node, lasts as Duration | undefined, () => askConsole(id)).then((result) =>
         send({ type: 'acted', id, ...result }),
       );
     },

@@ -55,7 +55,7 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
         ? ['rollout', 'restart', consoleResource]
         : ['exec', podOf(host), '--', podControlScript, command];
     const { ok, output } = await runKubectlAsync(target, args);
-    return ok ? { ok } : { ok, error: `cannot ${command} ${node}: ${explain(output, podControlScript)}` };
+    return ok ? { ok } : { ok, error: `cannot ${command} ${node}: ${output}` };
   };
 
   const forward = await forwardPort(target, consoleResource, consolePort);
@@ -88,14 +88,8 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
   };
 }
 
-/** The pods of release 0.1.0 have neither the control script nor the token file. */
-const explain = (error: string, file: string): string =>
-  error.toLowerCase().includes(`${file}: no such file`)
-    ? `the pod has no ${file}; apply the current manifests in kubernetes/`
-    : error;
-
 function readOperatorToken(target: KubectlTarget): string {
   const { ok, output } = runKubectl(target, ['exec', consoleResource, '--', 'cat', tokenFile]);
-  if (!ok) throw new Failure(`the console's token cannot be read: ${explain(output, tokenFile)}`);
+  if (!ok) throw new Failure(`the console's token cannot be read: ${output}`);
   return output.trim();
 }

@@ -1,6 +1,5 @@
 /** What a node tells a console about itself, and how it executes the console's commands. */
 import { entryRefusalOf } from '../../../shared/runtime/view.ts';
-import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import { bootId, processStartUs } from '../../common/clock.ts';
 import { type NodeCommand, parseNodeCommand } from '../../common/control/commands.ts';
 import type { NodeContext } from '../context.ts';
@@ -11,7 +10,7 @@ import { stayInside } from './stay.ts';
 import type { WatchedNode } from './watchers.ts';
 
 export function toWatchedNode(
-  { config, identity, counts, mutexTracker, runtime }: NodeContext,
+  { config, identity, counts, runtime }: NodeContext,
   history: History,
   version: string,
   host: WatchedNode['host'],
@@ -33,7 +32,6 @@ export function toWatchedNode(
   return {
     hello: () => ({
       version,
-      wire: wireVersions.most,
       bootId: bootId(),
       name: self.name,
       role: self.role,
@@ -50,7 +48,6 @@ export function toWatchedNode(
       return state.role === 'member' ? state.setup.mode : undefined;
     },
     counts: () => counts.byKind,
-    awaits: () => mutexTracker.awaits(runtime().state),
     pingMs: config.pingMs,
     handleCommand(command, args) {
       const parsed = parseNodeCommand(command, args, cluster);

@@ -9,7 +9,6 @@
  */
 import type { WebSocket } from 'ws';
 import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
-import type { NodeId } from '../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import { isLinkCommandName } from '../../../shared/runtime/faults/types.ts';
 import type { MessageCount } from '../../../shared/runtime/history.ts';
@@ -25,7 +24,6 @@ import type { History } from './history.ts';
 export interface NodeHello {
   /** The version of this build. `wire` is the highest version of the network protocol that it supports. */
   readonly version: string;
-  readonly wire: number;
   readonly bootId: string;
   readonly name: string;
   readonly role: string;
@@ -55,8 +53,6 @@ export interface WatchedNode {
   /** The mode of the running election; `undefined` if the node is not a member. */
   mode(): Choice['mode'] | undefined;
   counts(): ReadonlyMap<string, MessageCount>;
-  /** The nodes whose reply this node needs to enter the critical section. Only consoles up to 0.12.0 read them. */
-  awaits(): readonly NodeId[];
   readonly pingMs: number;
   handleCommand(command: string, args: readonly (string | number)[]): CommandResult;
 }
@@ -67,8 +63,6 @@ interface Watcher {
   sent: number | undefined;
   /** The number of consecutive ticks after which some events had still not been sent to this console. */
   ticksBehind: number;
-  /** Whether this console accepts an `upto` frame that leaves out what has not changed. */
-  readonly acceptsChanges: boolean;
   hostSent: HostClock | undefined;
   /**
    * For each kind of message, the sum of the counts that were last sent. Counts only grow, so the sum changes whenever
@@ -102,16 +96,9 @@ export class Watchers {
     });
   }
 
-  /** Adds an authenticated console. `wire` is the version of the network protocol on this connection. */
-  add(socket: WebSocket, wire: number): void {
-    const watcher: Watcher = {
-      socket,
-      sent: undefined,
-      ticksBehind: 0,
-      acceptsChanges: wire >= 2,
-      hostSent: undefined,
-      countsSent: new Map(),
-    };
+  /** Adds an authenticated console. */
+  add(socket: WebSocket): void {
+    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0, hostSent: undefined, countsSent: new Map() };
     this.#watchers.add(watcher);
     keepAlive(socket, slowKeepAlive(this.#node.pingMs));
     socket.on('close', () => this.#watchers.delete(watcher));
@@ -207,23 +194,19 @@ export class Watchers {
     }
   }
 
-  /** Returns the `upto` frame. Its contents count as sent. */
+  /** Returns the `upto` frame, which leaves out what has not changed. Its contents count as sent. */
   #takeWatermark(watcher: Watcher, trueUs: TrueTime): string {
     const host = this.#node.host();
-    const awaits = this.#node.awaits();
-    const isFull = !watcher.acceptsChanges;
     const counts: string[] = [];
     for (const [kind, count] of this.#node.counts()) {
       const sum = count.attempted + count.delivered + count.dropped + count.unanswered;
-      if (!isFull && sum === watcher.countsSent.get(kind)) continue;
+      if (sum === watcher.countsSent.get(kind)) continue;
       watcher.countsSent.set(kind, sum);
       counts.push(`${JSON.stringify(kind)}:${JSON.stringify(count)}`);
     }
     let text = `{"type":"upto","trueUs":${trueUs}`;
-    if (isFull || !isSameHostClock(host, watcher.hostSent)) text += `,"host":${JSON.stringify(host)}`;
-    if (isFull || counts.length > 0) text += `,"messages":{${counts.join(',')}}`;
-    // A frame without `awaits` means that the node waits for nobody.
-    if (isFull || awaits.length > 0) text += `,"awaits":[${awaits.join(',')}]`;
+    if (!isSameHostClock(host, watcher.hostSent)) text += `,"host":${JSON.stringify(host)}`;
+    if (counts.length > 0) text += `,"messages":{${counts.join(',')}}`;
     watcher.hostSent = host;
     return `${text}}`;
   }

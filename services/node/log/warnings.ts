@@ -39,10 +39,14 @@ export function createHandshakeReporter({
   metrics,
 }: NodeContext): (peerName: string, reason: HandshakeFailure, detail: string) => void {
   const throttle = createLogThrottle();
+  let hasNamedVersion = false;
   return (peerName, reason, detail) => {
-    throttle(`${peerName} ${reason}`, (repeats) =>
-      log.warn({ reason, ...repeats }, `the handshake with ${peerName} failed: ${sanitise(detail)}`),
-    );
+    // Another version stays until the user acts, and the remedy is the same for every peer.
+    if (reason !== 'version' || !hasNamedVersion)
+      throttle(`${peerName} ${reason}`, (repeats) =>
+        log.warn({ reason, ...repeats }, `the handshake with ${peerName} failed: ${sanitise(detail)}`),
+      );
+    hasNamedVersion ||= reason === 'version';
     metrics.meters.add({ metric: 'lockstep_peer_auth_failures_total', labels: { reason }, value: 1 });
   };
 }

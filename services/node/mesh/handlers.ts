@@ -33,19 +33,11 @@ export function createTransportHandlers(
     },
     onUnreachable: (peer) => runtime().handleUnreachable(peer.id),
     onRejected(peer, reason, detail) {
-      // A peer with a newer version may send many message kinds that this node does not know, so these are not logged
-      // as warnings.
-      const level = reason === 'unknown_kind' ? 'debug' : 'warn';
       throttle(`${peer.name} ${reason}`, (repeats) =>
-        log[level](
-          { peer: peer.name, reason, ...repeats },
-          `rejected a message from ${peer.name}: ${sanitise(detail)}`,
-        ),
+        log.warn({ peer: peer.name, reason, ...repeats }, `rejected a message from ${peer.name}: ${sanitise(detail)}`),
       );
       meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
     },
-    onIgnoredFields: (fields) =>
-      meters.add({ metric: 'lockstep_frame_fields_ignored_total', labels: {}, value: fields }),
     onHandshakeFailed: (peer, reason, detail) =>
       reportHandshakeFailure(peer?.name ?? 'an unknown peer', reason, detail),
     onSuperseded(peer) {

@@ -14,15 +14,11 @@ import { fastKeepAlive, keepAlive } from '../../common/net/liveness.ts';
 import type { Inbox } from './inbox.ts';
 import type { TokenBucket } from './rate-limit.ts';
 
-export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate' | 'overflow';
+export type RejectedFrame = 'malformed' | 'implausible' | 'rate' | 'overflow';
 
 /** The callbacks of a link. */
 export interface LinkHandlers {
   onFrame(frame: Frame, arrived: TrueTime): void;
-  /**
-   * Reports how many fields of a frame were ignored because only a newer version of the network protocol defines them.
-   */
-  onIgnoredFields(fields: number): void;
   onRejected(reason: RejectedFrame, detail: string): void;
   /** The peer has answered the latest call of `confirm`. */
   onConfirmed(): void;
@@ -172,16 +168,12 @@ export class Link {
 
   #read(arrived: TrueTime, data: RawData, binary: boolean): void {
     if (this.#isClosedLocally) return;
-    const decoded = binary
-      ? ({ ok: false, reason: 'malformed', detail: 'not text' } as const)
-      : decode(String(data), this.session.isNewer);
+    const decoded = binary ? ({ ok: false, detail: 'not text' } as const) : decode(String(data));
     if (decoded.ok) {
-      if (decoded.left !== undefined) this.#handlers.onIgnoredFields(decoded.left);
       this.#handlers.onFrame(decoded.frame, arrived);
       return;
     }
-    this.#handlers.onRejected(decoded.reason, decoded.detail);
-    if (decoded.reason !== 'malformed') return;
+    this.#handlers.onRejected('malformed', decoded.detail);
     this.#malformed += 1;
     if (this.#malformed >= maxMalformedFrames) this.close(closeCodes.policy, 'it sent too many malformed frames');
   }

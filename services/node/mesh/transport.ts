@@ -45,7 +45,6 @@ export interface TransportHandlers {
   /** The connection to the peer closed, and its host refused a new one: no process listens on its port. */
   onUnreachable(peer: Peer): void;
   onRejected(peer: Peer, reason: RejectedFrame, detail: string): void;
-  onIgnoredFields(fields: number): void;
   onHandshakeFailed(peer: Peer | undefined, reason: HandshakeFailure, detail: string): void;
   /** A later incarnation of this node is alive and connected to the peer. */
   onSuperseded(peer: Peer): void;
@@ -302,7 +301,6 @@ export class Transport {
           else this.#handlers.onRejected(peer, 'implausible', reason);
         },
         onRejected: (reason, detail) => this.#handlers.onRejected(peer, reason, detail),
-        onIgnoredFields: (fields) => this.#handlers.onIgnoredFields(fields),
         onConfirmed: () => outbox?.handleReady(link),
         onClosed: (reason) => {
           if (this.#links.get(peer.id) !== link) return;

@@ -2,7 +2,7 @@
  * A member's mutual exclusion status for `/state`: its phase, the nodes that it waits for, and its number of entries.
  */
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/algorithms/locks/config.ts';
-import { formatToken, type NodeId } from '../../../shared/core/protocol.ts';
+import { formatToken } from '../../../shared/core/protocol.ts';
 import type { State } from '../../../shared/runtime/node/node.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { awaitedBy } from '../../../shared/runtime/view.ts';
@@ -29,11 +29,6 @@ export class MutexTracker {
     if (kind === 'mutex.entered') this.#entries += 1;
   }
 
-  /** The nodes whose reply this node is waiting for. */
-  awaits(state: State): readonly NodeId[] {
-    return this.#awaitedBy(state);
-  }
-
   /** Returns `null` for a node that runs no mutual exclusion algorithm. */
   status(state: State, nameOf: (id: number) => string): MutexStatus | null {
     if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null) return null;
@@ -42,7 +37,7 @@ export class MutexTracker {
       algorithm: state.setup.mutex,
       state: contender.phase,
       entries: this.#entries,
-      waitingFor: this.awaits(state).map(nameOf),
+      waitingFor: this.#awaitedBy(state).map(nameOf),
       token: section?.token == null ? null : formatToken(section.token),
     };
   }

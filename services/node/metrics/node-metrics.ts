@@ -8,7 +8,7 @@ import type { NodeId } from '../../../shared/core/protocol.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { labelsOf, type RunningAlgorithms, type RunningLabels } from '../../../shared/runtime/metrics/kinds.ts';
 import { metricSamplesOf } from '../../../shared/runtime/metrics/samples.ts';
-import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
+import { wireVersion } from '../../../shared/runtime/wire/wire.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import { type Meters, type MetricText, createMeters as registerMeters } from '../../common/metrics.ts';
@@ -66,7 +66,7 @@ export function createNodeMetrics(
   const messages = new MessageMeter(labels.kinds, meters);
   const suspected = new Set<NodeId>();
   let lies = 0;
-  meters.set('lockstep_build_info', { version, wire: `${wireVersions.most}`, node_version: process.version }, 1);
+  meters.set('lockstep_build_info', { version, wire: `${wireVersion}`, node_version: process.version }, 1);
   meters.set('lockstep_sync_last_success_timestamp_seconds', {}, wallUs / 1e6);
   clearReadings(meters, members);
 

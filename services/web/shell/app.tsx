@@ -23,7 +23,11 @@ import { viewDefinitions, waitingText } from './views.tsx';
 /** Shows the warnings that apply to all displayed data, if there are any. */
 function Caveats() {
   const state = store.shown.value;
-  const caveats = state === undefined ? [] : caveatsOf(state);
+  const connection = store.connection.value;
+  const caveats = [
+    ...(connection.is === 'outdated' ? [`${connection.difference}: reload this page`] : []),
+    ...(state === undefined ? [] : caveatsOf(state)),
+  ];
   if (caveats.length === 0) return null;
   return (
     <div class="caveats">

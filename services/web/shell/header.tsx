@@ -117,6 +117,7 @@ const connectionStatuses = {
   live: { shape: statusIcons.good, text: 'live' },
   reconnecting: { shape: statusIcons.warn, text: 'retrying' },
   refused: { shape: statusIcons.bad, text: 'access denied' },
+  outdated: { shape: statusIcons.bad, text: 'out of date' },
 } as const;
 
 const playbackLabels = { still: 'paused', playing: 'replay' } as const;

@@ -1,10 +1,16 @@
 /** One-sentence warnings that apply to everything the console shows. The web UI and the CLI both display them. */
-import type { BuildView, HostView, StateView } from './live-frames.ts';
+import type { HostView, NodeView, StateView } from './live-frames.ts';
 
-export const caveatsOf = ({ builds, hosts }: Pick<StateView, 'builds' | 'hosts'>): readonly string[] => [
+export const caveatsOf = ({ nodes, hosts }: Pick<StateView, 'nodes' | 'hosts'>): readonly string[] => [
+  ...describeOtherVersions(nodes),
   ...(hosts.length > 1 ? [describeHosts(hosts)] : []),
-  ...(builds.length > 1 ? [`mixed versions: ${builds.map(formatBuild).join('; ')}`] : []),
 ];
+
+function describeOtherVersions(nodes: readonly NodeView[]): readonly string[] {
+  const names = nodes.flatMap(({ name, hasOtherVersion }) => (hasOtherVersion ? [name] : []));
+  if (names.length === 0) return [];
+  return [`another version of Lockstep runs on ${names.join(', ')}: restart all nodes together, with the same version`];
+}
 
 /** The checks wait for the events of a node that does not report. The text is empty if they are up to date. */
 export const describeCheckDelay = ({ checkDelayUs }: Pick<StateView, 'checkDelayUs'>): string =>
@@ -28,6 +34,3 @@ function describeHosts(hosts: readonly HostView[]): string {
     return `${hosts.length} hosts, some without a clock error bound: true time is unknown, so checks that need it are inconclusive`;
   return `${hosts.length} hosts: true time comes from their own clocks, which may be ${(skewUs / 1e3).toFixed(1)} ms apart; smaller differences are inconclusive`;
 }
-
-const formatBuild = ({ version, wire, nodes }: BuildView): string =>
-  `${version} (wire ${wire || 'unknown'}) on ${nodes.join(', ')}`;

@@ -78,6 +78,8 @@ export interface NodeView {
   readonly mutex: MutexView | null;
   /** Present while the node is down because the user's program failed. */
   readonly failure?: ProgramFailureView;
+  /** Present while the console cannot watch the node, because it has another wire version. */
+  readonly hasOtherVersion?: true;
 }
 
 export interface ProgramFailureView {
@@ -213,7 +215,7 @@ export interface HostView extends HostClockView {
   readonly nodes: readonly string[];
 }
 
-/** The nodes that run one release, and their wire version (0 if they did not report it). */
+/** The nodes that run one release, and their wire version. */
 export interface BuildView {
   readonly version: string;
   readonly wire: number;
@@ -222,6 +224,8 @@ export interface BuildView {
 
 /** The body of `GET /api/state`. */
 export interface StateView {
+  /** The console's version of Lockstep. */
+  readonly release: string;
   readonly world: RuntimeName;
   /** Of the running nodes that believe that they lead, the one with the highest term. */
   readonly leader: string | null;
@@ -229,7 +233,7 @@ export interface StateView {
   readonly truth: string;
   /** If all known nodes run on one host, true time is exact. */
   readonly hosts: readonly HostView[];
-  /** The builds of the running nodes, oldest first. There is more than one during an upgrade. */
+  /** The builds of the running nodes. */
   readonly builds: readonly BuildView[];
   readonly nodes: readonly NodeView[];
   /** The largest difference between the disciplined clocks of two members. */
@@ -307,6 +311,8 @@ export interface HelloFrame {
   readonly v: 1;
   readonly seq: number;
   readonly type: 'hello';
+  /** The console's version of Lockstep. */
+  readonly release: string;
   readonly cluster: readonly { readonly id: number; readonly name: string; readonly role: Role }[];
   readonly world: RuntimeName;
   /** Present on Docker Swarm and Kubernetes. */

@@ -299,12 +299,8 @@ export const metrics = {
     { kind: 'kinds' },
   ),
   lockstep_frames_rejected_total: counter(allNodes, 'Rejected frames, by reason.', {
-    reason: ['stale', 'duplicate', 'malformed', 'implausible', 'unknown_kind', 'switched_off', 'rate', 'overflow'],
+    reason: ['stale', 'duplicate', 'malformed', 'implausible', 'switched_off', 'rate', 'overflow'],
   }),
-  lockstep_frame_fields_ignored_total: counter(
-    allNodes,
-    'Frame fields that were ignored because only a newer wire version defines them.',
-  ),
   lockstep_ntp_requests_total: counter(clockNodes, 'Datagrams from NTP clients, by result.', {
     result: ['answered', 'ignored', 'limited'],
   }),

@@ -16,7 +16,6 @@ import { mutexEvents } from './mutex-events.ts';
 import { nodeEvents } from './node-events.ts';
 import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, type Roles } from './plausible.ts';
 import { tableOf } from './table.ts';
-import { dropUnknownFields } from './unknown-fields.ts';
 
 export const events = tableOf<EventBody, keyof EventHeader>()({
   ...nodeEvents,
@@ -52,13 +51,11 @@ export interface EventOrigin {
   readonly node: number;
   readonly cluster: Roles;
   readonly wallUs: number;
-  /** Whether the node uses a newer wire version than this build. If so, unknown fields are dropped. */
-  readonly isNewer: boolean;
 }
 
 /** Validates an event that `node` reports about itself. `wallUs` is the current wall-clock time. */
-export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: EventOrigin): EventRead {
-  const read = parseEvent(value, isNewer);
+export function readEvent(value: unknown, { node, cluster, wallUs }: EventOrigin): EventRead {
+  const read = parseEvent(value);
   if (!read.ok) return read;
   const { kind, node: eventNode } = read.event;
   const tooLarge = findImplausibleNumber(read.event, maxPlausibleNumber(wallUs));
@@ -72,11 +69,9 @@ export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Ev
 }
 
 /** Validates only the shape of an event. */
-function parseEvent(value: unknown, isNewer = false): EventRead {
+function parseEvent(value: unknown): EventRead {
   const parsed = parseWithCompiled(compiledSchemaOf(value), event, value);
   if (parsed.success) return { ok: true, event: parsed.data as HistoryEvent };
-  const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
-  if (known !== undefined) return parseEvent(known.value);
   const [issue] = parsed.error.issues;
   const { kind } = (value ?? {}) as { readonly kind?: unknown };
   return {

@@ -2,9 +2,8 @@
  * Encodes and decodes the frames between nodes. This is the only place where bytes become messages.
  *
  * A frame is one JSON object in one WebSocket message. Every incoming frame is validated strictly against the schema of
- * its kind. The decoder never throws, and distinguishes a malformed frame from one of a kind that this version does not
- * know. A frame also has fields for the oracle, the code that computes the true error of every clock. They are removed
- * before a protocol gets the message, so protocols never see them.
+ * its kind. The decoder never throws. A frame also has fields for the oracle, the code that computes the true error of
+ * every clock. They are removed before a protocol gets the message, so protocols never see them.
  */
 import { z } from 'zod';
 import type { Stamp } from '../../algorithms/logical-clocks/stamp.ts';
@@ -24,7 +23,6 @@ import {
   type Roles,
   type Sender,
 } from './plausible.ts';
-import { dropUnknownFields } from './unknown-fields.ts';
 
 export type Frame =
   | {
@@ -41,10 +39,7 @@ export type Frame =
    */
   | { readonly type: 'line'; readonly line: ClockSegment };
 
-export type Decoded =
-  /** `left` is the number of fields that were dropped because only a newer version knows them. */
-  | { readonly ok: true; readonly frame: Frame; readonly left?: number }
-  | { readonly ok: false; readonly reason: 'malformed' | 'unknown_kind'; readonly detail: string };
+export type Decoded = { readonly ok: true; readonly frame: Frame } | { readonly ok: false; readonly detail: string };
 
 /** The maximum size of a frame between peers, in bytes. */
 export const maxFrameBytes = 64 * 1024;
@@ -67,31 +62,24 @@ export function prepareFrame(
   return (departed) => `{"departed":${departed},${text}`;
 }
 
-/** `isNewer` is true if the sender uses a newer wire version than this node. */
-export function decode(text: string, isNewer = false): Decoded {
+export function decode(text: string): Decoded {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return { ok: false, reason: 'malformed', detail: 'not valid JSON' };
+    return { ok: false, detail: 'not valid JSON' };
   }
   const parsed = parseWithCompiled(compiledSchemaOf(value), frame, value);
   // The schemas are strict and no deeper than `maxDepth`, so a valid frame needs these checks only if a schema may have
   // skipped one of its fields.
   if (!parsed.success || mayContainProto.test(text)) {
-    if (isNestedDeeperThan(value, maxDepth))
-      return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
-    if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
+    if (isNestedDeeperThan(value, maxDepth)) return { ok: false, detail: `nested deeper than ${maxDepth}` };
+    if (hasProtoField(value)) return { ok: false, detail: 'a field is called __proto__' };
   }
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
-  const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
-  const reparsed = known && frame.safeParse(known.value);
-  if (known && reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known.left };
-  const kind = unknownKind(value);
-  if (kind !== undefined) return { ok: false, reason: 'unknown_kind', detail: kind };
   const [issue] = parsed.error.issues;
   const detail = issue === undefined ? 'not a frame' : `${issue.path.join('.') || 'frame'}: ${issue.message}`;
-  return { ok: false, reason: 'malformed', detail: detail.slice(0, maxDetailLength) };
+  return { ok: false, detail: detail.slice(0, maxDetailLength) };
 }
 
 /** Every kind of message, for the code that counts them. */
@@ -100,7 +88,7 @@ export const messageKinds = Object.keys(messages) as readonly Node['message']['k
 export { quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
 export { choices, isVariant, runnable, whichIsSafe } from '../node/switch-arguments.ts';
 export { maxPlausibleNumber, type Roles } from './plausible.ts';
-export { negotiateVersion, type Versions, wireVersions } from './version.ts';
+export { wireVersion } from './version.ts';
 
 const segmentSchema = z.strictObject({ trueUs: integer, ...clockSegmentFields });
 
@@ -135,15 +123,6 @@ function compiledSchemaOf(value: unknown): z.ZodType | undefined {
   return type === 'message'
     ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind'))
     : compiledOtherFrame(type);
-}
-
-/** Returns the frame type or message kind if this version does not know it. */
-function unknownKind(value: unknown): string | undefined {
-  const type = fieldOf(value, 'type');
-  if (typeof type !== 'string') return undefined;
-  if (!['message', 'line'].includes(type)) return type.slice(0, 64);
-  const kind = type === 'message' ? fieldOf(fieldOf(value, 'message'), 'kind') : undefined;
-  return typeof kind === 'string' && !Object.hasOwn(messages, kind) ? kind.slice(0, 64) : undefined;
 }
 
 /**

@@ -160,7 +160,6 @@ export class Intruder {
           type: 'upto',
           trueUs,
           messages: { 'bully.election': { attempted: this.#traitor.number() } },
-          awaits: [this.#traitor.number()],
         });
       }
       const header = {

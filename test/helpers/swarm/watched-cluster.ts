@@ -105,7 +105,6 @@ export class WatchedCluster {
     const watchers = new Watchers({
       hello: () => ({
         version: 'test',
-        wire: 2,
         bootId: 'boot',
         name,
         role,
@@ -118,14 +117,13 @@ export class WatchedCluster {
       host: () => host,
       mode: () => process.state?.setup?.mode,
       counts: () => new Map(),
-      awaits: () => [],
       pingMs,
     });
     program.tick(0, () => watchers.tick());
     Object.assign(box, {
       watchers,
       incarnation: process.incarnation,
-      accept: (socket, wire) => watchers.add(socket, wire),
+      accept: (socket) => watchers.add(socket),
     });
   }
 
@@ -264,7 +262,7 @@ export class WatchedCluster {
         runHandshake(
           other,
           createAcceptor(identity, () => true, new SeenNonces()),
-          (outcome) => outcome.ok && accept(other, outcome.session.version),
+          (outcome) => outcome.ok && accept(other),
         );
         consoleProgram.run(() => socket.emit('open'));
       });

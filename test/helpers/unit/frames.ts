@@ -1,5 +1,6 @@
 /** Frames and states for the web UI tests. By default the cluster has two synchronised members. */
 
+import { release } from '../../../shared/core/release.ts';
 import type {
   ClockView,
   ConsoleEvent,
@@ -41,6 +42,7 @@ export const stateView = (rest: Partial<StateView> = {}): StateView => ({
   term: '1.2.7',
   truth: 'one-host',
   hosts: [],
+  release,
   builds: [],
   nodes: [nodeView('kmc'), nodeView('mit')],
   spreadUs: 240,
@@ -58,6 +60,7 @@ export const hello: HelloFrame = {
   v: 1,
   seq: 1,
   type: 'hello',
+  release,
   cluster: [
     { id: 1, name: 'kmc', role: 'member' },
     { id: 2, name: 'mit', role: 'member' },

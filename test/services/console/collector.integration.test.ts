@@ -281,3 +281,14 @@ describe('a command for a node', () => {
     });
   });
 });
+
+it('shows that a node refuses its wire version, until the node is replaced', async () => {
+  const [accept] = server.listeners('connection');
+  server.removeAllListeners('connection').on('connection', (socket) => socket.close(4406, 'version'));
+  connectConsole();
+  const shown = () => monitor.tick(performance.now() * 1_000).state.nodes[0].hasOtherVersion;
+  await expect.poll(shown).toBe(true);
+  server.removeAllListeners('connection').on('connection', accept);
+  await expect.poll(shown).toBeUndefined();
+  expect(warnings).toEqual([expect.stringContaining('Restart all nodes together')]);
+});

@@ -1,7 +1,4 @@
-/**
- * The agent reaches a console of this version, and one of version 0.1.0, which has only the route /hands. It outlasts a
- * failure of kubectl.
- */
+/** The agent serves a console of its own release only. It outlasts a failure of kubectl. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -9,6 +6,7 @@ import { WebSocketServer } from 'ws';
 import { connectToKubernetes } from '../../../services/lab/client/kubernetes.ts';
 import { Failure } from '../../../services/lab/failure.ts';
 import { runLab } from '../../../services/lab/program.ts';
+import { release } from '../../../shared/core/release.ts';
 
 const endpoint = vi.hoisted(() => ({ consoleUrl: '', token: 'operator' }));
 vi.mock('../../../services/lab/client/find.ts', () => ({
@@ -18,18 +16,17 @@ vi.mock('../../../services/lab/client/kubernetes.ts', () => ({ connectToKubernet
 vi.mock('../../../services/lab/interrupts.ts', () => ({ createInterruptSignal: () => new AbortController().signal }));
 
 it.each([
-  ['agent', '/agent', ['/agent'], 'another agent replaced this one'],
-  ['hands', '/hands', ['/agent', '/hands'], 'another agent replaced this one'],
-  ['agent', 'no route', ['/agent', '/hands'], 'the console refused the agent (status 404)'],
-])('lockstep %s, with a console that has %s', async (command, route, expectedRoutes, expectedError) => {
+  [release, ['/agent'], 'another agent replaced this one'],
+  ['9.0.0', [], expect.stringMatching(/Lockstep 9\.0\.0.*restart all nodes together/)],
+  [undefined, [], expect.stringMatching(/an earlier Lockstep.*restart all nodes together/)],
+])('meets a console of the release %s', async (theirs, expectedRoutes, expectedError) => {
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const routes = [];
   const sockets = new WebSocketServer({ noServer: true });
-  const server = createServer().on('upgrade', (request, socket, head) => {
+  const state = JSON.stringify({ release: theirs, world: 'docker', nodes: [] });
+  const server = createServer((_, response) => response.end(state)).on('upgrade', (request, socket, head) => {
     routes.push(request.url);
     socket.on('error', () => undefined);
-    if (request.url !== route)
-      return void socket.end('HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
     sockets.handleUpgrade(request, socket, head, (agent) => {
       agent.send(JSON.stringify({ type: 'act', id: 1, verb: 'kill', node: 'kmc' }));
       agent.once('message', () => agent.close(1001, 'another agent'));
@@ -39,8 +36,8 @@ it.each([
   await once(server.listen(0, '127.0.0.1'), 'listening');
   endpoint.consoleUrl = `http://127.0.0.1:${server.address().port}`;
   const err = vi.fn();
-  await runLab([command], { out: vi.fn(), err }, {});
-  expect([routes, err.mock.calls]).toEqual([expectedRoutes, [[`${expectedError}\n`]]]);
+  await runLab(['agent'], { out: vi.fn(), err }, {});
+  expect([routes, err.mock.calls.map(([text]) => text.trimEnd())]).toEqual([expectedRoutes, [expectedError]]);
 });
 
 it('tries again after kubectl has failed, and undoes its timed faults when an error ends it', async () => {

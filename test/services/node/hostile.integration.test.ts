@@ -2,6 +2,7 @@
 import { connect as connectTcp } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
+import { wireVersion } from '../../../shared/runtime/wire/version.ts';
 import { sendRequest } from '../../helpers/integration/console/web-client.ts';
 import { authenticate, connect, identityOf, type TestClient } from '../../helpers/integration/node/clients.ts';
 import {
@@ -104,16 +105,6 @@ describe('an authenticated peer', () => {
     await expectStillSynchronised();
   });
 
-  it('may send unknown kinds, which are counted and ignored', async () => {
-    const before = await rejected('unknown_kind');
-    const { socket } = await connectPeer();
-    for (let i = 0; i < 10; i++) socket.send(message({ message: { kind: 'paxos.promise' } }));
-    socket.send('{"type":"tomorrow"}');
-    await until('all are counted', async () => (await rejected('unknown_kind')) - before === 11);
-    expect(socket.readyState).toBe(socket.OPEN);
-    socket.terminate();
-  });
-
   it.each([
     ['a frame that is too large', 1009, ({ socket }: TestClient) => socket.send('x'.repeat(70_000))],
     [
@@ -195,7 +186,7 @@ describe('a dialler', () => {
         JSON.stringify({
           type: 'hello',
           role: 'peer',
-          versions: { least: 1, most: 1 },
+          versions: { least: wireVersion, most: wireVersion },
           cluster: identity.cluster,
           from: 1,
           to: victim,
@@ -214,7 +205,7 @@ describe('a dialler', () => {
     expect((await authFailed(reason)) - before).toBe(1);
   });
 
-  it('without a common wire version is refused with that reason', async () => {
+  it('with another wire version is refused with that reason', async () => {
     const { socket, closed } = await connect(cluster, victim, '/peer');
     socket.send(
       JSON.stringify({

@@ -8,7 +8,7 @@ import { devNull } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { isLinux } from '../../../common/platform.ts';
-import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { type ConsoleEndpoint, fetchUncheckedState } from '../../client/console-client.ts';
 import { runDocker } from '../../client/docker.ts';
 import { Failure } from '../../failure.ts';
 import { findFreePort, loopback } from '../../launcher/ports.ts';
@@ -91,7 +91,7 @@ function waitForState(
   matches: (state: StateView) => boolean,
 ): Promise<StateView> {
   const poll = async (): Promise<StateView | undefined> => {
-    const state = await fetchState(endpoint).catch(() => undefined);
+    const state = await fetchUncheckedState(endpoint).catch(() => undefined);
     return state !== undefined && matches(state) ? state : undefined;
   };
   return pollUntil(description, poll, 1_000, stateTimeoutMs);

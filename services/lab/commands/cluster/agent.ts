@@ -11,6 +11,7 @@ import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/core/backoff.ts';
 import { parseJson } from '../../../../shared/core/json.ts';
 import { processCommands } from '../../../../shared/monitor/commands/process-commands.ts';
+import { fetchState, OtherRelease } from '../../client/console-client.ts';
 import { serveConsoleRequests } from '../../client/console-requests.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
@@ -56,7 +57,9 @@ async function runAgent(flags: ClusterFlags): Promise<void> {
       const wasConnected =
         current !== undefined &&
         !stopSignal.aborted &&
-        (await serve(current, control, print, stopSignal).finally(current.close));
+        (await checkRelease(current)
+          .then(() => serve(current, control, print, stopSignal))
+          .finally(current.close));
       failures = wasConnected ? 0 : failures + 1;
       if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
     }
@@ -85,16 +88,21 @@ async function tryToReachConsole(flags: ClusterFlags, print: Print): Promise<Run
   return undefined;
 }
 
+/** A console that does not answer is no error, because the agent waits for it. */
+async function checkRelease(cluster: RunningCluster): Promise<void> {
+  const state = await fetchState(cluster.console).catch((error: unknown) => error);
+  if (state instanceof OtherRelease) throw state;
+}
+
 /** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */
 function serve(
   cluster: RunningCluster,
   control: TimedFaults['control'],
   print: Print,
   stopSignal: AbortSignal,
-  route = '/agent',
 ): Promise<boolean> {
   const { consoleUrl, token } = cluster.console;
-  const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}${route}`, {
+  const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}/agent`, {
     headers: { authorization: `Bearer ${token}` },
     perMessageDeflate: false,
   });
@@ -122,9 +130,7 @@ function serve(
   socket.once('close', requests.handleClose);
   return new Promise((resolve, reject) => {
     socket.once('unexpected-response', (_, { statusCode }) => {
-      // A console of version 0.1.0 has only the route /hands.
-      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, control, print, stopSignal, '/hands'));
-      else reject(new Failure(`the console refused the agent (status ${statusCode})`));
+      reject(new Failure(`the console refused the agent (status ${statusCode})`));
       socket.terminate();
     });
     socket.on('error', () => undefined);

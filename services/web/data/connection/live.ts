@@ -8,6 +8,7 @@
  */
 import { effect } from '@preact/signals';
 import { backoffMs, browserBackoff } from '../../../../shared/core/backoff.ts';
+import { describeOtherRelease } from '../../../../shared/core/release.ts';
 import type { ServerFrame, ViewerFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Store } from '../state/store.ts';
 
@@ -64,6 +65,8 @@ export function connectLive(
     socket.onmessage = ({ data }) => {
       const frame = parse(data);
       if (frame === undefined) return;
+      const difference = frame.type === 'hello' ? describeOtherRelease(frame.release) : undefined;
+      if (difference !== undefined) return giveUp(difference);
       lastReceivedMs = nowMs();
       store.apply(frame, lastReceivedMs);
       if (beforeFirstState.has(frame.type)) return;
@@ -92,6 +95,15 @@ export function connectLive(
       }
       socket.close();
       handleClose(0);
+    }
+
+    /** The page was left open during an upgrade. */
+    function giveUp(difference: string): void {
+      open = false;
+      socket.onmessage = null;
+      unsubscribe?.();
+      socket.close();
+      store.connection.value = { is: 'outdated', difference };
     }
 
     function handleClose(code: number): void {

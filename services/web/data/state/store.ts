@@ -36,7 +36,9 @@ import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
 
 export type Connection =
-  { readonly is: 'connecting' | 'live' | 'refused' } | { readonly is: 'reconnecting'; readonly attempt: number };
+  | { readonly is: 'connecting' | 'live' | 'refused' }
+  | { readonly is: 'reconnecting'; readonly attempt: number }
+  | { readonly is: 'outdated'; readonly difference: string };
 
 /** The minimum interval between updates of the displayed numbers, for each playback mode. */
 const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;

@@ -7,9 +7,7 @@ import {
   type Identity,
   SeenNonces,
 } from '../../../../services/common/net/handshake.ts';
-import { wireVersions } from '../../../../shared/runtime/wire/wire.ts';
-
-const { most } = wireVersions;
+import { wireVersion } from '../../../../shared/runtime/wire/wire.ts';
 
 const key = Buffer.alloc(32, 7);
 const one: Identity = { key, cluster: 'c', id: 1, incarnation: 11 };
@@ -38,10 +36,10 @@ const changed = (text: string | undefined, change: object): string =>
 describe('a handshake', () => {
   it('gives each side the identity of the other', () => {
     const { dialled, accepted } = runHandshake(one, two);
-    expect(dialled.outcome).toEqual({ ok: true, session: { peer: 2, incarnation: 22, version: most, isNewer: false } });
+    expect(dialled.outcome).toEqual({ ok: true, session: { peer: 2, incarnation: 22 } });
     expect(accepted.outcome).toEqual({
       ok: true,
-      session: { peer: 1, incarnation: 11, version: most, isNewer: false },
+      session: { peer: 1, incarnation: 11 },
     });
   });
 
@@ -66,41 +64,14 @@ describe('a handshake', () => {
     expect(reason(runHandshake(one, { ...two, id: 3 }).accepted)).toBe('peer'));
 
   it.each([
-    { least: most + 1, most: most + 2 },
-    { least: 0, most: 0 },
-  ])('is rejected without a common version: $least to $most', (versions) => {
-    const hello = changed(createDialler(one, 2, 'peer').firstFrame, { versions });
-    expect(reason(createAcceptor(two, admitAll, new SeenNonces()).receive(hello))).toBe('version');
-  });
-
-  it('is rejected if the acceptor chose a version that was not offered', () => {
-    const dialler = createDialler(one, 2, 'peer');
-    const { send } = createAcceptor(two, admitAll, new SeenNonces()).receive(dialler.firstFrame ?? '');
-    expect(reason(dialler.receive(changed(send, { version: 0 })))).toBe('version');
-  });
-
-  it('accepts a later build that also supports this version', () => {
-    const hello = changed(createDialler(one, 2, 'peer').firstFrame, {
-      versions: { least: 1, most: 9 },
-      colour: 'blue',
+    { least: 1, most: 3 },
+    { least: wireVersion + 1, most: wireVersion + 1 },
+  ])('is rejected with another version: $least to $most', (versions) => {
+    const hello = changed(createDialler(one, 2, 'peer').firstFrame, { versions, colour: 'blue' });
+    expect(createAcceptor(two, admitAll, new SeenNonces()).receive(hello).outcome).toMatchObject({
+      reason: 'version',
+      detail: expect.stringContaining('Restart all nodes together'),
     });
-    expect(createAcceptor(two, admitAll, new SeenNonces()).receive(hello).send).toContain(`"version":${most}`);
-  });
-
-  it('gives each side the highest common version, and whether the peer is newer', () => {
-    const newerAcceptor = runHandshake(one, { ...two, versions: { least: 1, most: most + 1 } });
-    expect([newerAcceptor.dialled.outcome, newerAcceptor.accepted.outcome]).toMatchObject([
-      { session: { version: most, isNewer: true } },
-      { session: { version: most, isNewer: false } },
-    ]);
-    const newerDialler = runHandshake(
-      { ...one, versions: { least: 1, most: 4 } },
-      { ...two, versions: { least: 2, most: 3 } },
-    );
-    expect([newerDialler.dialled.outcome, newerDialler.accepted.outcome]).toMatchObject([
-      { session: { version: 3, isNewer: false } },
-      { session: { version: 3, isNewer: true } },
-    ]);
   });
 
   it('rejects a replayed hello', () => {

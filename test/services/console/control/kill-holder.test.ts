@@ -47,15 +47,9 @@ it('lets the member leave if the kill fails, or if it never enters', async () =>
   for (const { sent } of [refused, late]) expect(sent.at(-1)).toBe('stay kmc 0s');
 });
 
-it.each([
-  ['0.9.0', /upgrade kmc/],
-  ['0.12.0', /upgrade kmc/],
-  ['unknown', /upgrade kmc/],
-  ['0.13.0', /^refused$/],
-  ['0.100.0', /^refused$/],
-])('answers the refusal of a member of version %s with %s', async (version, error) => {
-  const { sent, kill } = setUp([{ ...member('kmc'), build: { version } }], () => ({ ok: false, error: 'refused' }));
-  expect(await kill()).toEqual({ ok: false, error: expect.stringMatching(error) });
+it('passes on the refusal of a member', async () => {
+  const { sent, kill } = setUp([member('kmc')], () => ({ ok: false, error: 'refused' }));
+  expect(await kill()).toEqual({ ok: false, error: 'refused' });
   expect(sent).not.toContain('kill kmc');
 });
 

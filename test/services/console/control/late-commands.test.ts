@@ -57,7 +57,7 @@ describe('a command for the launcher or the agent', () => {
     const execute = vi.fn(async () => ({ ok: true }));
     const { control } = createTimedFaults(execute);
     const requests = serveConsoleRequests(control, vi.fn());
-    for (const id of [1, 2]) requests.handleMessage({ type: 'act', id, verb: 'kill', node: 'kmc', confirms: true });
+    for (const id of [1, 2]) requests.handleMessage({ type: 'act', id, verb: 'kill', node: 'kmc' });
     await vi.advanceTimersByTimeAsync(0);
     if (what === 'closes') requests.handleClose();
     else await vi.runAllTimersAsync();

@@ -22,7 +22,6 @@ const kmc: FrameSender = {
   wallUs: Date.UTC(2026, 0) * 1_000,
   nowUs: 1e9,
   aheadUs: 0,
-  isNewer: false,
 };
 const replacements: readonly unknown[] = [undefined, null, 'x', -1.5, {}, [], true, Number.MAX_SAFE_INTEGER];
 

@@ -75,16 +75,6 @@ describe.skipIf(process.platform === 'win32')('a Kubernetes cluster', () => {
     await expect(open({ kubernetes: 'lab' })).rejects.toThrow('kubectl is not installed');
   });
 
-  it('asks for the current manifests if the pods have no control script', async () => {
-    fakeKubectl(
-      `*control.sh*) echo 'exec failed: stat /etc/lockstep/control.sh: no such file or directory: unknown' >&2; exit 1 ;;`,
-    );
-    const { error } = await (await open({ kubernetes: 'lab' })).control('stop', 'kmc');
-    expect(error).toBe(
-      'cannot stop kmc: the pod has no /etc/lockstep/control.sh; apply the current manifests in kubernetes/',
-    );
-  });
-
   it('has nodes that can be controlled while its console is down', async () => {
     fakeKubectl(`*port-forward*) echo 'pod is not running' >&2; exit 1 ;;
   *resume) printf 'it is not paused\\ncommand terminated with exit code 1\\n' >&2; exit 1 ;;`);

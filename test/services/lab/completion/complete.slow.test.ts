@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { sourcesByCommand } from '../../../../services/lab/completion/values.ts';
 import { splitWords } from '../../../../services/lab/completion/words.ts';
+import { release } from '../../../../shared/core/release.ts';
 import { loadProgram } from '../../../helpers/interface/source.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 
@@ -141,7 +142,7 @@ describe('with a running cluster', () => {
 
   it('offers its nodes, except a name that a shell would interpret', async () => {
     const nodes = ['north', 'south', '$(date)'].map((name) => ({ name, role: 'member' }));
-    await serveConsole((_, response) => response.end(JSON.stringify({ world: 'docker', nodes })));
+    await serveConsole((_, response) => response.end(JSON.stringify({ release, world: 'docker', nodes })));
     // On a busy machine the answer may miss the short timeout.
     await expect.poll(async () => (await complete('enter |')).words).toEqual(['north', 'south']);
   });

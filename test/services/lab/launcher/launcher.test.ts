@@ -158,7 +158,7 @@ it('can stop the console, but not wipe it', async () => {
 
 it('drops a command that a dead console has not confirmed, so the next one need not wait', async () => {
   const old = latest('console');
-  old.tellLauncher({ type: 'act', id: 1, verb: 'kill', node: 'kmc', confirms: true });
+  old.tellLauncher({ type: 'act', id: 1, verb: 'kill', node: 'kmc' });
   await crash('console');
   expect(old.send).toHaveBeenLastCalledWith(expect.objectContaining({ type: 'acted', ok: false }));
   await expectDone('kill', 'kmc');

@@ -13,23 +13,20 @@ let history: History;
 let watchers: Watchers;
 let counter: MessageCounter;
 let maximumUs: number | null;
-let awaits: number[];
 let mode: 'classic' | 'safe';
 beforeEach(() => {
   vi.useFakeTimers();
   history = new History();
   counter = new MessageCounter(['bully.ok']);
   maximumUs = null;
-  awaits = [];
   mode = 'safe';
   watchers = new Watchers({
-    hello: () => ({ version: '1', wire: 1, bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
+    hello: () => ({ version: '1', bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
     history,
     recordedUpTo: () => 5 as TrueTime,
     host: () => ({ source: 'counter', estimatedUs: null, maximumUs }),
     mode: () => mode,
     counts: () => counter.byKind,
-    awaits: () => awaits,
     pingMs: 500,
     handleCommand: (verb) =>
       verb === 'kill'
@@ -48,9 +45,9 @@ const record = (from: number, to: number, padding = ''): void => {
 };
 const receivedSeqs = (socket: FakeSocket): readonly number[] =>
   socket.frames.flatMap(({ events = [] }) => events.map(({ seq }) => seq));
-function connect(since = 0, wire = 2): FakeSocket {
+function connect(since = 0): FakeSocket {
   const socket = new FakeSocket();
-  watchers.add(socket.socket, wire);
+  watchers.add(socket.socket);
   socket.receive({ type: 'resume', since });
   return socket;
 }
@@ -59,7 +56,7 @@ describe('a console', () => {
   it('receives nothing before it sends resume', () => {
     record(1, 3);
     const socket = new FakeSocket();
-    watchers.add(socket.socket, 2);
+    watchers.add(socket.socket);
     vi.advanceTimersByTime(1_000);
     expect(socket.sent).toEqual([]);
   });
@@ -70,7 +67,7 @@ describe('a console', () => {
     record(3, 9);
     expect(connect().frames[0].summary).toBeUndefined();
     const late = new FakeSocket();
-    watchers.add(late.socket, 2);
+    watchers.add(late.socket);
     late.receive({ type: 'resume', since: 0, most: 50 });
     expect(late.frames[0].summary).toMatchObject([{ kind: 'heartbeat.suspected', seq: 0 }, { kind: 'clock.line' }]);
   });
@@ -161,35 +158,30 @@ describe('a console', () => {
     expect(socket.frames.slice(1).map(({ events }) => events?.length)).toEqual([2]);
   });
 
-  it('receives the message counts first and after each change, or always if it has wire version 1', () => {
+  it('receives the message counts first and after each change', () => {
     const delivered = (socket: FakeSocket) =>
       socket.frames.slice(1).map(({ messages }) => messages?.['bully.ok'].delivered);
-    const [socket, old] = [connect(), connect(0, 1)];
+    const socket = connect();
     vi.advanceTimersByTime(200);
     counter.recordOutcome('bully.ok', 'delivered');
     vi.advanceTimersByTime(100);
     const late = connect();
     vi.advanceTimersByTime(100);
-    expect([socket, old, late].map(delivered)).toEqual([[0, undefined, 1, undefined], [0, 0, 1, 1], [1]]);
+    expect([socket, late].map(delivered)).toEqual([[0, undefined, 1, undefined], [1]]);
   });
 
-  it('receives the error of the host after each change, and the awaited nodes while there are any', () => {
+  it('receives the error of the host after each change', () => {
     const socket = connect();
     vi.advanceTimersByTime(200);
-    [maximumUs, awaits] = [40, [2, 3]];
+    maximumUs = 40;
     vi.advanceTimersByTime(200);
-    expect(socket.frames.slice(1).map((frame) => [frame.host?.maximumUs, frame.awaits])).toEqual([
-      [null, undefined],
-      [undefined, undefined],
-      [40, [2, 3]],
-      [undefined, [2, 3]],
-    ]);
+    expect(socket.frames.slice(1).map((frame) => frame.host?.maximumUs)).toEqual([null, undefined, 40, undefined]);
   });
 
   it('receives only the newest missed events if it sets a size limit, and all new events', () => {
     record(1, 400, 'x'.repeat(1_000));
     const socket = new FakeSocket();
-    watchers.add(socket.socket, 2);
+    watchers.add(socket.socket);
     socket.receive({ type: 'resume', since: 0, most: 10_500 });
     expect(receivedSeqs(socket)).toEqual([391, 392, 393, 394, 395, 396, 397, 398, 399, 400]);
     record(401, 402);
@@ -210,7 +202,7 @@ describe('a console', () => {
     record(1, 5_000, 'x'.repeat(1_000));
     const socket = new FakeSocket();
     socket.reads = false;
-    watchers.add(socket.socket, 2);
+    watchers.add(socket.socket);
     socket.receive({ type: 'resume', since: 0 });
     vi.advanceTimersByTime(2_000);
     expect(socket.bufferedAmount).toBeLessThan(1.1 * 1024 * 1024);
@@ -232,7 +224,7 @@ describe('a console', () => {
     record(1, 3_000, 'x'.repeat(1_000));
     const socket = new FakeSocket();
     socket.reads = false;
-    watchers.add(socket.socket, 2);
+    watchers.add(socket.socket);
     socket.receive({ type: 'resume', since: 0 });
     vi.advanceTimersByTime(2_000);
     socket.reads = true;
@@ -263,7 +255,7 @@ describe('a console', () => {
     [null],
   ])('is disconnected if it sends %o', (frame) => {
     const socket = new FakeSocket();
-    watchers.add(socket.socket, 2);
+    watchers.add(socket.socket);
     socket.receive(frame);
     expect(socket.closedWith).toBe(1008);
   });

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { reportStall } from '../../../../services/node/log/warnings.ts';
+import { createHandshakeReporter, reportStall } from '../../../../services/node/log/warnings.ts';
 
 it.each([
   [2e6, false, 1],
@@ -16,4 +16,13 @@ it.each([
   };
   reportStall(context, forUs, isExplained);
   expect([log.warn.mock.calls.length, metrics.meters.size]).toEqual([count, 1]);
+});
+
+it('warns of another version once, and counts every refusal', () => {
+  const [warn, add] = [vi.fn(), vi.fn()];
+  const report = createHandshakeReporter({ log: { warn }, metrics: { meters: { add } } });
+  for (const peer of ['kmc', 'mit', 'kmc']) report(peer, 'version', 'detail');
+  report('kmc', 'bad_proof', 'detail');
+  expect(warn.mock.calls.map(([{ reason }]) => reason)).toEqual(['version', 'bad_proof']);
+  expect(add).toHaveBeenCalledTimes(4);
 });

@@ -6,6 +6,15 @@ import { Link } from '../../../../services/node/mesh/link.ts';
 import { TokenBucket } from '../../../../services/node/mesh/rate-limit.ts';
 import { FakeSocket } from '../../../helpers/unit/fake-socket.ts';
 
+const frame = {
+  type: 'message',
+  seq: 1,
+  stamp: { lamport: 1, vector: { 1: 1 }, hybrid: { l: 7, c: 0 } },
+  message: { kind: 'node.leader', term: { number: 1, node: 1, incarnation: 1 } },
+  departed: 5,
+  oracle: { sentUs: 5 },
+};
+
 let socket: FakeSocket;
 let inbox: Inbox;
 let link: Link;
@@ -19,11 +28,10 @@ beforeEach(() => {
   closed = [];
   link = new Link(
     socket.socket,
-    { peer: 2, incarnation: 1, version: 1, isNewer: false },
+    { peer: 2, incarnation: 1 },
     { inbox, rateLimit: new TokenBucket(trueNow()), pingMs: 500 },
     {
-      onFrame: (frame) => received.push(frame.type),
-      onIgnoredFields: (fields) => received.push(`${fields} left out`),
+      onFrame: ({ type }) => received.push(type),
       onRejected: (reason) => received.push(reason),
       onConfirmed: () => received.push('confirmed'),
       onClosed: (why) => closed.push(why),
@@ -42,7 +50,7 @@ describe('a link', () => {
     vi.advanceTimersByTime(500);
     expect(socket.pings).toBe(1);
     for (let i = 0; i < 5; i++) {
-      socket.receive({ type: 'tomorrow' });
+      socket.receive(frame);
       vi.advanceTimersByTime(500);
     }
     expect(socket.pings).toBe(1);
@@ -62,7 +70,7 @@ describe('a link', () => {
     for (let i = 0; i < 20; i++) {
       vi.advanceTimersByTime(1_000);
       if (i % 2 === 0) socket.emit('pong');
-      else socket.receive({ type: 'tomorrow' });
+      else socket.receive(frame);
     }
     expect(closed).toEqual([]);
     expect(link.open).toBe(true);
@@ -104,7 +112,7 @@ describe('a link', () => {
       },
     ],
   ])('reads the waiting frames if the peer %s, and then reports the end', (_, end) => {
-    for (let i = 0; i < 201; i++) socket.receive({ type: 'tomorrow' });
+    for (let i = 0; i < 201; i++) socket.receive(frame);
     end();
     inbox.handleWaiting();
     expect([received.length, closed.length]).toEqual([200, 0]);
@@ -113,7 +121,7 @@ describe('a link', () => {
   });
 
   it('discards the waiting frames if this node closes the connection', () => {
-    for (let i = 0; i < 201; i++) socket.receive({ type: 'tomorrow' });
+    for (let i = 0; i < 201; i++) socket.receive(frame);
     inbox.handleWaiting();
     link.close(1001, 'a newer connection replaced this one');
     vi.advanceTimersByTime(2);

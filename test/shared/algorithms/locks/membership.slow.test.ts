@@ -140,7 +140,7 @@ function deploy(deployment: Deployment, disks: Disks, round: number, seed: numbe
 
   const checkers = checkerOf(scenario);
   for (const event of history) {
-    const read = readEvent(event, { node: event.node, cluster: roles, wallUs, isNewer: false });
+    const read = readEvent(event, { node: event.node, cluster: roles, wallUs });
     if (read.ok) checkers.observe(event);
     else rejected.add(`event ${read.kind}: ${read.why}`);
   }

@@ -1,4 +1,4 @@
-/** The caveats shown above all results: the accuracy of true time, and mixed versions. */
+/** The caveats shown above all results: the accuracy of true time, and nodes of another version. */
 import { describe, expect, it } from 'vitest';
 import { caveatsOf, maxHostSkewUs } from '../../../../shared/monitor/frames/caveats.ts';
 import type { HostView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -13,7 +13,7 @@ const host = (maximumUs: number | null, source: HostView['source'] = 'chronyd'):
 describe('the caveats', () => {
   it('are empty on one host', () => {
     expect(maxHostSkewUs([host(null, 'counter')])).toBe(0);
-    expect(caveatsOf({ hosts: [host(null, 'counter')], builds: [] })).toEqual([]);
+    expect(caveatsOf({ hosts: [host(null, 'counter')], nodes: [] })).toEqual([]);
   });
 
   it.each<[what: string, hosts: readonly HostView[], skewUs: number, expected: string]>([
@@ -38,17 +38,11 @@ describe('the caveats', () => {
     ],
   ])('describe true time for %s', (_, hosts, skewUs, expected) => {
     expect(maxHostSkewUs(hosts)).toBe(skewUs);
-    expect(caveatsOf({ hosts, builds: [] })).toEqual([expect.stringContaining(expected)]);
+    expect(caveatsOf({ hosts, nodes: [] })).toEqual([expect.stringContaining(expected)]);
   });
 
-  it('list the nodes of each version if versions are mixed', () => {
-    const builds = [
-      { version: '1.0.0', wire: 1, nodes: ['kmc', 'mit'] },
-      { version: '1.1.0', wire: 2, nodes: ['sols'] },
-    ];
-    expect(caveatsOf({ hosts: [], builds })).toEqual([
-      'mixed versions: 1.0.0 (wire 1) on kmc, mit; 1.1.0 (wire 2) on sols',
-    ]);
-    expect(caveatsOf({ hosts: [], builds: builds.slice(1) })).toEqual([]);
+  it('name the nodes of another version, and the remedy', () => {
+    const nodes = [{ name: 'kmc', hasOtherVersion: true }, { name: 'mit' }, { name: 'sols', hasOtherVersion: true }];
+    expect(caveatsOf({ hosts: [], nodes })).toEqual([expect.stringMatching(/kmc, sols: restart all nodes together/)]);
   });
 });

@@ -52,8 +52,7 @@ describe('a compiled schema', () => {
       const text = JSON.stringify({ ...header, message });
       const [source, decoded] = [frame.safeParse(JSON.parse(text)), decode(text)];
       if (source.success) expect(decoded).toEqual({ ok: true, frame: source.data });
-      else if (decoded.ok || decoded.reason === 'malformed')
-        expect(decoded).toMatchObject({ detail: describeFirstIssue(source.error) });
+      else expect(decoded).toMatchObject({ detail: describeFirstIssue(source.error) });
     }
   });
 
@@ -75,10 +74,7 @@ describe('a compiled schema', () => {
   it('gives the event or the error that its source gives', () => {
     for (const [kind, schema] of Object.entries<z.ZodType>(events)) {
       for (const value of variantsOf(schema).filter((variant) => (variant as { kind: unknown }).kind === kind)) {
-        const [source, read] = [
-          schema.safeParse(value),
-          readEvent(value, { node: 1, cluster, wallUs: 0, isNewer: false }),
-        ];
+        const [source, read] = [schema.safeParse(value), readEvent(value, { node: 1, cluster, wallUs: 0 })];
         if (source.success) expect(read).toEqual({ ok: true, event: source.data });
         else expect(read).toEqual({ ok: false, kind, why: describeFirstIssue(source.error) });
       }

@@ -40,7 +40,7 @@ function checkFrame(frame: Frame, wallUs = today, from = 2): string {
   const decoded = decode(JSON.stringify(frame));
   return decoded.ok
     ? (findImplausibility(decoded.frame, cluster, { id: from, incarnation: start }, wallUs) ?? 'valid')
-    : decoded.reason;
+    : 'malformed';
 }
 
 /** The node that sends messages of this kind. */

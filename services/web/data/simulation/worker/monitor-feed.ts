@@ -143,7 +143,7 @@ export class MonitorFeed {
       hasFixedLeader: this.#scenario.election === undefined,
       hasIdleClocks,
     } as const;
-    return this.#frame({ type: 'hello', ...fields });
+    return this.#frame({ type: 'hello', release, ...fields });
   }
 
   /** Returns the snapshot at `now` and the events since the last call. `counts` are the message totals up to `now`. */

@@ -152,3 +152,12 @@ describe('the connection to the console', () => {
     expect(store.shown.value).toBeDefined();
   });
 });
+
+it('stops at a console of another release, before it shows any of its data', () => {
+  const socket = start();
+  socket.receive({ ...hello, release: '9.0.0' });
+  socket.receive(tick(1, stateView()));
+  advance(60_000);
+  expect(store.connection.value).toEqual({ is: 'outdated', difference: expect.stringContaining('9.0.0') });
+  expect([store.hello.value, socket.closed, sockets.length]).toEqual([undefined, true, 1]);
+});
