@@ -1,10 +1,10 @@
 /**
- * Each container fault, in each phase in which it matters. Afterwards the highest member leads, all clocks are
- * synchronised, the lock is free, and there is no bug. `npm run test:matrix` runs every combination; otherwise each
- * fault runs in one phase. All tests share one cluster.
+ * Container faults, in the phases in which they matter. Afterwards the highest member leads, all clocks are
+ * synchronised, the lock is free, and there is no bug. One run has every fault and every phase, and pairs them
+ * differently each day. `npm run test:matrix` runs every combination. All tests share one cluster.
  */
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { HistoryEvent } from '../../shared/runtime/history.ts';
 import {
@@ -20,6 +20,7 @@ import {
   type Watch,
   whileDisconnected,
 } from '../helpers/e2e/cluster.ts';
+import { shareOfDay } from '../tools/long/date.ts';
 
 const SECOND = 1_000;
 const TOKEN = randomUUID();
@@ -89,49 +90,27 @@ const phases: Readonly<Record<string, Phase>> = {
   'in a round': { node: 'master', begin: () => waitForEvent('master', 'berkeley.round-started') },
 };
 
-/** `defaultPhase` is the only phase of the fault unless MATRIX=all is set. */
-interface Fault {
-  readonly defaultPhase: keyof typeof phases;
-  readonly inject: (node: string) => Promise<unknown>;
-}
+type Fault = (node: string) => Promise<unknown>;
 const paused = (ms: number) => async (node: string) => {
   await here.compose('pause', node);
   await waitMs(ms)();
   await here.compose('unpause', node);
 };
 const faults: Readonly<Record<string, Fault>> = {
-  'is killed': {
-    defaultPhase: 'inside',
-    async inject(node) {
-      await here.compose('kill', node);
-      await waitUntilDown(node);
-    },
+  async 'is killed'(node) {
+    await here.compose('kill', node);
+    await waitUntilDown(node);
   },
-  'is stopped': { defaultPhase: 'leader', inject: (node) => here.compose('stop', node) },
-  'is paused for a moment': { defaultPhase: 'in a round', inject: paused(0) },
-  'is paused for five seconds': { defaultPhase: 'in an election', inject: paused(5 * SECOND) },
-  'is off the network for a moment': {
-    defaultPhase: 'holding the token',
-    inject: (node) => whileDisconnected(here, [node], waitMs(0)),
-  },
-  'is off the network for eight seconds': {
-    defaultPhase: 'leader',
-    inject: (node) => whileDisconnected(here, [node], waitMs(8 * SECOND)),
-  },
-  'changes addresses with another': {
-    defaultPhase: 'inside',
-    inject: (node) => whileDisconnected(here, [node, 'mit'], waitMs(3 * SECOND)),
-  },
-  'is restarted': {
-    defaultPhase: 'holding the token',
-    inject: (node) => here.compose('restart', '--timeout', '0', node),
-  },
-  'starts without its disk': {
-    defaultPhase: 'idle',
-    async inject(node) {
-      await here.compose('rm', '--stop', '--force', node);
-      await here.docker('volume', 'rm', `${here.project}_${node}-state`);
-    },
+  'is stopped': (node) => here.compose('stop', node),
+  'is paused for a moment': paused(0),
+  'is paused for five seconds': paused(5 * SECOND),
+  'is off the network for a moment': (node) => whileDisconnected(here, [node], waitMs(0)),
+  'is off the network for eight seconds': (node) => whileDisconnected(here, [node], waitMs(8 * SECOND)),
+  'changes addresses with another': (node) => whileDisconnected(here, [node, 'mit'], waitMs(3 * SECOND)),
+  'is restarted': (node) => here.compose('restart', '--timeout', '0', node),
+  async 'starts without its disk'(node) {
+    await here.compose('rm', '--stop', '--force', node);
+    await here.docker('volume', 'rm', `${here.project}_${node}-state`);
   },
 };
 
@@ -146,18 +125,21 @@ beforeAll(async () => {
 
 afterAll(() => end?.(), 120 * SECOND);
 
-const isAll = process.env.MATRIX === 'all';
+const phaseNames = Object.keys(phases);
+/** Each round gives every fault one phase. Together, the rounds have every combination. */
+const rounds = phaseNames.map((_, round) =>
+  Object.keys(faults).map((fault, i) => [phaseNames[(round + i) % phaseNames.length], fault]),
+);
+const pairs = (process.env.MATRIX === 'all' ? rounds : shareOfDay(rounds)).flat();
 
-describe.each(Object.entries(phases))('a node that is %s', (phase, { node, begin }) => {
-  const selected = Object.entries(faults).filter(([, { defaultPhase }]) => isAll || defaultPhase === phase);
-  test.each(selected)('%s', { timeout: 180 * SECOND }, async (what, { inject }) => {
-    await begin();
-    await inject(node);
-    const over = performance.now();
-    await here.compose('up', '--detach', '--no-deps', '--no-recreate', ...NODES);
-    await eventually('all is well again', 60 * SECOND, observed.latest, isHealthy);
-    await waitForEvent('mit', 'mutex.written', () => send('enter', 'mit'));
-    report(`${phase}, ${what}: all well, and the section free, after ${since(over)}`);
-    expect(observed.latest().verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-  });
+test.each(pairs)('a node that is %s %s', { timeout: 180 * SECOND }, async (phase, what) => {
+  const { node, begin } = phases[phase];
+  await begin();
+  await faults[what](node);
+  const over = performance.now();
+  await here.compose('up', '--detach', '--no-deps', '--no-recreate', ...NODES);
+  await eventually('all is well again', 60 * SECOND, observed.latest, isHealthy);
+  await waitForEvent('mit', 'mutex.written', () => send('enter', 'mit'));
+  report(`${phase}, ${what}: all well, and the section free, after ${since(over)}`);
+  expect(observed.latest().verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
 });
