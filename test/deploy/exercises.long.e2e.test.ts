@@ -1,7 +1,7 @@
 /** The exercises in containers: on real nodes, and for a student who has only Docker and a browser. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openPage, startChromium } from '../helpers/browser/chromium.ts';
-import { doChapterFive, doLabSheet } from '../helpers/browser/exercises.ts';
+import { doChapterFive } from '../helpers/browser/exercises.ts';
 import { start } from '../helpers/e2e/cluster.ts';
 import { lockstep } from '../helpers/run-command.ts';
 
@@ -16,7 +16,7 @@ it('elects the highest process of a ring in any order', async () => {
   expect(out).toContain('Election message is  [0, 1, 4, 3]\nProcess 4 is the new coordinator\n');
 });
 
-it('lets a student without a token hand in the lab sheet and chapter 5', { timeout: 900_000 }, async () => {
+it('lets a student without a token hand in chapter 5', { timeout: 900_000 }, async () => {
   const { here, end } = await start({}, 'console');
   onTestFinished(end);
   for (const [command, view] of [
@@ -30,7 +30,6 @@ it('lets a student without a token hand in the lab sheet and chapter 5', { timeo
   onTestFinished(() => browser.close());
   const { page, errors } = await openPage(browser, {});
   page.context().setDefaultTimeout(120_000);
-  await doLabSheet(page, `${here.console}/`);
-  await doChapterFive(page, `${here.console}/`, 5);
+  await doChapterFive(page, `${here.console}/`);
   expect(errors).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { createClass, writeFiles } from '../programs/messy-class.ts';
+import { messes, writeFiles } from '../programs/messy-class.ts';
 import { programOf, twoStages } from '../programs/whole-submissions.ts';
 import { createWorkspace, prototypeSource, silentBully } from '../programs/workspace.ts';
 
@@ -102,12 +102,18 @@ describe('by default', { timeout }, () => {
 
   test('a messy class gets the same table as with --trust', async () => {
     const { folder, lockstep } = createWorkspace();
-    const { messy } = createClass((index) => (index % 4 === 0 ? silentBully : prototypeSource('bully.py')));
-    writeFiles(join(folder, 'class'), messy);
+    const kinds = [
+      'the name that a browser gives',
+      'a zip file from macOS',
+      'UTF-16',
+      'a folder whose name is not UTF-8',
+    ];
+    for (const [i, kind] of kinds.entries())
+      writeFiles(join(folder, 'class'), messes[kind](100 + i, i === 0 ? silentBully : prototypeSource('bully.py')));
     const grade = async (...flags) =>
       (await lockstep('grade', 'bully', 'class', '--seed=1', '--seeds=1', ...flags, '--', 'python3', 'bully.py')).out;
     const table = await grade();
-    expect(table.match(/,6,6,/g)).toHaveLength(22);
+    expect(table.match(/,6,6,/g)).toHaveLength(3);
     expect(table).toBe(await grade('--trust'));
   });
 

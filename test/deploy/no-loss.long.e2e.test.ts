@@ -1,6 +1,6 @@
 /**
  * Every election message between running nodes arrives, when the containers start and when the leader has been paused.
- * The variable `ROUNDS` sets the number of starts, and the number of pauses of each kind.
+ * The variable `ROUNDS` sets the number of starts and of pauses of each kind.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fetchHistory, fetchNewestSeq, fetchState } from '../../services/lab/client/console-client.ts';
@@ -10,7 +10,8 @@ import { electionMessages } from '../helpers/integration/history-checks.ts';
 
 const SERVICES = ['console', 'ledger', 'kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;
-const rounds = Array.from({ length: Number(process.env.ROUNDS ?? 2) }, (_, i) => i + 1);
+const rounds = Array.from({ length: Number(process.env.ROUNDS ?? 1) }, (_, i) => i + 1);
+const starts = rounds.flatMap((round) => [2 * round - 1, 2 * round]);
 
 let here: Cluster;
 let end: Running['end'] | undefined;
@@ -48,7 +49,7 @@ async function expectArrivals(what: string, after = 0): Promise<readonly string[
   return arrived;
 }
 
-test.each(rounds)('start %i', async (round) => {
+test.each(starts)('start %i', async (round) => {
   const up = (...services: readonly string[]) => here.compose('up', '--detach', '--no-build', ...services);
   if (round > 1) await here.compose('down', '--volumes', '--timeout', '2');
   // On a slow machine, the first containers elect a leader before the others have started.

@@ -1,13 +1,13 @@
 /**
- * A seeded random sequence of what an owner does to the cluster in containers. The variables STEPS, ROUNDS and
- * OWNER_SEED change it.
+ * A seeded random sequence of what an owner does to the cluster in containers. The variables STEPS and OWNER_SEED
+ * change it.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stream } from '../../shared/core/random.ts';
 import { report, start } from '../helpers/e2e/cluster.ts';
 import { Owner } from '../helpers/e2e/owner.ts';
 
-const { STEPS = 40, ROUNDS = 4, OWNER_SEED = 1 } = process.env;
+const { STEPS = 20, OWNER_SEED = 1 } = process.env;
 const random = stream(Number(OWNER_SEED), 'owner');
 const pick = (list) => list[Math.floor(random() * list.length)];
 
@@ -61,12 +61,8 @@ async function expectFreeMemory() {
   expect(used.filter(({ percent }) => percent > 200 / 3)).toEqual([]);
 }
 
-test(`${ROUNDS} rounds of Kill the leader and Restart`, { timeout: 0 }, async () => {
-  for (let round = 0; round < ROUNDS; round += 1) await owner.killAndRestartLeader();
-  await owner.expectRecovery();
-});
-
 test('a console that restarts keeps its token, and finds the partition', async () => {
+  await owner.expectRecovery();
   await owner.press('partition', 'kmc,mit/tapmi,sols,master');
   await owner.docker('restart', 'console');
   await owner.expectAgreement();

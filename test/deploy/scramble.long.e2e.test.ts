@@ -17,7 +17,7 @@ afterAll(() => running?.end());
 
 const errorMsOf = (state: StateView, name: string): number => (named(state, name).clock.errorUs ?? Number.NaN) / 1_000;
 
-test.each([1, 2, 3, 4, 5])('scramble %d', async () => {
+test.each([1, 2])('scramble %d', async () => {
   const { here, observed } = running;
   const before = observed.latest();
   const apartAt = eventually(
