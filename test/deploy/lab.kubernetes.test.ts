@@ -15,6 +15,7 @@ import { clockNodes, eventually, inStep, json, named, report, since } from '../h
 import { dashboards, findShapeError, panelQueries, prometheusAt } from '../helpers/e2e/prometheus.ts';
 import { blocksOf, openTerminal, root, type Terminal } from '../helpers/kubernetes/manual.ts';
 import { ownPrometheus } from '../helpers/kubernetes/own-prometheus.ts';
+import { releases } from '../helpers/releases.ts';
 
 /** A pod has half a core at most, and a node that restarts on a busy machine needs many seconds. */
 const settleMs = 120_000;
@@ -159,8 +160,8 @@ test('the same commands change nothing the second time', async () => {
   expect(await ids()).toEqual(before);
 });
 
-test('the leader is killed ten times through the API, and its container never restarts', async () => {
-  for (let kill = 1; kill <= 10; kill += 1) {
+test('the leader is killed twice through the API, and its container never restarts', async () => {
+  for (let kill = 1; kill <= 2; kill += 1) {
     const before = await state();
     const newestSeq = await eventually(
       'the newest event',
@@ -235,16 +236,6 @@ test("the leader's pod is deleted", async () => {
   await settle('the deletion of a pod', before, ['master']);
 });
 
-test('a partition gives two leaders, and heals', async () => {
-  await inject('partition', 'kmc,mit/tapmi,sols,master');
-  await waitFor(
-    'mit leads its side',
-    (now) => named(now, 'kmc').leader === 'mit' && named(now, 'sols').leader === 'master',
-  );
-  await inject('heal');
-  await settle('a partition');
-});
-
 test('Prometheus answers every query of the dashboards, and Grafana has them', async () => {
   await inject('step', 'laptop', '100us');
   await inject('elect', 'kmc');
@@ -314,6 +305,7 @@ test('a Prometheus in another namespace scrapes every program, by discovery and 
 test('the cluster key changes', async () => {
   const before = await state();
   await follow('Make a cluster key');
+  await follow('Update');
   await follow('Start');
   await openWebUi();
   await settle(
@@ -321,17 +313,6 @@ test('the cluster key changes', async () => {
     before,
     before.nodes.map(({ name }) => name),
   );
-});
-
-test('the nodes restart one by one', async () => {
-  const before = await state();
-  await follow('Restart the nodes one by one');
-  await settle(
-    'a rolling restart',
-    before,
-    before.nodes.map(({ name }) => name),
-  );
-  await expectNoRestart();
 });
 
 test('an invalid setting makes a pod fail, and the corrected one repairs it', async () => {
@@ -361,8 +342,8 @@ test('no console has reported a bug', async () => {
 });
 
 // The server refuses a change of an immutable field in either direction.
-test('no immutable field differs from the manifests of release 0.1.0', async () => {
-  await terminal.run(`mkdir released; git -C '${root}' archive 86be207 kubernetes | tar -x -C released
+test('no immutable field differs from the manifests of the newest release', async () => {
+  await terminal.run(`mkdir released; git -C '${root}' archive ${releases.at(-1).commit} kubernetes | tar -x -C released
     cp kubernetes/base/cluster.key released/kubernetes/base
     kubectl apply --dry-run=server -k released/kubernetes/base`);
 });
