@@ -33,8 +33,6 @@ export interface CheckedCluster {
   readonly counting?: Setting | undefined;
   /** Whether a console has collected the events, and has noted which nodes did not report. */
   readonly isFromConsole?: boolean;
-  /** A history of an earlier release must not become inconclusive. */
-  readonly hasOlderChecks?: boolean;
   /** The checks end here, as the console's did, because later events of some node may be missing. */
   readonly checkedUntil?: TrueTime | undefined;
 }
@@ -55,16 +53,7 @@ export class RunChecker {
   readonly #switches: ReturnType<typeof switchAgreement> | undefined;
   readonly #dispatcher: Dispatcher;
 
-  constructor({
-    clocks,
-    election,
-    mutex,
-    faults,
-    counting,
-    isFromConsole,
-    hasOlderChecks,
-    checkedUntil = forever,
-  }: CheckedCluster) {
+  constructor({ clocks, election, mutex, faults, counting, isFromConsole, checkedUntil = forever }: CheckedCluster) {
     const detector = election?.detector ?? detectorDefaults;
     const dispatcher = new Dispatcher(faults, detector);
     this.#dispatcher = dispatcher;
@@ -73,9 +62,7 @@ export class RunChecker {
     this.elections = election && new ElectionChecker(election, counting, dispatcher);
     this.mutex = mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher);
     this.observers = [this.clocks, this.elections, this.mutex].flatMap((checker) => checker?.observer ?? []);
-    this.silences = isFromConsole
-      ? new Silences(this.observers, (node) => this.clocks?.bound.forget(node), !hasOlderChecks)
-      : undefined;
+    this.silences = isFromConsole ? new Silences(this.observers, (node) => this.clocks?.bound.forget(node)) : undefined;
     const observer = (this.elections ?? this.clocks)?.observer;
     const hasHeartbeats = detector.every < fixedLeaderConfig.detector.every;
     this.#switches = observer && switchAgreement(observer, hasHeartbeats ? detector.every : none);

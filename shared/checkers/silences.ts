@@ -20,15 +20,13 @@ export interface MaybeLate {
 
 export class Silences {
   readonly #observers: readonly Observer[];
-  readonly #checksSenders: boolean;
   readonly #forgetClock: (node: NodeId) => void;
   /** For each node that is not running: its state, and the time of its last sign of life. */
   readonly #absent = new Map<NodeId, { readonly state: NodeState; lastUs: TrueTime }>();
   /** No other node depends on a device, so its silence explains nothing. */
   readonly #devices = new Set<NodeId>();
 
-  constructor(observers: readonly Observer[], forgetClock: (node: NodeId) => void, checksSenders: boolean) {
-    this.#checksSenders = checksSenders;
+  constructor(observers: readonly Observer[], forgetClock: (node: NodeId) => void) {
     this.#observers = observers;
     this.#forgetClock = forgetClock;
   }
@@ -60,7 +58,7 @@ export class Silences {
       if (event.role === 'device') this.#devices.add(node);
       this.setState(node, 'running', trueUs);
     } else if (event.kind === 'node.stopped') this.setState(node, 'down', trueUs);
-    else if (event.kind === 'message.received' && this.#checksSenders) this.#checkSender(event);
+    else if (event.kind === 'message.received') this.#checkSender(event);
   }
 
   /** A message from a node that counts as down or silent shows that events of that node are missing. */

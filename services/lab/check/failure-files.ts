@@ -89,7 +89,7 @@ export function writeFailureFiles(failure: Failure, parent: string, options: Fai
   return {
     folder,
     scenario: scenarioFile.path,
-    history: write('history.jsonl', fileKinds.history, writeHistory({ version: 3, run: record }, run.history)),
+    history: write('history.jsonl', fileKinds.history, writeHistory({ run: record }, run.history)),
     diagram: write('diagram.svg', fileKinds.svg, failureDiagramSvg(failure)),
     inputs: inputFiles,
     suspectInput: inputFiles[failure.inputs.findLastIndex(({ node }) => node === nodes[0])] ?? inputFiles[0],

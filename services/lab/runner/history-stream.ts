@@ -2,12 +2,12 @@
  * Reads a history file of any length in bounded memory. It accepts and refuses the same contents as `readHistory`, with
  * the same messages.
  *
- * The first pass validates the file and surveys it. If the lines are out of order, or the file turns out to have
- * version 1, two more passes sort and survey it. Each call of `events` is another pass.
+ * The first pass validates the file and surveys it. If the lines are out of order, or the file turns out to need
+ * a migration, two more passes sort and survey it. Each call of `events` is another pass.
  */
 
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { compareEvents, type HistoryHeader } from '../../../shared/simulation/formats/history.ts';
+import { compareEvents, type FileHeader } from '../../../shared/simulation/formats/history.ts';
 import {
   emptyHistoryError,
   HeaderReader,
@@ -17,7 +17,6 @@ import {
   readEvent,
   rereadEvent,
 } from '../../../shared/simulation/formats/history-reader.ts';
-import { historyFormat } from '../../../shared/simulation/formats/version.ts';
 import { HistorySurvey } from '../../../shared/simulation/replay/survey.ts';
 import { withSmallHeap } from '../../common/engine.ts';
 import { usageFailure } from '../failure.ts';
@@ -28,7 +27,7 @@ import { interruptedEarly } from './partial.ts';
 
 export interface HistoryStream {
   readonly source: HistorySource;
-  readonly header: HistoryHeader;
+  readonly header: FileHeader;
   readonly eventCount: number;
   readonly survey: HistorySurvey;
   /** In time order, with the console's notes. */
@@ -72,10 +71,10 @@ export function withHistoryStream<T>(
             { source, header, eventCount, survey, events: () => reread(source), remaining: shares.useAsRead },
             task,
           );
-        const sorted = new EventSorter((line) => rereadEvent(line, header.version));
+        const sorted = new EventSorter((line) => rereadEvent(line, header));
         sorter = sorted;
         await forEachLine(source, task, 'Sorting', shares.sort, (line) =>
-          sorted.add(readEvent(line, header.version), line.text),
+          sorted.add(readEvent(line, header), line.text),
         );
         const history = {
           source,
@@ -117,13 +116,13 @@ async function scan(
   });
   if (reader.lineCount === 0) throw usageFailure(emptyHistoryError(source.name));
   const header = reader.header();
-  return { header, eventCount: reader.lineCount, survey: header.version === 1 ? undefined : survey };
+  return { header, eventCount: reader.lineCount, survey: header.lacksFields ? undefined : survey };
 }
 
-/** Whether the line is really invalid depends on the version, which is known only after the last line. */
+/** Whether the line is really invalid depends on the header, which is known only after the last line. */
 function tryToReadEvent(line: Line): HistoryEvent | undefined {
   try {
-    return readEvent(line, historyFormat.version);
+    return readEvent(line);
   } catch (error) {
     if (error instanceof LineError) return undefined;
     throw error;
@@ -132,7 +131,7 @@ function tryToReadEvent(line: Line): HistoryEvent | undefined {
 
 function* reread(source: HistorySource): Generator<HistoryEvent> {
   try {
-    for (const line of source.lines()) if (line.trim() !== '') yield rereadEvent(line, historyFormat.version);
+    for (const line of source.lines()) if (line.trim() !== '') yield rereadEvent(line);
   } catch (error) {
     throw error instanceof SyntaxError ? changedWhileRead(source.name) : error;
   }

@@ -5,12 +5,7 @@
  */
 import { statfsSync } from 'node:fs';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import {
-  versionOfEvent,
-  versionOfRecord,
-  writeFirstLine,
-  writeLine,
-} from '../../../shared/simulation/formats/history.ts';
+import { writeFirstLine, writeLine } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
 import { estimateRunSize } from '../../../shared/simulation/scenario/file/size.ts';
 import type { CheckResult, RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
@@ -29,7 +24,6 @@ export class HistoryWriter {
   readonly #switches: HistoryEvent[] = [];
   #first: HistoryEvent | undefined;
   #count = 0;
-  #formatVersion = 3;
   #error: string | undefined;
 
   /** Throws if the history clearly does not fit on the disk. */
@@ -43,7 +37,6 @@ export class HistoryWriter {
   /** A full disk does not end the run. `save` reports it. */
   observe(event: HistoryEvent): void {
     this.#count += 1;
-    this.#formatVersion = Math.max(this.#formatVersion, versionOfEvent(event));
     if (event.kind === 'node.switched') this.#switches.push(event);
     try {
       if (this.#first === undefined) this.#first = event;
@@ -63,14 +56,7 @@ export class HistoryWriter {
     task: LongTask,
   ): string | undefined {
     const record = scenarioRunRecord({ ...run, history: this.#switches }, result, { release: version, runtime, seed });
-    const firstLine =
-      this.#first === undefined
-        ? ''
-        : writeFirstLine(
-            { version: Math.max(this.#formatVersion, versionOfRecord(record)), run: record },
-            this.#count,
-            this.#first,
-          );
+    const firstLine = this.#first === undefined ? '' : writeFirstLine({ run: record }, this.#count, this.#first);
     return this.#error ?? tryToWrite(this.#output, [firstLine, this.#spool], task);
   }
 

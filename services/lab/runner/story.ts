@@ -338,18 +338,18 @@ export class Story {
   /** Tells a round if it counts another number of clocks than the one before, or finds no majority. */
   #selectRound(event: EventOf<'berkeley.round-finished'>): Action | undefined {
     const { agreeing, heard, rule, round, counted = [] } = event;
-    const { isBeforeVersion4, tuning } = this.#run.scenario;
-    const isFallback = rule !== (tuning?.berkeley?.average ?? 'gamma');
+    const { average = 'gamma', firstRound } = this.#run.scenario.tuning?.berkeley ?? {};
+    const isFallback = rule !== average;
     if (!this.#isNew(event, 'round', `${agreeing} ${heard}`) && !isFallback) return undefined;
-    const isOldRule = isBeforeVersion4 && isFallback && round === 1 && !this.#hasHadRound && counted.length > 0;
+    const isByFirstRound = rule === firstRound && isFallback && round === 1 && !this.#hasHadRound && counted.length > 0;
     this.#hasHadRound = true;
     if (isFallback && counted.length > 0)
       this.#add(event, [
         'offsets',
         () => `${this.#list([event.node])} counts the offsets ${listCounted(event, this.#style)}`,
       ]);
-    return isOldRule
-      ? ['corrections', (group) => `${this.#say(event, group)}, because this file's version is below 4`]
+    return isByFirstRound
+      ? ['corrections', (group) => `${this.#say(event, group)}, because the scenario's firstRound is ${rule}`]
       : ['corrections'];
   }
 

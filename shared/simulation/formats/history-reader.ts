@@ -6,7 +6,7 @@ import { integer } from '../../core/schema.ts';
 import { type HistoryEvent, noteKinds } from '../../runtime/history.ts';
 import { eventSchema } from '../../runtime/wire/event-schema.ts';
 import { events } from '../../runtime/wire/events.ts';
-import type { HistoryFile, HistoryHeader } from './history.ts';
+import type { FileHeader, HistoryFile, HistoryHeader } from './history.ts';
 import { migrateVersion1, version1Schemas } from './history-v1.ts';
 import {
   groupDigits,
@@ -20,6 +20,7 @@ import {
 } from './limits.ts';
 import type { RunRecord } from './run-record.ts';
 import { runRecord } from './run-record-schema.ts';
+import { toleratedInHistory } from './tolerated-verdicts.ts';
 import { historyFormat, savedRunFormat, versionError } from './version.ts';
 
 export type HistoryRead =
@@ -68,7 +69,7 @@ export function readHistory(text: string, source: string, { isForLabView = false
     const excess = isForLabView ? labViewLimitError(header, lines) : undefined;
     if (excess !== undefined)
       return { ok: false, error: `${source} ${excess}. Use lockstep replay or lockstep export instead.` };
-    return { ok: true, file: { ...header, events: lines.map((line) => readEvent(line, header.version)) } };
+    return { ok: true, file: { ...header, events: lines.map((line) => readEvent(line, header)) } };
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     return { ok: false, error: error.describe(source) };
@@ -107,6 +108,16 @@ function markerError({ format, version, edits }: Fields): string | undefined {
   return versionError(historyFormat, version);
 }
 
+/** Release 0.1.0 wrote version 2. */
+const version2: FileHeader = { lacksSilences: true, tolerated: toleratedInHistory(1) };
+const version1: FileHeader = { ...version2, lacksFields: true, discipline: 'offset' };
+
+/** Versions 3 to 6 differ only in optional keys. A saved copy has the newest version, so only the release tells its age. */
+function headerOf(run: RunRecord): FileHeader {
+  const release = Number(/^0\.(\d+)\./.exec(run.release)?.[1] ?? Number.POSITIVE_INFINITY);
+  return { run, lacksSilences: release <= 4, tolerated: toleratedInHistory(release) };
+}
+
 /**
  * Finds the header of a file. It needs every line: the marker may be on any of them, so that a user can sort the lines.
  */
@@ -136,21 +147,19 @@ export class HeaderReader {
   }
 
   /** Throws a `LineError` if the header is not valid. */
-  header(): HistoryHeader {
+  header(): FileHeader {
     const marked = this.#marked;
     const second = this.#secondMarked;
     if (second !== undefined)
       throw new LineError(second.number, 'a second history begins here. A file can hold only one.');
     if (marked === undefined)
-      return { version: this.#segments.withoutFrequency > 0 && this.#segments.withFrequency === 0 ? 1 : 2 };
+      return this.#segments.withoutFrequency > 0 && this.#segments.withFrequency === 0 ? version1 : version2;
     const { version, eventCount, run } = marked.fields;
-    if (version === 1 || version === 2) return { version };
+    if (version === 1) return version1;
+    if (version === 2) return version2;
     const parsed = runRecord.safeParse(run);
     if (parsed.success)
-      return {
-        version: 3,
-        run: eventCount === this.#count ? parsed.data : this.#adjustForEditedFile(parsed.data, eventCount),
-      };
+      return headerOf(eventCount === this.#count ? parsed.data : this.#adjustForEditedFile(parsed.data, eventCount));
     throw new LineError(
       marked.number,
       `the run record is not valid (${describeIssue(parsed.error.issues[0], ['run'])})`,
@@ -183,17 +192,17 @@ function withoutHeader(fields: Fields): Fields {
   return stored;
 }
 
-const migrate = (fields: Fields, fileVersion: number): Fields =>
-  fileVersion === 1 ? migrateVersion1(withoutHeader(fields)) : withoutHeader(fields);
+const migrate = (fields: Fields, { lacksFields }: HistoryHeader): Fields =>
+  lacksFields ? migrateVersion1(withoutHeader(fields)) : withoutHeader(fields);
 
 /** Reads a line that `readEvent` has accepted before, without validating it again. */
-export const rereadEvent = (text: string, fileVersion: number): HistoryEvent =>
-  migrate(JSON.parse(text), fileVersion) as HistoryEvent;
+export const rereadEvent = (text: string, header: HistoryHeader = {}): HistoryEvent =>
+  migrate(JSON.parse(text), header) as HistoryEvent;
 
 /** Throws a `LineError` if the line is not a valid event. */
-export function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent {
-  const event = migrate(fields, fileVersion);
-  const schema = (fileVersion === 1 ? schemasOfVersion1 : schemas).get(event.kind);
+export function readEvent({ number, fields }: Line, header: HistoryHeader = {}): HistoryEvent {
+  const event = migrate(fields, header);
+  const schema = (header.lacksFields ? schemasOfVersion1 : schemas).get(event.kind);
   if (schema === undefined)
     throw notAnEvent(
       number,

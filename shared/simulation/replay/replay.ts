@@ -11,9 +11,9 @@ import { type Duration, elapsed, none, ppm, type TrueTime } from '../../core/tim
 import { parseDelay } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import { electionConfigOf } from '../../runtime/tuning.ts';
-import { type HistoryFile, type HistoryHeader, inTimeOrder } from '../formats/history.ts';
+import { type FileHeader, type HistoryFile, type HistoryHeader, inTimeOrder } from '../formats/history.ts';
 import type { RunRecord, ScenarioRecord } from '../formats/run-record.ts';
-import { isNewerCheck } from '../scenario/expected-verdicts.ts';
+import { isTolerated } from '../scenario/expected-verdicts.ts';
 import {
   type CheckResult,
   compareWithExpectations,
@@ -47,7 +47,7 @@ export interface ReplayPlan {
   readonly unknownSettings: string | undefined;
 }
 
-/** The checkers of these invariants read no setting, and read only fields that a version 1 history file has. */
+/** The checkers of these invariants read no setting, and read only fields that every history has. */
 const independentOfSettings: readonly string[] = [
   'clock.monotonic',
   'election.one-per-term',
@@ -65,22 +65,24 @@ export function replayOf(file: HistoryFile, given?: Scenario): Replay {
 }
 
 /** `sorted` is the history in time order, or its outline (`HistorySurvey`). */
-export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[], given?: Scenario): ReplayPlan {
-  const { run: record } = header;
+export function planReplay(header: FileHeader, sorted: readonly HistoryEvent[], given?: Scenario): ReplayPlan {
+  const { run: record, lacksSilences } = header;
   const recorded = sorted.filter(({ kind }) => !isNote(kind));
   const fileScenario = record === undefined ? guessScenario(sorted) : recordedScenario(record);
   const from = (record?.fromUs ?? sorted[0]?.trueUs ?? 0) as TrueTime;
   const span = elapsed(from, (record?.untilUs ?? sorted.at(-1)?.trueUs ?? from) as TrueTime);
   const firstSilence = sorted.find((event) => isSilent(notedState(event)))?.trueUs;
-  const isOlder = record === undefined || /^0\.[0-4]\./.test(record.release);
+  // The other tolerated verdicts concern what the recorded scenario expects.
+  const tolerated = header.tolerated.filter(({ when }) => given === undefined || when === 'always');
   const jitter = (record?.scenario?.jitterUs ?? none) as Duration;
   return {
     run: {
-      scenario: { ...(given ?? fileScenario), span, ...(isOlder && { hasOlderChecks: true }) },
+      scenario: { ...(given ?? fileScenario), span, tolerated: [...tolerated, ...(given?.tolerated ?? [])] },
       from,
       epoch: 0,
       jitter,
       checkedUntil: record?.checkedUntilUs as TrueTime | undefined,
+      lacksSilences,
       hasUnknownFaults: record?.scenario?.timeline === undefined,
     },
     // A history can begin with the note of a pause, and its node must have started before that.
@@ -98,15 +100,14 @@ export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[
   };
 }
 
-function explainUnknownSettings({ version }: HistoryHeader, given: Scenario | undefined): string | undefined {
-  if (version === 1)
-    return 'a version 1 history records neither its configuration nor every field that this check reads';
-  if (version === 2 && given === undefined)
-    return 'a version 2 history does not record its configuration (replay --of SCENARIO supplies it)';
+function explainUnknownSettings({ run, lacksFields }: HistoryHeader, given: Scenario | undefined): string | undefined {
+  if (lacksFields) return 'the history records neither its configuration nor every field that this check reads';
+  if (run === undefined && given === undefined)
+    return 'the history does not record its configuration (replay --of SCENARIO supplies it)';
   return undefined;
 }
 
-function recordedScenario({ config, scenario, release }: RunRecord): Scenario {
+function recordedScenario({ config, scenario }: RunRecord): Scenario {
   const { nodes, clock, servers, cristian, berkeley, election, mutex, fencing, delay, loss, links, prometheusWait } =
     config;
   return {
@@ -127,9 +128,6 @@ function recordedScenario({ config, scenario, release }: RunRecord): Scenario {
       seed: scenario.seed,
       ...recordedFaults(scenario, nodes),
       expectedVerdicts: scenario.verdicts,
-      ...(/^0\.[0-6]\./.test(release) && { mayCountCopies: true }),
-      ...(/^0\.[0-5]\./.test(release) && { hasJointElectionCount: true }),
-      ...(release.startsWith('0.1.') && { isVersion1: true }),
       expectations: scenario.expectations.map(({ says, met, instead }) => {
         const answers = { met: () => met, ...(instead && { instead: () => instead }) };
         return { says, ...answers, fold: () => answers };
@@ -193,6 +191,8 @@ export function resultWithoutExpectations(
     verdicts: decided,
     expectations: [],
     unexpected: [],
-    held: !decided.some((found) => isFailure(found) && !(found.isViolated && isNewerCheck(run.scenario, found))),
+    held: !decided.some(
+      (found) => isFailure(found) && !(found.isViolated && isTolerated(run.scenario, found, 'always')),
+    ),
   };
 }

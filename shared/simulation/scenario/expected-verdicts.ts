@@ -6,74 +6,38 @@ export interface VerdictExpectations {
   readonly timeline?: readonly { readonly verb: string }[];
   /** For each invariant, the verdict that the scenario expects instead of `holds`. */
   readonly expectedVerdicts?: Readonly<Record<string, VerdictKind>>;
-  /**
-   * Set if the scenario comes from a file of format version 1, or from a history of the release that wrote such files.
-   */
-  readonly isVersion1?: true;
-  /** Set for a file of format version 1 or 2. The releases of those files did not check a round in which a clock jumped. */
-  readonly isBeforeVersion3?: true;
-  /** Set for a file of format version 1 to 3, whose first Berkeley round takes the median if no majority agrees. */
-  readonly isBeforeVersion4?: true;
-  /** Set for a file of format version 1 to 4, and a history of their releases, which counted each copy of a message. */
-  readonly mayCountCopies?: true;
-  /** Set for a history that a release up to 0.5 recorded. */
-  readonly hasJointElectionCount?: true;
-  /** Set for a history that a release up to 0.4 recorded. */
-  readonly hasOlderChecks?: true;
+  readonly tolerated?: readonly ToleratedVerdict[];
 }
 
-/** The invariants that are new or stricter since release 0.4. */
-const changedInvariants: readonly string[] = ['berkeley.average', 'clock.convergence', 'switch.agreement'];
+/** A verdict on `rule` that is shown, but does not fail the run although the scenario expects another. */
+export interface ToleratedVerdict {
+  readonly rule: string;
+  /**
+   * `always`: any verdict. `unnamed`: an expected violation that the scenario does not name. With the others, the scenario
+   * expects a violation that does not happen, and the run has several elections, duplicated messages or a refused write.
+   */
+  readonly when: 'always' | 'unnamed' | 'several-elections' | 'duplicates' | 'refused-write';
+}
 
-/** Whether a verdict comes from a check that is newer than the history. It is then shown, but fails nothing. */
-export const isNewerCheck = ({ hasOlderChecks }: VerdictExpectations, { rule }: Verdict): boolean =>
-  hasOlderChecks === true && changedInvariants.includes(rule);
+export const isTolerated = (
+  { tolerated = [] }: VerdictExpectations,
+  { rule }: Verdict,
+  when: ToleratedVerdict['when'],
+): boolean => tolerated.some((each) => each.rule === rule && each.when === when);
 
-/** The invariants that a file of version 1 could name. This list never changes. */
-const invariantsOfVersion1: readonly string[] = [
-  'clock.bound',
-  'clock.steady',
-  'clock.monotonic',
-  'berkeley.average',
-  'detector.suspicions',
-  'election.one-leader',
-  'election.one-lease',
-  'election.one-per-term',
-  'election.term-order',
-  'election.no-stale-command',
-  'election.agreement',
-  'election.calm',
-  'election.counts',
-  'ring.winner',
-  'ring.hops',
-  'mutex.exclusion',
-  'mutex.progress',
-  'mutex.entries',
-  'mutex.order',
-  'mutex.bypass',
-  'mutex.votes',
-  'mutex.census',
-  'mutex.counts',
-  'mutex.fencing',
-  'ledger.value',
-];
-
-/**
- * The expected verdicts, and those that pass in their place. The author of a version 1 file could not expect the
- * violation of a later invariant, so that counts as expected too.
- */
+/** The expected verdicts, and those that pass in their place. */
 export function acceptedVerdictsOf(
   scenario: VerdictExpectations,
   verdicts: readonly Verdict[],
 ): Readonly<Record<string, VerdictKind>> {
-  const { expectedVerdicts = {}, isVersion1, isBeforeVersion3 } = scenario;
+  const { expectedVerdicts = {} } = scenario;
   const isAccepted = (found: Verdict): boolean => {
     const { rule, verdict, isViolated } = found;
     const expected = expectedVerdicts[rule];
-    if (isNewerCheck(scenario, found) && (isViolated || expected !== undefined)) return true;
+    if (isTolerated(scenario, found, 'always') && (isViolated || expected !== undefined)) return true;
     if (expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
-      return wasViolationEarlier(scenario, found);
-    // No file of an earlier release could name these invariants, and every long fault keeps some node from the others.
+      return mayLackViolation(scenario, found);
+    // A file need not name these invariants, because every long fault keeps some node from the others.
     if (rule === 'clock.convergence' || rule === 'switch.agreement')
       return expected === undefined && isViolated && verdict !== 'bug';
     if (verdict !== 'expected-violation') return false;
@@ -86,8 +50,7 @@ export function acceptedVerdictsOf(
       scenario.timeline?.some(({ verb }) => verb === 'scramble')
     )
       return true;
-    if (isBeforeVersion3 && expected === undefined && rule === 'berkeley.average') return true;
-    if (isVersion1 && expected === undefined && !invariantsOfVersion1.includes(rule)) return true;
+    if (expected === undefined && isTolerated(scenario, found, 'unnamed')) return true;
     return isProgress(found) && isDelayAccepted(found, expected, verdicts);
   };
   return {
@@ -96,27 +59,24 @@ export function acceptedVerdictsOf(
   };
 }
 
-/** Whether an earlier release found a violation where there is none, so that its files expect one. */
-function wasViolationEarlier(scenario: VerdictExpectations, found: Verdict): boolean {
-  // The refusal of the last node to enter counted as a violation of fencing.
-  const wasRefused = found.rule === 'mutex.fencing' && found.evidence?.some(({ kind }) => kind === 'ledger.refused');
-  // Several elections counted as one, which never fitted the formula.
-  const wereJoined = 'elections' in found && (scenario.isBeforeVersion4 ?? scenario.hasJointElectionCount);
-  // The messages that an unfinished election had not yet sent counted as missing.
-  return wasRefused || wereJoined || found.isCutShort || countedCopies(scenario, found);
+/** Whether a run passes without a violation that its scenario expects. */
+function mayLackViolation(scenario: VerdictExpectations, found: Verdict): boolean {
+  // An unfinished election cannot show whether its counts fit.
+  if (found.isCutShort) return true;
+  if (isTolerated(scenario, found, 'several-elections') && 'elections' in found) return true;
+  if (isTolerated(scenario, found, 'refused-write'))
+    return found.evidence?.some(({ kind }) => kind === 'ledger.refused') === true;
+  const hasDuplicates =
+    found.cause?.assumption === 'no-duplication' ||
+    scenario.timeline?.some(({ verb }) => verb === 'duplicate') === true;
+  return hasDuplicates && isTolerated(scenario, found, 'duplicates');
 }
-
-/** Whether the release of the scenario would have counted duplicated messages against this invariant. */
-const countedCopies = ({ mayCountCopies, timeline = [] }: VerdictExpectations, { rule, cause }: Verdict): boolean =>
-  mayCountCopies === true &&
-  (rule === 'election.counts' || rule === 'mutex.counts') &&
-  (cause?.assumption === 'no-duplication' || timeline.some(({ verb }) => verb === 'duplicate'));
 
 const isProgress = (found: Verdict): found is ProgressVerdict => 'corrections' in found;
 
 /**
- * A file need not say that its faults delay corrections. Earlier releases gave `at-risk` during such a delay,
- * and files expect that. But a run fails if no follower was ever corrected, or if its clocks end far apart
+ * A file need not say that its faults delay corrections, and may expect `at-risk` for such a delay.
+ * But a run fails if no follower was ever corrected, or if its clocks end far apart
  * because the algorithm refuses to correct them.
  */
 function isDelayAccepted(

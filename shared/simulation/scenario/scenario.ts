@@ -175,6 +175,8 @@ export interface RunContext {
   readonly hasUnknownFaults?: boolean;
   /** See `CheckedCluster`. */
   readonly checkedUntil?: TrueTime | undefined;
+  /** Set if the history does not tell a silent node from a crashed one, so a node that counts as down may still send. */
+  readonly lacksSilences?: boolean | undefined;
 }
 
 export interface CheckResult {
@@ -257,7 +259,7 @@ export function nodeClockAssumptionsOf(
 }
 
 /** What the checkers need to know about a run before its first event. */
-export type RunStart = Pick<RunContext, 'scenario' | 'from' | 'jitter' | 'hasUnknownFaults' | 'checkedUntil'>;
+export type RunStart = Omit<RunContext, 'epoch'>;
 
 interface ScenarioCluster extends CheckedCluster {
   readonly clocks: ClockAssumptions;
@@ -270,6 +272,7 @@ export function checkedClusterOf({
   jitter,
   hasUnknownFaults = false,
   checkedUntil,
+  lacksSilences,
 }: RunStart): ScenarioCluster {
   const { nodes, delay, loss, links, timeline, mutex, fencing = true } = scenario;
   const election = scenario.election && electionConfigOf(scenario);
@@ -281,8 +284,7 @@ export function checkedClusterOf({
     mutex: mutex === undefined ? null : { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing },
     faults: { nodes, delay, loss, links, timeline, from, isComplete: jitter === 0 && !hasUnknownFaults, settings },
     checkedUntil,
-    isFromConsole: hasUnknownFaults,
-    hasOlderChecks: scenario.hasOlderChecks === true,
+    isFromConsole: hasUnknownFaults && !lacksSilences,
     counting: isCounted ? { equalDelays: delay.distribution === 'constant' } : undefined,
   };
 }

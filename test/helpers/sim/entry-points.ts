@@ -18,7 +18,7 @@ export function verdictsAtEntryPoints(scenario: Scenario) {
   const run = runScenario(scenario);
   const result = checkRun(run);
   const record = scenarioRunRecord(run, result, { release, runtime: 'simulator', seed: scenario.seed });
-  const replayed = checkReplay(replayOf(parseHistory(writeHistory({ version: 3, run: record }, run.history))));
+  const replayed = checkReplay(replayOf(parseHistory(writeHistory({ run: record }, run.history))));
   const cluster = new SimulatedCluster({ scenario, edits: [] });
   let shown = [];
   while (!cluster.isOver) shown = cluster.tick().find(({ type }) => type === 'state')?.state.verdicts ?? shown;

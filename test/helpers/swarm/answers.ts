@@ -6,7 +6,7 @@ import { describeOutcome } from '../../../services/web/views/overview/election-d
 import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import { headerOf, inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
+import { inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
 import { compareRounds } from './page.ts';
 
@@ -20,7 +20,7 @@ function eventsOf({ history }) {
 /** Saves the history up to `untilUs`, and opens the file as `replay` and as the web UI do. */
 function replay(monitor, untilUs) {
   const events = eventsOf(monitor).filter((event) => event.trueUs <= untilUs);
-  const { file } = readHistory(writeHistorySpan({ header: headerOf(monitor.runInfo), events, untilUs }), 'saved');
+  const { file } = readHistory(writeHistorySpan({ header: { run: monitor.runInfo }, events, untilUs }), 'saved');
   const recording = new Recording(file);
   let state;
   while (!recording.isOver) state = recording.tick()[0].state;

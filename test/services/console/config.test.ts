@@ -136,7 +136,7 @@ function replayed({ recorded }) {
     hybrid: { l: 0, c: 0 },
   };
   return replayOf(
-    parseHistory(writeHistory({ version: 3, run }, [{ ...header, kind: 'node.started', name: 'kmc', role: 'member' }])),
+    parseHistory(writeHistory({ run }, [{ ...header, kind: 'node.started', name: 'kmc', role: 'member' }])),
   ).run.scenario;
 }
 

@@ -4,7 +4,7 @@ import { berkeley, defaults } from '../../../shared/algorithms/clocks/berkeley/b
 import { mutants } from '../../../shared/algorithms/clocks/berkeley/mutants.ts';
 import { alterSentMessages, mutateSteps } from '../../../shared/algorithms/clocks/mutant.ts';
 import { ppm, seconds } from '../../../shared/core/time.ts';
-import { headerOf, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
+import { writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
 import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
 import { outlier } from '../../../shared/simulation/scenario/catalog/clock/averaging.ts';
@@ -230,15 +230,15 @@ describe('a check that is newer than a file', () => {
       ...scenario,
       tuning: { berkeley: { plant: mutant('follows-a-leader-that-jumped') } },
     });
-    const header = headerOf({
+    const run = {
       release,
       runtime: 'simulator',
       config: scenarioConfigOf(scenario),
       switches: [],
       caveats: [],
-    });
+    };
     const result = checkReplay(
-      replayOf(parseHistory(writeHistorySpan({ header, events: history, untilUs: scenario.span }))),
+      replayOf(parseHistory(writeHistorySpan({ header: { run }, events: history, untilUs: scenario.span }))),
     );
     expect(result.verdicts).toContainEqual(expect.objectContaining({ rule: 'berkeley.average', verdict: 'bug' }));
     expect(result.held).toBe(held);

@@ -16,12 +16,7 @@ import {
   exportFormats,
 } from '../../../../shared/simulation/exports/formats.ts';
 import { MessageFilter } from '../../../../shared/simulation/exports/message-filter.ts';
-import {
-  type HistoryHeader,
-  headerOf,
-  inTimeOrder,
-  writeHistorySpan,
-} from '../../../../shared/simulation/formats/history.ts';
+import { type HistoryHeader, inTimeOrder, writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
 import { nodesIn } from '../../../../shared/simulation/replay/guess.ts';
 import { checkedEntries } from '../../../../shared/simulation/replay/inferred-events.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
@@ -260,7 +255,7 @@ async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl():
     throw new Failure('the console has not received any event yet. Try again in a moment.');
   const jsonl = (): string =>
     writeHistorySpan({
-      header: headerOf(run),
+      header: { run },
       events: commonSpan(checkedEntries(events), nodes, run?.switches),
       untilUs,
     }).trimEnd();

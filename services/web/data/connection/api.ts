@@ -2,7 +2,7 @@
 
 import type { TermGuard } from '../../../../shared/monitor/commands/refusals.ts';
 import type { ConsoleEvent, HistoryResponse } from '../../../../shared/monitor/frames/live-frames.ts';
-import { type HistoryHeader, headerOf } from '../../../../shared/simulation/formats/history.ts';
+import type { HistoryHeader } from '../../../../shared/simulation/formats/history.ts';
 import type { RunInfo } from '../../../../shared/simulation/formats/run-record.ts';
 import { takeToken } from './token.ts';
 
@@ -64,7 +64,7 @@ export async function fetchHistorySpan(fromUs: number, toUs: number): Promise<Fe
 }
 
 const fetchFromWorker = async (fromUs: number, toUs: number): Promise<FetchedHistory> =>
-  simulatorApi.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
+  simulatorApi.history?.(fromUs, toUs) ?? { events: [], header: {} };
 
 async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHistory> {
   const token = takeToken();
@@ -85,7 +85,7 @@ async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHi
     first ??= page;
     // A short page is not the end: a page of large events has fewer events than requested.
     if (page.events.length === 0 || page.next === since)
-      return { events, header: headerOf(first.run), completeUntilUs: first.completeUntilUs };
+      return { events, header: { run: first.run }, completeUntilUs: first.completeUntilUs };
     since = page.next;
   }
 }

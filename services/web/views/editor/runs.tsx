@@ -127,7 +127,7 @@ async function openRun({ shown, trial, name }: OpenProps): Promise<void> {
     { expectations: [] },
     { release, runtime: 'simulator', seed: run.scenario.seed },
   );
-  const text = writeHistory({ version: 3, run: record }, run.history);
+  const text = writeHistory({ run: record }, run.history);
   const fileName = `${trial.assignment}-${name}.jsonl`;
   if (!isSimulated) return download(text, fileName, 'application/jsonl');
   const { fromUs, untilUs: toUs } = diagramSpan(shown);

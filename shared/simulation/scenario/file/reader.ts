@@ -9,6 +9,7 @@ import { listChoices, matchName } from '../../../core/text/names.ts';
 import { workloadsOf } from '../../../runtime/program/member.ts';
 import { mutexConfigOf } from '../../../runtime/tuning.ts';
 import { choices, isVariant, messageKinds, whichIsSafe } from '../../../runtime/wire/wire.ts';
+import { toleratedInScenarioFile } from '../../formats/tolerated-verdicts.ts';
 import type { CommandContext } from '../command-parser.ts';
 import { type Expected, expectationsOf } from '../expectations.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
@@ -67,12 +68,13 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const election = readElection(fields, nodes, timeline, report);
   const mutex = readMutex(fields, nodes, timeline, report);
   const counting = version < 5 ? ({ mayCountCopies: true } as const) : {};
+  const tolerated = toleratedInScenarioFile(version);
   const expected = fields.expect && { ...resolveExpected(fields.expect, nodes, report), ...counting };
   const expectedVerdicts = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
   if (data === undefined || expected === undefined || mistakes.length > 0) return reject(mistakes);
   const { name, title, seed, clock, fencing, delay, loss, span } = data;
-  const tuning =
-    version < 4 ? data.tuning : { ...data.tuning, berkeley: { ...data.tuning?.berkeley, firstRound: 'usual' } };
+  const firstRound = version < 4 ? 'median' : 'usual';
+  const tuning = { ...data.tuning, berkeley: { firstRound, ...data.tuning?.berkeley } };
   const scenario: Scenario = {
     name,
     title: title || 'A custom scenario.',
@@ -80,7 +82,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     nodes,
     ...(data.logical === undefined ? { clock } : { clock: 'program', isLogical: true }),
     ...(election && { election }),
-    ...(tuning && { tuning: tuning as NonNullable<Scenario['tuning']> }),
+    tuning: tuning as NonNullable<Scenario['tuning']>,
     ...(mutex && { mutex }),
     ...(fencing === undefined ? {} : { fencing }),
     delay,
@@ -90,10 +92,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     timeline,
     expectations: expectationsOf(expected),
     expectedVerdicts,
-    ...counting,
-    ...(version < 4 && { isBeforeVersion4: true }),
-    ...(version < 3 && { isBeforeVersion3: true }),
-    ...(version < 2 && { isVersion1: true }),
+    ...(tolerated.length > 0 && { tolerated }),
   };
   return { ok: true, scenario, expected };
 }

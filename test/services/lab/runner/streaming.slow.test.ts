@@ -38,7 +38,7 @@ function historyOf(run) {
     runtime: 'simulator',
     seed: run.scenario.seed,
   });
-  return writeHistory({ version: 3, run: record }, run.history);
+  return writeHistory({ run: record }, run.history);
 }
 
 /** A task that is interrupted at its nth pause. */

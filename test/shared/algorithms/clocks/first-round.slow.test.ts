@@ -8,7 +8,7 @@ import { firstRoundExplainer } from '../../../../services/common/first-round.ts'
 import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { errorAt } from '../../../../shared/runtime/oracle.ts';
-import { headerOf, writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
+import { writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
 import { scenarioConfigOf } from '../../../../shared/simulation/formats/run-record.ts';
 import { checkReplay, replayOf } from '../../../../shared/simulation/replay/replay.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
@@ -162,7 +162,7 @@ describe('the checker', () => {
         switches: [],
         caveats: [],
       };
-      const text = writeHistorySpan({ header: headerOf(info), events: history, untilUs: scenario.span });
+      const text = writeHistorySpan({ header: { run: info }, events: history, untilUs: scenario.span });
       expect(text).not.toContain('firstRound');
       expect(averageVerdict(checkReplay(replayOf(parseHistory(text))).verdicts)).toEqual(averageVerdict(verdictsOf()));
     },

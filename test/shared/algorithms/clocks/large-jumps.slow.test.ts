@@ -107,7 +107,7 @@ describe('the first round of a scenario file', () => {
 
   it.each([1, 2, 3])('takes the median in version %d, and says so', (lockstep) => {
     expect(storyOf(expectTargets({ lockstep, nodes: tanenbaum, span: '1s' }, 0))).toMatch(
-      /median of 3 .*version is below 4/,
+      /median of 3 .*firstRound is median/,
     );
   });
 });

@@ -20,27 +20,22 @@ const verdictsOf = (text) =>
 // JSON has no negative zero.
 const original = named('lab-sheet-average');
 const run = { ...original, history: JSON.parse(JSON.stringify(original.history)) };
-const written = writeHistory({ version: 3, run: recordOf(run) }, run.history);
+const written = writeHistory({ run: recordOf(run) }, run.history);
 const [first, ...rest] = written
   .trimEnd()
   .split('\n')
   .map((line) => JSON.parse(line));
 
-describe('version 3', () => {
+describe('a written history', () => {
   it('has one event a line, with the marker and the run record in the first', () => {
-    expect(first).toMatchObject({ format: 'lockstep-history', version: 5, run: { release: '0.2.0' } });
+    expect(first).toMatchObject({ format: 'lockstep-history', version: 6, run: { release: '0.2.0' } });
     expect([first, ...rest]).toMatchObject(run.history);
   });
 
-  it('is written in place of version 5 if no round records its clocks', () => {
-    const events = run.history.map(({ counted: _, ...event }) => event);
-    expect(writeHistory({ version: 3, run: recordOf(run) }, events)).toMatch(
-      /^{"format":"lockstep-history","version":3,/,
-    );
+  it('is read back unchanged', () => {
+    const file = parseHistory(written);
+    expect([file.run, file.events]).toEqual([recordOf(run), run.history]);
   });
-
-  it('is read back unchanged', () =>
-    expect(parseHistory(written)).toEqual({ version: 3, run: recordOf(run), events: run.history }));
 
   it('keeps every setting of every scenario', () => {
     for (const scenario of scenarios) {
@@ -49,19 +44,15 @@ describe('version 3', () => {
         { expectations: [] },
         { release: '0.2.0', runtime: 'simulator', seed: 1 },
       );
-      expect(parseHistory(writeHistory({ version: 3, run: record }, run.history.slice(0, 1))).run).toEqual(record);
+      expect(parseHistory(writeHistory({ run: record }, run.history.slice(0, 1))).run).toEqual(record);
     }
   });
 
-  it.each([{ waitsForMembers: 'on' }, { minAnswerWithin: '400ms' }])(
-    'is version 6 with %j, which it keeps',
-    (election) => {
-      const live = runScenario(readScenario({ lockstep: 5, name: 'live', span: '1s', election }).scenario);
-      const text = writeHistory({ version: 3, run: recordOf(live) }, live.history);
-      expect(text).toMatch(/^{"format":"lockstep-history","version":6,/);
-      expect(parseHistory(text).run).toEqual(recordOf(live));
-    },
-  );
+  it.each([{ waitsForMembers: 'on' }, { minAnswerWithin: '400ms' }])('keeps %j', (election) => {
+    const live = runScenario(readScenario({ lockstep: 5, name: 'live', span: '1s', election }).scenario);
+    const text = writeHistory({ run: recordOf(live) }, live.history);
+    expect(parseHistory(text).run).toEqual(recordOf(live));
+  });
 
   it('can be sorted by another program', () =>
     expect(parseHistory(textOf([...rest, first])).run).toEqual(recordOf(run)));
@@ -71,16 +62,14 @@ describe('version 3', () => {
     ['a negative duration', { tuning: { berkeley: { gamma: '-1ms' } } }],
   ])('opens if its scenario has %s', (_, fields) => {
     const odd = runScenario(readScenario({ lockstep: 1, name: 'odd', span: '1s', ...fields }).scenario);
-    expect(parseHistory(writeHistory({ version: 3, run: recordOf(odd) }, odd.history)).events).toHaveLength(
-      odd.history.length,
-    );
+    expect(parseHistory(writeHistory({ run: recordOf(odd) }, odd.history)).events).toHaveLength(odd.history.length);
   });
 
   it('can have more nodes than the wire allows', () => {
     const nodes = Object.fromEntries(Array.from({ length: 66 }, (_, i) => [`n${i}`, null]));
     const large = runScenario(readScenario({ lockstep: 1, name: 'large', nodes, span: '1s' }).scenario);
     expect(large.history.find(({ kind }) => kind === 'berkeley.round-finished').averaged).toHaveLength(66);
-    expect(parseHistory(writeHistory({ version: 3, run: recordOf(large) }, large.history)).events).toHaveLength(
+    expect(parseHistory(writeHistory({ run: recordOf(large) }, large.history)).events).toHaveLength(
       large.history.length,
     );
   });
@@ -206,7 +195,7 @@ it('a file that was truncated while a node waits is checked up to its last event
       expect: { entries: 5 },
     }).scenario,
   );
-  const lines = writeHistory({ version: 3, run: recordOf(turns) }, turns.history).split('\n');
+  const lines = writeHistory({ run: recordOf(turns) }, turns.history).split('\n');
   const file = parseHistory(
     lines.slice(0, turns.history.findIndex(({ kind }) => kind === 'mutex.requested') + 1).join('\n'),
   );
@@ -225,15 +214,15 @@ describe('a real bug', () => {
   const record = recordOf(turns);
 
   it('is a bug in a history that has its configuration', () =>
-    expect(verdictsOf(writeHistory({ version: 3, run: record }, overlapping))['mutex.exclusion']).toBe('bug'));
+    expect(verdictsOf(writeHistory({ run: record }, overlapping))['mutex.exclusion']).toBe('bug'));
 
   it.each([
     ['has no configuration', textOf(overlapping)],
     [
       'lost events',
-      writeHistory({ version: 3, run: { ...record, caveats: ['one event of mit was never received'] } }, overlapping),
+      writeHistory({ run: { ...record, caveats: ['one event of mit was never received'] } }, overlapping),
     ],
-    ['begins after the start', writeHistory({ version: 3, run: record }, overlapping.slice(1))],
+    ['begins after the start', writeHistory({ run: record }, overlapping.slice(1))],
   ])('is inconclusive in a history that %s', (_, text) =>
     expect(verdictsOf(text)['mutex.exclusion']).toBe('inconclusive'),
   );

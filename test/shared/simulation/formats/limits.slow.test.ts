@@ -99,7 +99,7 @@ describe('a history', () => {
       why: 'lost',
     });
     const events = [start, ...Array.from({ length: 140_000 }, dropped)];
-    const recording = new Recording({ version: 2, events });
+    const recording = new Recording({ lacksSilences: true, tolerated: [], events });
     while (!recording.isOver) recording.tick();
     expect(recording.between(0, recording.uptoUs)).toHaveLength(events.length);
     const excerpt = { events, nodes: [{ id: 1, name: 'a', role: 'member' }], fromUs: 0, untilUs: 140_000 };

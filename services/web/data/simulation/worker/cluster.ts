@@ -6,7 +6,6 @@ import { timelineCommands } from '../../../../../shared/monitor/commands/timelin
 import type { CommandExecutor, ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
-import { headerOf } from '../../../../../shared/simulation/formats/history.ts';
 import {
   type CheckResult,
   checkRun,
@@ -115,7 +114,7 @@ export class SimulatedCluster implements RunSource {
   }
 
   get header(): RunSource['header'] {
-    return headerOf(this.#feed.monitor.runInfo);
+    return { run: this.#feed.monitor.runInfo };
   }
 
   check(): CheckResult {

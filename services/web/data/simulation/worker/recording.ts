@@ -60,7 +60,7 @@ export class Recording implements RunSource {
     this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
     const { algorithm: election, mode } = electionConfigOf(scenario);
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
-    const discipline = file.version === 1 ? 'offset' : settings[settingsOf(clock)].discipline;
+    const discipline = file.discipline ?? settings[settingsOf(clock)].discipline;
     this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
     const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
     this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
@@ -72,11 +72,10 @@ export class Recording implements RunSource {
   }
 
   get header(): RunSource['header'] {
-    const { version, run } = this.#file;
-    if (run === undefined) return { version };
+    const { run, lacksFields } = this.#file;
+    if (run === undefined) return { lacksFields };
     const { release, runtime, config } = run;
     return {
-      version,
       run: {
         release,
         runtime,

@@ -62,7 +62,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
       is: 'history',
       ask: data.ask,
       events: source?.between(data.fromUs, data.toUs) ?? [],
-      header: source?.header ?? { version: 2 },
+      header: source?.header ?? {},
     });
     return;
   }

@@ -159,7 +159,7 @@ describe('a nemesis', () => {
 it('a recorded history gets the same verdicts as its run', () => {
   const split = scenarios.find(({ name }) => name === 'split-classic') ?? expect.fail();
   const run = runScenario(split);
-  const replay = replayOf({ version: 2, events: run.history });
+  const replay = replayOf({ lacksSilences: true, tolerated: [], events: run.history });
   // A history without a header ends at its last event, and the clocks drift on until the end of the span.
   const { span } = replay.run.scenario;
   expect(checkReplay(replay).verdicts).toEqual(checkRun({ ...run, scenario: { ...split, span } }).verdicts);

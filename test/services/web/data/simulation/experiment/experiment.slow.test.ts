@@ -171,7 +171,11 @@ describe('a recorded history', () => {
 
   it('opens without start events, and then names the nodes after their ids', () => {
     const { history } = simulate(calm);
-    const recording = new Recording({ version: 2, events: history.filter(({ trueUs }) => trueUs > 3e6) });
+    const recording = new Recording({
+      lacksSilences: true,
+      tolerated: [],
+      events: history.filter(({ trueUs }) => trueUs > 3e6),
+    });
     expect(recording.run.scenario.nodes.map(({ name, role }) => `${name} ${role}`).sort()).toEqual([
       'node-1 member',
       'node-103 ledger',

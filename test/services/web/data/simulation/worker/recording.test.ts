@@ -18,9 +18,7 @@ it('keeps every switch from before its first event', () => {
   }));
   const run = { release: '0.2.0', runtime: 'processes', config: scenarioConfigOf(scenario), switches, caveats: [] };
   const events = history.filter(({ trueUs }) => trueUs > from + 1e6);
-  const { recording } = playInWebUi(
-    writeHistorySpan({ header: { version: 3, run }, events, untilUs: from + scenario.span }),
-  );
+  const { recording } = playInWebUi(writeHistorySpan({ header: { run }, events, untilUs: from + scenario.span }));
   const saved = writeHistorySpan({
     header: recording.header,
     events: recording.between(0, recording.uptoUs),
