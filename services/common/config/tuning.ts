@@ -9,9 +9,7 @@ import type { Tuning } from '../../../shared/runtime/tuning.ts';
 import { clockSettingsSchemas } from '../../../shared/simulation/scenario/file/fields.ts';
 
 const time = z.int().min(0).max(3_600_000_000);
-const schema = z.strictObject(
-  clockSettingsSchemas(time, time.positive(), { firstRound: z.enum(['usual', 'mean', 'median']) }),
-);
+const schema = z.strictObject(clockSettingsSchemas(time, time.positive()));
 
 type ClockTuning = Pick<Tuning, 'cristian' | 'berkeley'>;
 

@@ -66,13 +66,10 @@ export function writeFailureFiles(failure: Failure, parent: string, options: Fai
     return output.path;
   }
 
-  const formatScenario = (path: string): string =>
-    writeScenario(scenario, [
-      adaptCommands(`Run this scenario with your program: npx lockstep run ${quoteArgument(path)} --program "COMMAND"`),
-    ]);
-  const scenarioKind = uneditedFile('a scenario', /^lockstep: /m, formatScenario(join(folder, 'scenario.yaml')));
-  const scenarioFile = open('scenario.yaml', scenarioKind);
-  scenarioFile.write([addChecksum(formatScenario(scenarioFile.path))]);
+  const scenarioFile = open('scenario.yaml', uneditedFile('a scenario', /^lockstep: /m));
+  const command = `npx lockstep run ${quoteArgument(scenarioFile.path)} --program "COMMAND"`;
+  const note = adaptCommands(`Run this scenario with your program: ${command}`);
+  scenarioFile.write([addChecksum(writeScenario(scenario, [note]))]);
 
   // An earlier failure may have had more processes.
   for (const name of readdirSync(realFolder))

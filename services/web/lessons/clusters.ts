@@ -13,7 +13,7 @@ const five = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
  */
 export const berkeleyCluster: Experiment = {
   scenario: {
-    file: `lockstep: 2
+    file: `lockstep: 6
 name: berkeley-lesson
 nodes: { kmc: { offset: 8ms }, mit: { offset: -4ms }, tapmi: { offset: 14ms }, sols: { offset: -3ms }, master: {} }
 tuning: { berkeley: { discipline: offset, probes: 1 } }
@@ -26,7 +26,7 @@ span: 26s`,
 /** A time server and a client whose clock starts behind. Each clock is assumed to drift by at most `rhoPpm`. */
 export const cristianCluster = (driftPpm: number, rhoPpm: number, spanS: number): Experiment => ({
   scenario: {
-    file: `lockstep: 2
+    file: `lockstep: 6
 name: cristian-lesson
 nodes: { master: {}, mobile: { role: device, offset: -320ms, drift: ${driftPpm}ppm } }
 clock: cristian
@@ -43,7 +43,7 @@ span: ${spanS}s`,
  */
 export const logicalTimeCluster: Experiment = {
   scenario: {
-    file: `lockstep: 2
+    file: `lockstep: 6
 name: logical-time-lesson
 nodes: { p1: { offset: -30ms }, p2: {}, p3: {} }
 tuning: { berkeley: { discipline: offset, probes: 1 } }
@@ -68,7 +68,7 @@ export const lockCluster: Experiment = {
 /** A token ring in which the token moves so slowly that the lesson can place its requests between two passes. */
 export const tokenRingCluster: Experiment = {
   scenario: {
-    file: `lockstep: 2
+    file: `lockstep: 6
 name: token-ring-lesson
 nodes: { p1: {}, p2: {}, p3: {}, p4: {}, p5: {}, p6: {} }
 election: {}

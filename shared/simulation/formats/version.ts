@@ -1,7 +1,7 @@
-/** The version marker that stored formats share: the keys `format` and `version`. */
+/** The newest version of each stored format that the command line and the web UI share. */
 
 export interface Format {
-  /** The value of the key `format`. */
+  /** In JSON, the value of the key `format`. In YAML, the key whose value is the version. */
   readonly id: string;
   /** The name of such a file in error messages. */
   readonly noun: string;
@@ -10,6 +10,8 @@ export interface Format {
 }
 
 export const historyFormat = { id: 'lockstep-history', noun: 'history', version: 6 } as const satisfies Format;
+export const scenarioFormat = { id: 'lockstep', noun: 'scenario', version: 6 } as const satisfies Format;
+export const assignmentFormat = { id: 'lockstep-assignment', noun: 'assignment', version: 3 } as const satisfies Format;
 export const savedRunFormat = { id: 'lockstep-run', noun: 'run', version: 4 } as const satisfies Format;
 export const savedWorkFormat = { id: 'lockstep-work', noun: 'zip file', version: 3 } as const satisfies Format;
 /** What the zip file of saved work has beside its programs and their libraries. */

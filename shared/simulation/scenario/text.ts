@@ -3,6 +3,7 @@
  * lines and as commands for a running cluster.
  */
 
+import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import type { Duration } from '../../core/time.ts';
 import { formatDelay } from '../../runtime/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../runtime/faults/link-fault-text.ts';
@@ -10,6 +11,7 @@ import { formatNodeFault } from '../../runtime/faults/node-fault-text.ts';
 import { isLinkFault } from '../../runtime/faults/types.ts';
 import { switchArguments } from '../../runtime/node/switch-arguments.ts';
 import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
+import { scenarioFormat } from '../formats/version.ts';
 import { type Action, isClusterRequest, type Scenario, type ScenarioNode, type TimelineEntry } from './scenario.ts';
 
 export interface Command {
@@ -61,18 +63,6 @@ const formatSettings = (settings: object): object =>
     }),
   );
 
-/** The latest version of the scenario files. A file of a later version is rejected. */
-export const fileVersion = 5;
-
-export const electionKeysOfVersion5 = ['waitsForMembers', 'minAnswerWithin'] as const;
-
-/** The oldest version that gives the same run, so that earlier releases can read the file too. */
-function versionFor({ tuning, isLogical, election }: Scenario): number {
-  if (electionKeysOfVersion5.some((key) => election?.[key] !== undefined)) return 5;
-  if (tuning?.berkeley?.firstRound === 'usual') return 4;
-  return isLogical ? 3 : 2;
-}
-
 /** The settings that a file can state, by section. */
 const settingsInFile = {
   election: [
@@ -85,7 +75,8 @@ const settingsInFile = {
     'answerWithin',
     'coordinatorWithin',
     'lease',
-    ...electionKeysOfVersion5,
+    'waitsForMembers',
+    'minAnswerWithin',
   ],
   mutex: ['algorithm', 'workload', 'lease', 'idlePause', 'onCrash', 'quorums', 'yields', 'tree', 'links'],
   cristian: [
@@ -101,14 +92,24 @@ const settingsInFile = {
     'leastDelay',
     'estimator',
   ],
-  berkeley: ['period', 'settle', 'voidAfter', 'rho', 'discipline', 'probes', 'gather', 'average', 'gamma'],
+  berkeley: [
+    'period',
+    'settle',
+    'voidAfter',
+    'rho',
+    'discipline',
+    'probes',
+    'gather',
+    'average',
+    'gamma',
+    'firstRound',
+  ],
   marzullo: [],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 type Section = keyof typeof settingsInFile;
 
 const isInFile = (section: Section, key: string): boolean =>
   (settingsInFile[section] as readonly string[]).includes(key);
-const isInVersion = (key: string, value: unknown): boolean => key === 'firstRound' && value !== 'mean';
 const givenSettings = (settings: object = {}): readonly (readonly [string, unknown])[] =>
   Object.entries(settings).filter(([, value]) => value !== undefined);
 const formatSection = (section: Section, settings: object): object =>
@@ -118,9 +119,7 @@ const formatSection = (section: Section, settings: object): object =>
 export function omittedSettingsOf({ election, mutex, tuning }: Scenario): readonly string[] {
   const sections = { ...tuning, election, mutex };
   return (Object.keys(settingsInFile) as Section[]).flatMap((section) =>
-    givenSettings(sections[section]).flatMap(([key, value]) =>
-      isInFile(section, key) || isInVersion(key, value) ? [] : [`${section}.${key}`],
-    ),
+    givenSettings(sections[section]).flatMap(([key]) => (isInFile(section, key) ? [] : [`${section}.${key}`])),
   );
 }
 
@@ -132,7 +131,7 @@ export function omittedSettingsOf({ election, mutex, tuning }: Scenario): readon
 export function toScenarioFile(scenario: Scenario): object {
   const { name, title, seed, nodes, clock, delay, loss, links = [], span, timeline, fencing } = scenario;
   return {
-    lockstep: versionFor(scenario),
+    lockstep: scenarioFormat.version,
     name:
       name.replaceAll(/^[^A-Za-z0-9]+|[^\w-]+/g, (_, at: number) => (at === 0 ? '' : '-')).slice(0, 64) || 'unnamed',
     title: title.slice(0, 256),
@@ -162,12 +161,18 @@ const nodeSettings = ({ id, role, offset, drift }: ScenarioNode): object => ({
 const sectionUnlessEmpty = (name: string, section: object): object =>
   Object.keys(section).length === 0 ? {} : { [name]: section };
 
-const tuningSection = ({ tuning: { cristian = {}, berkeley = {}, servers } = {} }: Scenario): object =>
-  sectionUnlessEmpty('tuning', {
+function tuningSection({ tuning: { cristian = {}, berkeley = {}, servers } = {} }: Scenario): object {
+  // A file has another default than a built-in scenario.
+  const { firstRound = berkeleyDefaults.firstRound, ...others } = berkeley;
+  return sectionUnlessEmpty('tuning', {
     ...sectionUnlessEmpty('cristian', formatSection('cristian', cristian)),
-    ...sectionUnlessEmpty('berkeley', formatSection('berkeley', berkeley)),
+    ...sectionUnlessEmpty(
+      'berkeley',
+      formatSection('berkeley', firstRound === 'usual' ? others : { ...others, firstRound }),
+    ),
     ...(servers && { servers }),
   });
+}
 
 function electionSection(scenario: Scenario): object {
   if (scenario.election === undefined) return {};

@@ -3,6 +3,7 @@
  * open one accepts any that is correct.
  */
 import type { Workload } from '../../runtime/program/protocol.ts';
+import { assignmentFormat } from '../../simulation/formats/version.ts';
 import { mainFileName, versionKey } from './folder/fields.ts';
 import { readAssignmentFolder } from './folder/reader.ts';
 import { formatAssignmentFile } from './folder/writer.ts';
@@ -36,8 +37,7 @@ export function builtInFolderOf(name: AssignmentName, { task, skeletons = [] }: 
   const stages = stagesOf(name);
   const { workload, winner } = stages[0]?.[1] ?? {};
   const main = formatAssignmentFile({
-    // The oldest version that gives the same checks, so that students with an earlier release can open the folder.
-    [versionKey]: Math.max(2, ...stages.map(([, { version = 1 }]) => version)),
+    [versionKey]: assignmentFormat.version,
     name,
     description: descriptions[name],
     workload,

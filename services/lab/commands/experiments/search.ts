@@ -13,6 +13,7 @@ import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
 import { locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import { choices, isVariant, whichIsSafe } from '../../../../shared/runtime/wire/wire.ts';
+import { scenarioFormat } from '../../../../shared/simulation/formats/version.ts';
 import { searchElection } from '../../../../shared/simulation/model-check/elections.ts';
 import type { Search, SearchResult } from '../../../../shared/simulation/model-check/explore.ts';
 import {
@@ -31,7 +32,7 @@ import { addChecksum, uneditedFile } from '../../file-kinds.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
 import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';
 import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
-import { type FileKind, openOutput } from '../../output.ts';
+import { openOutput } from '../../output.ts';
 import { memoryLimit } from '../../parallel/threads.ts';
 
 const examples = `
@@ -128,7 +129,7 @@ export function registerSearch(program: Command): void {
     .action(async (name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
       const flags = planted === undefined ? given : { ...given, mutant: planted };
       const search = startSearch(name, flags);
-      if (flags.scenario !== undefined) openOutput(flags.scenario, counterexampleFile());
+      if (flags.scenario !== undefined) openOutput(flags.scenario, counterexampleFile);
       const { outcome, stop } = await withSmallHeap(() =>
         runLongTask(flags, (task) => runSearch(search, flags.states, task)),
       );
@@ -241,16 +242,7 @@ function quorumsFor(
 
 const isOneOf = (names: readonly string[], name: string): boolean => names.includes(name);
 
-/**
- * Older releases wrote no checksum. Whether such a file was edited is known only once there is a new `text` to compare
- * it with.
- */
-function counterexampleFile(text?: string): FileKind {
-  const opening = /^lockstep: 1\nname: search-/;
-  const { noun, matches } = uneditedFile('a counterexample', opening, text);
-  const mayBeOlder = (start: string): boolean => text === undefined && opening.test(start) && !start.includes('#');
-  return { noun, matches: (start, path) => matches(start, path) || mayBeOlder(start) };
-}
+const counterexampleFile = uneditedFile('a counterexample', /^lockstep: \d+\nname: search-/);
 
 /**
  * Writes the counterexample as a scenario file, but only if a run of that scenario violates `invariant`. The verdicts
@@ -279,7 +271,7 @@ function writeScenario(
     { ...toScenarioFile(name, flags, invariant, found.timeline), seed: found.seed, expect: { verdicts } },
     { lineWidth: 160 },
   );
-  openOutput(path, counterexampleFile(text)).write([addChecksum(text)]);
+  openOutput(path, counterexampleFile).write([addChecksum(text)]);
 }
 
 function toScenarioFile(
@@ -298,7 +290,7 @@ function toScenarioFile(
     links: 'fair-loss',
   };
   return {
-    lockstep: 1,
+    lockstep: scenarioFormat.version,
     name: `search-${name}`,
     title: `A counterexample to ${invariant}, found by model checking ${name}.`,
     nodes: Object.fromEntries(ids.map((id) => [`p${id}`, { id }])),

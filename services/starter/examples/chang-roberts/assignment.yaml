@@ -1,4 +1,4 @@
-lockstep-assignment: 1
+lockstep-assignment: 3
 name: chang-roberts
 description: Elect the lowest running node, with the ring algorithm of Chang and Roberts.
 workload: election

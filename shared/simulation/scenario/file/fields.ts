@@ -6,7 +6,7 @@ import { didYouMean, listChoices, matchName } from '../../../core/text/names.ts'
 import type { Tuning } from '../../../runtime/tuning.ts';
 import { choices, runnable } from '../../../runtime/wire/wire.ts';
 import { readElectionStart } from '../../formats/election-start.ts';
-import { fileVersion } from '../text.ts';
+import { scenarioFormat } from '../../formats/version.ts';
 import { nodesField } from './nodes.ts';
 import {
   anyForm,
@@ -62,9 +62,7 @@ const election = mapping({
     .describe('manual: the highest member leads, and only `elect` starts an election.'),
   waitsForMembers: onOrOff
     .optional()
-    .describe(
-      'Whether a member that starts waits for the others, as in a live cluster. Needs version 5. Default: off.',
-    ),
+    .describe('Whether a member that starts waits for the others, as in a live cluster. Default: off.'),
   ring: nodeList.optional().describe('Every member once, in the direction of the ring. Default: ascending ids.'),
   detector: mapping({
     every: positiveDuration
@@ -77,7 +75,7 @@ const election = mapping({
   minAnswerWithin: positiveDuration
     .optional()
     .describe(
-      'Raises the default of answerWithin, as a live cluster does for a busy machine: 400ms with five members. Needs version 5.',
+      'Raises the default of answerWithin, as a live cluster does for a busy machine: 400ms with five members.',
     ),
   coordinatorWithin: positiveDuration
     .optional()
@@ -128,6 +126,7 @@ const mutex = mapping({
 const count = integer(1, 10_000);
 const rho = rate(0, 100_000);
 const average = choice(['mean', 'gamma', 'median', 'trimmed', 'historical']);
+const firstRound = choice(['usual', 'mean', 'median']);
 const discipline = choice(choices.discipline);
 const estimator = choice(['single', 'min-rtt', 'intersection']);
 
@@ -148,6 +147,7 @@ const clockSettingDescriptions: Readonly<Record<string, string>> = {
   gamma: 'Clocks that are further apart are not averaged together. Default: 20ms.',
   probes: 'The polls of each clock in a round. Default: 5.',
   average: 'How the clocks are averaged. Default: gamma.',
+  firstRound: 'What the first round takes if no majority of the clocks agrees. Default: usual.',
 };
 function optionalFields(shape: Readonly<Record<string, z.ZodType>>): z.ZodType<object | undefined> {
   const described = Object.entries(shape).map(([key, type]) => [
@@ -159,22 +159,18 @@ function optionalFields(shape: Readonly<Record<string, z.ZodType>>): z.ZodType<o
 
 /**
  * The settings of the clock algorithms. `time` is the schema of a duration, which is not the same in a scenario file as
- * in the environment variable TUNING. `moreBerkeley` has the settings that only TUNING can state.
+ * in the environment variable TUNING.
  */
-export function clockSettingsSchemas(
-  time: z.ZodType<number>,
-  period: z.ZodType<number> = time.refine((us) => us > 0),
-  moreBerkeley: Fields<Tuning['berkeley']> = {},
-) {
+export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
   const cristian = {
     ...{ period, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
     ...{ samples: count, attempts: count, rho, estimator, discipline },
   } satisfies Fields<Tuning['cristian']>;
   const berkeley = {
     ...{ period, settle: time, gather: time, gamma: time, voidAfter: time },
-    ...{ probes: count, rho, average, discipline },
+    ...{ probes: count, rho, average, firstRound, discipline },
   } satisfies Fields<Tuning['berkeley']>;
-  return { cristian: optionalFields(cristian), berkeley: optionalFields({ ...berkeley, ...moreBerkeley }) };
+  return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
 }
 
 const verdictKinds = [
@@ -193,12 +189,12 @@ const expectations = mapping({
   messages: record(countRange, 'bully.ok: 10, election: 28')
     .optional()
     .describe(
-      'The number of delivered messages of a kind, of an algorithm, or of clock, election or mutex, such as { bully.ok: 10, election: 20:30 }. Needs version 2.',
+      'The number of delivered messages of a kind, of an algorithm, or of clock, election or mutex, such as { bully.ok: 10, election: 20:30 }.',
     ),
   clocks: record(signedDuration, 'kmc: 5min')
     .optional()
     .describe(
-      'For a node, or for all: how far its clock is ahead of true time at the end, such as { all: 5min }. An unfinished slew counts as done. Needs version 2.',
+      'For a node, or for all: how far its clock is ahead of true time at the end, such as { all: 5min }. An unfinished slew counts as done.',
     ),
   within: duration
     .prefault('10ms')
@@ -213,8 +209,8 @@ const lines = list(line, 'a list of lines, each after a dash and a space').defau
 
 const fields = {
   lockstep: scalar(
-    `a format version from 1 to ${fileVersion}`,
-    { type: 'integer', minimum: 1, maximum: fileVersion },
+    `a format version from 1 to ${scenarioFormat.version}`,
+    { type: 'integer', minimum: 1, maximum: scenarioFormat.version },
     (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined),
   ).describe('The version of the format.'),
   name: scalar(
@@ -230,7 +226,7 @@ const fields = {
   clock: choice(runnable.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
   logical: choice(['program'])
     .optional()
-    .describe('Your own logical clock, in place of `clock`. It runs only in the simulator. Needs version 3.'),
+    .describe('Your own logical clock, in place of `clock`. It runs only in the simulator.'),
   tuning: mapping({
     ...clockSettingsSchemas(signedDuration, positiveDuration),
     servers: choice(['leader', 'all']).optional().describe('The time servers of devices. Default: leader.'),

@@ -10,16 +10,16 @@ import { workloadsOf } from '../../../runtime/program/member.ts';
 import { mutexConfigOf } from '../../../runtime/tuning.ts';
 import { choices, isVariant, messageKinds, whichIsSafe } from '../../../runtime/wire/wire.ts';
 import { toleratedInScenarioFile } from '../../formats/tolerated-verdicts.ts';
+import { scenarioFormat } from '../../formats/version.ts';
 import type { CommandContext } from '../command-parser.ts';
 import { type Expected, expectationsOf } from '../expectations.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
-import { electionKeysOfVersion5, fileVersion } from '../text.ts';
 import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
 import { resolveExpected, resolveVerdicts } from './expectations.ts';
 import { type ScenarioFile, scenarioFileSchema, validFields } from './fields.ts';
 import { resolveNodes } from './nodes.ts';
 import { type ReportMistake, resolveQuorums, resolveRing } from './references.ts';
-import { isMapping, type Mistake, mistakesOf, type Path, quote, withField } from './values.ts';
+import { findVersionMistake, type Mistake, mistakesOf, type Path, quote, withField } from './values.ts';
 
 export type ScenarioReadResult =
   /** `expected` is the data from which the scenario's expectations were built. */
@@ -28,37 +28,17 @@ export type ScenarioReadResult =
   | { readonly ok: false; readonly errors: readonly string[]; readonly paths: readonly Path[] };
 
 export function readScenario(value: unknown): ScenarioReadResult {
-  const versionKey = isMapping(value) ? matchName('lockstep', Object.keys(value)) : undefined;
-  if (!isMapping(value) || versionKey === undefined) {
-    const found = isMapping(value) ? 'no key lockstep' : quote(value);
-    return reject([
-      {
-        path: [],
-        message: `this is not a scenario: found ${found}, expected "lockstep: ${fileVersion}" as the first line`,
-      },
-    ]);
-  }
-  const version = Number(quote(value[versionKey]).replaceAll('"', ''));
-  if (version > fileVersion) {
-    const message = `this scenario has format version ${version}, but this Lockstep reads versions 1 to ${fileVersion}: update Lockstep`;
-    return reject([{ path: ['lockstep'], message }]);
-  }
+  const versionMistake = findVersionMistake(value, scenarioFormat);
+  if (versionMistake !== undefined) return reject([versionMistake]);
+  const mapping = value as Readonly<Record<string, unknown>>;
   const { data, error } = scenarioFileSchema.safeParse(value);
   const mistakes = [...mistakesOf(error)];
-  const fields = data ?? validFields(value);
+  const fields = data ?? validFields(mapping);
   if (fields.nodes === undefined) return reject(mistakes);
   const { nodes, mistakes: nodeMistakes } = resolveNodes(fields.nodes);
   if (nodeMistakes.length > 0) return reject([...mistakes, ...nodeMistakes]);
   const report: ReportMistake = (path, message) => void mistakes.push({ path, message });
-  if (version < 2)
-    for (const path of pathsOfVersion2(fields))
-      report(path, 'this needs format version 2: write "lockstep: 2" in the first line');
-  if (fields.logical !== undefined && version < 3)
-    report(['logical'], 'this needs format version 3: write "lockstep: 3" in the first line');
-  for (const key of version < 5 ? electionKeysOfVersion5 : [])
-    if (fields.election?.[key] !== undefined)
-      report(['election', key], 'this needs format version 5: write "lockstep: 5" in the first line');
-  if (fields.logical !== undefined && matchName('clock', Object.keys(value)) !== undefined)
+  if (fields.logical !== undefined && matchName('clock', Object.keys(mapping)) !== undefined)
     report(['clock'], 'a logical clock takes the place of the clock algorithm: remove clock');
   const [programPart, secondPart] = programPartsOf(fields);
   if (secondPart !== undefined)
@@ -67,12 +47,12 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
   const election = readElection(fields, nodes, timeline, report);
   const mutex = readMutex(fields, nodes, timeline, report);
-  const counting = version < 5 ? ({ mayCountCopies: true } as const) : {};
-  const tolerated = toleratedInScenarioFile(version);
-  const expected = fields.expect && { ...resolveExpected(fields.expect, nodes, report), ...counting };
+  const stated = fields.expect && resolveExpected(fields.expect, nodes, report);
   const expectedVerdicts = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
-  if (data === undefined || expected === undefined || mistakes.length > 0) return reject(mistakes);
-  const { name, title, seed, clock, fencing, delay, loss, span } = data;
+  if (data === undefined || stated === undefined || mistakes.length > 0) return reject(mistakes);
+  const { lockstep: version, name, title, seed, clock, fencing, delay, loss, span } = data;
+  const expected: Expected = version < 5 ? { ...stated, mayCountCopies: true } : stated;
+  const tolerated = toleratedInScenarioFile(version);
   const firstRound = version < 4 ? 'median' : 'usual';
   const tuning = { ...data.tuning, berkeley: { firstRound, ...data.tuning?.berkeley } };
   const scenario: Scenario = {
@@ -110,13 +90,6 @@ type Fields = Partial<ScenarioFile>;
  */
 const programPartsOf = ({ clock, logical, election, mutex }: Fields): readonly ProgramPart[] =>
   workloadsOf({ clock: logical ?? clock ?? 'berkeley', ...(election && { election }), ...(mutex && { mutex }) });
-
-/** The places where a file uses something that version 2 added. */
-const pathsOfVersion2 = ({ expect, logical: _, ...fields }: Fields): readonly Path[] => [
-  ...programPartsOf(fields).map((part) => [part]),
-  ...(expect?.messages === undefined ? [] : [['expect', 'messages']]),
-  ...(expect?.clocks === undefined ? [] : [['expect', 'clocks']]),
-];
 
 const contextOf = (fields: Fields, nodes: readonly ScenarioNode[]): CommandContext => ({
   nodes,

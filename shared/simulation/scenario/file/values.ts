@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { didYouMean, foldName, listChoices, matchName } from '../../../core/text/names.ts';
 import { type Duration, explainDuration, none, type Ppm, parseDuration, ppm, seconds } from '../../../core/time.ts';
 import { constantDelay, type Delay, delayExamples, maxDelayOf, parseDelay } from '../../../runtime/faults/delay.ts';
+import { type Format, versionError } from '../../formats/version.ts';
 
 /** The keys and indices that lead to a value in the file. */
 export type Path = readonly (string | number)[];
@@ -250,4 +251,18 @@ export const mistakesOf = (error: z.ZodError | undefined): readonly Mistake[] =>
 export function withField({ path, message }: Mistake): Mistake {
   const field = path.filter((key) => typeof key === 'string' && /^[\w.-]{1,64}$/.test(key)).join('.');
   return { path, message: field === '' ? message : `${field}: ${message}` };
+}
+
+/** Refuses a file of another kind or of a later version, whose other mistakes would only mislead. */
+export function findVersionMistake(value: unknown, format: Format): Mistake | undefined {
+  const { id, noun, version: newest } = format;
+  const entry = Object.entries(isMapping(value) ? value : {}).find(([key]) => foldKey(key) === foldKey(id));
+  if (entry === undefined) {
+    const found = isMapping(value) ? `no key ${id}` : quote(value);
+    const kind = `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`;
+    return { path: [], message: `this is not ${kind}: found ${found}, expected "${id}: ${newest}" as the first line` };
+  }
+  const version = Number(quote(entry[1]).replaceAll('"', ''));
+  const message = version > newest ? versionError(format, version) : undefined;
+  return message === undefined ? undefined : { path: [id], message };
 }

@@ -1,8 +1,10 @@
 /** The schema of `assignment.yaml`. docs/reference/assignment.schema.json is generated from it. */
+
 import { z } from 'zod';
 import { didYouMean, foldName, listChoices, matchName } from '../../../core/text/names.ts';
 import { parseDuration, seconds } from '../../../core/time.ts';
 import { workloads } from '../../../runtime/program/protocol.ts';
+import { assignmentFormat } from '../../../simulation/formats/version.ts';
 import {
   anyForm,
   choice,
@@ -22,9 +24,7 @@ import { checksByInvariant } from '../stages/checks.ts';
 import type { MessageLimit, Range, Variable } from '../types.ts';
 
 export const mainFileName = 'assignment.yaml';
-export const versionKey = 'lockstep-assignment';
-/** A file of a later version is rejected. */
-export const assignmentVersion = 3;
+export const versionKey = assignmentFormat.id;
 
 const namePattern = /^[A-Za-z0-9][\w-]{0,39}$/;
 const name = scalar(
@@ -220,7 +220,7 @@ const stage = mapping({
 export type StageFields = z.output<typeof stage>;
 
 export const assignmentFileSchema = mapping({
-  [versionKey]: integer(1, assignmentVersion).describe('The version of the format.'),
+  [versionKey]: integer(1, assignmentFormat.version).describe('The version of the format.'),
   name: name.describe('Reports and the default skeleton use it.'),
   description: sentence.optional().describe('The assignment in one sentence.'),
   workload: choice(workloads).describe('The part of a node that the student’s program is.'),

@@ -3,27 +3,18 @@
  * docs/reference/assignment-folders.md describes the format. The files are data: none names a command.
  */
 import { foldName } from '../../../core/text/names.ts';
+import { assignmentFormat } from '../../../simulation/formats/version.ts';
 import { parseSource, type Source } from '../../../simulation/scenario/file/source.ts';
 import {
-  foldKey,
-  isMapping,
+  findVersionMistake,
   type Mistake,
   mistakesOf,
   type Path,
-  quote,
   withField,
 } from '../../../simulation/scenario/file/values.ts';
 import { assignmentLimits, fileTooLarge } from '../limits.ts';
 import type { Assignment, Stage } from '../types.ts';
-import {
-  type AssignmentFields,
-  assignmentFileSchema,
-  assignmentVersion,
-  isFileName,
-  mainFileName,
-  versionKey,
-  withoutLeadingDot,
-} from './fields.ts';
+import { type AssignmentFields, assignmentFileSchema, isFileName, mainFileName, withoutLeadingDot } from './fields.ts';
 import { type Folder, readStage } from './stage.ts';
 import { findEmptyHidden, findWarnings } from './warnings.ts';
 
@@ -96,8 +87,6 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
   };
 
   const { name, workload, winner, task } = fields;
-  if (workload === 'logical' && fields[versionKey] < 2)
-    report(['workload'], `logical needs format version 2: write "${versionKey}: 2" in the first line`);
   if (winner !== undefined && workload !== 'election')
     report(['winner'], `found a winner for the workload ${workload}, expected one only for election`);
   const assignment = {
@@ -127,26 +116,15 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
 }
 
 function readFields(value: unknown): AssignmentFields | { readonly mistakes: readonly Mistake[] } {
-  const reject = (path: Path, message: string) => ({ mistakes: [{ path, message }] });
-  const [, version] =
-    Object.entries(isMapping(value) ? value : {}).find(([key]) => foldKey(key) === foldKey(versionKey)) ?? [];
-  if (version === undefined) {
-    const found = isMapping(value) ? `no key ${versionKey}` : quote(value);
-    return reject(
-      [],
-      `this is not an assignment: found ${found}, expected "${versionKey}: ${assignmentVersion}" as the first line`,
-    );
-  }
-  if (Number(quote(version).replaceAll('"', '')) > assignmentVersion)
-    return reject(
-      [versionKey],
-      `this assignment has format version ${quote(version)}, but this Lockstep reads versions 1 to ${assignmentVersion}: update Lockstep`,
-    );
+  const versionMistake = findVersionMistake(value, assignmentFormat);
+  if (versionMistake !== undefined) return { mistakes: [versionMistake] };
   const { data, error } = assignmentFileSchema.safeParse(value);
   if (data === undefined) return { mistakes: mistakesOf(error) };
   const { length } = data.stages;
   if (length === 0 || length > assignmentLimits.stages)
-    return reject(['stages'], `found ${length} stages, expected 1 to ${assignmentLimits.stages}`);
+    return {
+      mistakes: [{ path: ['stages'], message: `found ${length} stages, expected 1 to ${assignmentLimits.stages}` }],
+    };
   // Other keys without a value count as absent, but that would hand the stage to the students.
   const hidden = findEmptyHidden(value);
   return { ...data, stages: data.stages.map((stage, i) => (hidden.includes(i) ? { ...stage, hidden: true } : stage)) };

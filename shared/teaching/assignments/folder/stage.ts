@@ -18,7 +18,7 @@ import { evaluateFormula } from '../formula.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { assignmentLimits } from '../limits.ts';
 import { builtInStages } from '../stages/built-in.ts';
-import { checksByInvariant, invariantsOfVersion2 } from '../stages/checks.ts';
+import { checksByInvariant } from '../stages/checks.ts';
 import { idsUpTo, type Setup } from '../stages/stage.ts';
 import { findTemplateMistakes, usesOf } from '../stages/template.ts';
 import { formatLength } from '../text.ts';
@@ -51,9 +51,6 @@ const units: Readonly<Record<Workload, readonly MessageLimit['per'][]>> = {
   logical: ['run', 'second'],
 };
 
-const needsVersion = (version: number): string =>
-  `needs format version ${version}: write "${versionKey}: ${version}" in the first line`;
-
 type Report = (key: Path, message: string) => undefined;
 
 export function readStage(
@@ -75,9 +72,6 @@ export function readStage(
   const winner = namedWinner ?? builtIn?.winner ?? 'any';
   const invariants = fields.check ?? (builtIn === undefined ? defaultInvariants[workload] : []);
   checkInvariants(invariants, workload, winner, report);
-  for (const [i, invariant] of invariants.entries())
-    if (version < 2 && invariantsOfVersion2[workload].includes(invariant))
-      report(['check', i], `${invariant} ${needsVersion(2)}`);
   if (builtIn === undefined && invariants.length === 0)
     report(
       ['check'],
@@ -93,8 +87,6 @@ export function readStage(
       report(['built-in'], `found a stage for the workload ${builtIn.workload}, expected one for ${workload}`);
     else if (winner === 'any' && builtIn.winner !== 'any')
       report(['built-in'], `${builtInName} needs the winner highest or lowest, but the winner is any`);
-    if (builtIn.version !== undefined && version < builtIn.version)
-      report(['built-in'], `${builtInName} ${needsVersion(builtIn.version)}`);
     if (fields.vary !== undefined)
       report(['vary'], 'a built-in stage draws its own runs: remove vary, or use a scenario');
     const exact = invariants.find(isExactTime);
@@ -121,8 +113,6 @@ export function readStage(
   const counts = new Set<number>();
   const mistakes = findTemplateMistakes(template, workload, (setup) => {
     counts.add(setup.nodes.length);
-    if (version < 2 && setup.election?.ring !== undefined)
-      return [withField({ path: ['election', 'ring'], message: `this ${needsVersion(2)}` })];
     return [...findLostTime(setup, invariants), ...findUncheckedEnd(setup, invariants, messages)].map(withField);
   });
   file.report(mistakes);

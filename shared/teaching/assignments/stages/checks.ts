@@ -73,14 +73,6 @@ export const checksByInvariant: Readonly<Record<Workload, Partial<Record<Assignm
   logical: { 'logical.lamport': { checks: lamportChecks }, 'logical.vector': { checks: vectorChecks } },
 };
 
-/** The invariants that version 2 of the format added. */
-export const invariantsOfVersion2: Readonly<Record<Workload, readonly AssignmentInvariant[]>> = {
-  clock: ['clock.leader', 'clock.mean', 'clock.median'],
-  election: [],
-  logical: [],
-  mutex: ['mutex.order', 'mutex.no-coordinator', 'ring.neighbours'],
-};
-
 export function checksOf(trial: Trial): Required<Checks> {
   const special = trial.isSpecialCase && findSpecialCase(trial);
   if (special) return special;

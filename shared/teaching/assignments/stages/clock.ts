@@ -131,7 +131,6 @@ export function clockStages(target: ClockTarget): readonly StagePlan[] {
   const leaderReturns: StagePlan = {
     ...crashes,
     name: 'leader-returns',
-    version: 3,
     replaces: crashes.name,
     description: `${crashes.description} A crashed leader returns at the end, and the leader that it replaces must start no more rounds.`,
     draw: (context) => (isLeaderDown(context) ? addReturn(context, drawCrashes(context)) : drawCrashes(context)),

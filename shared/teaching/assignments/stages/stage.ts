@@ -33,8 +33,6 @@ export type Draw = (context: DrawContext) => Setup;
 
 /** A built-in stage. Lecturers' folders name it, so it must demand only what every task for its algorithm does. */
 export interface StagePlan extends Pick<Stage, 'name' | 'description' | 'seeds'> {
-  /** The first version of the folder format that has this stage. Default: 1. */
-  readonly version?: number;
   /** The built-in assignment plays this stage in place of that one, and under that name. */
   readonly replaces?: string;
   readonly draw: Draw;

@@ -148,14 +148,14 @@ it('an export does not replace the output of another format', async () => {
 describe.each([
   ['a counterexample', search],
   ['a Compose file', (path) => ['compose', '--to', path]],
-])('%s', (_, commandLine) => {
+])('%s', (kind, commandLine) => {
   const withoutChecksum = (text) => text.replace(/#.*\n$/, '');
   const edit = (text) => text.replace('\nname: ', '\nname:  ');
   it.each([
     ['stays after an edit', edit, true],
     ['stays after an addition', (text) => `${text}# mine\n`, true],
     ['stays after an edit, also without its checksum', (text) => withoutChecksum(text).replace(/\d/, '7'), true],
-    ['is replaced if it has no checksum, and nothing would be lost', withoutChecksum, false],
+    ['without its checksum is replaced only if it is an unchanged Compose file', withoutChecksum, kind !== 'a Compose file'],
     ['is replaced if Git has changed its line endings', (text) => text.replaceAll('\n', '\r\n'), false],
   ])('%s', async (_, change, stays) => {
     const path = createFolder()('out');

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { Story } from '../../../../services/lab/runner/story.ts';
 import { checkRun, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
-import { omittedSettingsOf, toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { runClocks } from '../../../helpers/sim/run-clocks.ts';
 
 const withOffsets = (...offsets) => Object.fromEntries(offsets.map((offset, i) => [`p${i + 1}`, { offset }]));
@@ -101,8 +100,7 @@ describe('the first round of a scenario file', () => {
     [['-300ms', '-100ms', '80ms', '320ms', '500ms'], 100],
     [['0s', '0s', '200ms', '300ms', '700ms'], 200],
   ])('follows the table from version 4 on: %j end at %d ms', (offsets, ms) => {
-    const { scenario } = expectTargets({ lockstep: 4, nodes: withOffsets(...offsets), span: '1s' }, ms);
-    expect([toScenarioFile(scenario), omittedSettingsOf(scenario)]).toMatchObject([{ lockstep: 4 }, []]);
+    expectTargets({ lockstep: 4, nodes: withOffsets(...offsets), span: '1s' }, ms);
   });
 
   it.each([1, 2, 3])('takes the median in version %d, and says so', (lockstep) => {

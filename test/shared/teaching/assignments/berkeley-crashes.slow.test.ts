@@ -1,6 +1,5 @@
 /** Berkeley's crashed leader returns, and correct programs and stored folders keep their marks. */
 import { describe, expect, it } from 'vitest';
-import { builtInFolderOf } from '../../../../shared/teaching/assignments/catalogue.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
@@ -62,11 +61,5 @@ describe('a folder', () => {
     const edits = [goesOn, noBound, period(5)];
     expect(violationsOf(2, 'built-in: berkeley/crashes', ...edits)).toEqual([]);
     expect(violationsOf(3, 'built-in: berkeley/leader-returns', ...edits)).toEqual(['clock.precision']);
-  });
-
-  it('needs version 3 only for that stage', () => {
-    expect(read(2, 'built-in: berkeley/leader-returns').error).toContain('write "lockstep-assignment: 3"');
-    expect(builtInFolderOf('berkeley', {}).get('assignment.yaml')).toMatch(/^lockstep-assignment: 3/);
-    expect(builtInFolderOf('cristian', {}).get('assignment.yaml')).toMatch(/^lockstep-assignment: 2/);
   });
 });

@@ -50,7 +50,7 @@ it('marks the two events and their chain, and writes a scenario that gives the s
   expect(columnsOf(failure).marks.filter(({ effect }) => /^[AB]: \[/.test(effect))).toHaveLength(2);
   expect(failure.secret.message).not.toMatch(/\d/);
   const file = toScenarioFile(failure.scenario);
-  expect(file).toMatchObject({ lockstep: 3, logical: 'program' });
+  expect(file).toMatchObject({ lockstep: 6, logical: 'program' });
   expect(runProgram(readScenario(file).scenario, launch).run.history).toEqual(failure.run.history);
   expect(simulatorOnlySettings(failure.scenario)).toEqual(['logical']);
 });
@@ -98,7 +98,6 @@ it('plays a lecturer’s own events', () => {
 it.each([
   [['1s kill n1 --for 1s'], 'does not crash'],
   [['1s local n1', 'points: 1'], 'logical.lamport or logical.vector'],
-  [['1s local n1', undefined, 1], 'needs format version 2'],
 ])('explains the mistake in the stage %j', (values, says) => {
   expect(readFolder(...values).error).toContain(says);
 });

@@ -46,8 +46,6 @@ describe.each([
   });
 
   it('fails one that lacks it', () => expect(play(workload, stage, wrong)?.invariant).toBe(invariant));
-
-  it('needs version 2', () => expect(read(workload, stage, 1).error).toContain('write "lockstep-assignment: 2"'));
 });
 
 it('finds no unfair entry of Ricart and Agrawala on bad links, or after restarts', () => {

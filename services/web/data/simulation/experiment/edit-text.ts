@@ -17,8 +17,4 @@ export const formatHeal = ({ verb, args, sinceUs }: FaultView): string =>
 export const formatCommand = (verb: string, args: readonly (string | number)[]): string =>
   [...(['nemesis', 'profile', 'scenario'].includes(verb) ? ['start'] : []), verb, ...args].join(' ');
 
-/** The oldest version of a saved run, from 2 on, that has these edits. */
-export const versionFor = (edits: readonly string[]): number =>
-  edits.some((line) => healPattern.test(line) || timelinePattern.test(line)) ? 3 : 2;
-
 export const startsScenario = (line: string): boolean => timelinePattern.exec(line)?.[2] === 'scenario';

@@ -15,7 +15,6 @@ import {
 } from '../../../../../shared/simulation/formats/limits.ts';
 import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
 import { savedRunFormat, versionError } from '../../../../../shared/simulation/formats/version.ts';
-import { versionFor } from './edit-text.ts';
 import type { Experiment } from './experiment.ts';
 import { withoutParsedFile } from './file-scenario.ts';
 
@@ -62,17 +61,9 @@ expect: { verdicts: { clock.bound: expected-violation, clock.monotonic: at-risk 
   ],
 ]);
 
-/** A release that lacks a scenario, or has another of that name, must ask for an update. */
-const scenariosOfVersion3: readonly unknown[] = [...earlierScenarios.keys(), 'compose-cluster'];
-
-function versionOf({ scenario, spanS, edits }: SharedRun): number {
-  if (spanS !== undefined) return 4;
-  return scenariosOfVersion3.includes(scenario) ? 3 : versionFor(edits);
-}
-
 /** Returns the value of `run=` in a URL. */
 export const encodeSharedRun = async (shared: SharedRun): Promise<string> =>
-  `${versionOf(shared)}.${await compressForUrl(JSON.stringify(withoutParsedFile(shared)))}`;
+  `${savedRunFormat.version}.${await compressForUrl(JSON.stringify(withoutParsedFile(shared)))}`;
 
 export async function decodeSharedRun(text: string): Promise<SharedRunResult> {
   const [, digits, body = ''] = /^(\d+)\.(.*)$/s.exec(text) ?? [];
@@ -103,7 +94,7 @@ function limitError(shared: SharedRun): string | undefined {
 }
 
 export const writeSavedRun = (shared: SharedRun): string =>
-  JSON.stringify({ format: savedRunFormat.id, version: versionOf(shared), ...withoutParsedFile(shared) });
+  JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...withoutParsedFile(shared) });
 
 /** If a file is too long to parse, this pattern tells whether it is a saved run and not a history. */
 const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;
@@ -140,7 +131,7 @@ function migrate(value: unknown, version: number): SharedRun | undefined {
     scenario: file === undefined ? scenario : { file },
     ...(seed === undefined ? {} : { seed }),
     ...(instead && { instead }),
-    ...(version >= 4 && Number.isSafeInteger(spanS) && { spanS }),
+    ...(Number.isSafeInteger(spanS) && { spanS }),
     edits,
     ...(provenance && { recorded: provenance }),
   };

@@ -11,8 +11,7 @@ const election =
 /** The mean of the three clocks is five minutes ahead. */
 const clocks =
   'nodes: { a: { offset: 25min }, b: { offset: -10min }, c: {} }\ntuning: { berkeley: { average: mean } }\ndelay: 10ms\nspan: 1s';
-const fileOf = (cluster, expected, version = 2) =>
-  `lockstep: ${version}\nname: mine\nexpect: { ${expected} }\n${cluster}`;
+const fileOf = (cluster, expected) => `lockstep: 2\nname: mine\nexpect: { ${expected} }\n${cluster}`;
 
 it.each([
   ['messages: { election: 3, bully: 3, BULLY.OK: 1, bully.election: 1:2, mutex: 0 }', election],
@@ -42,14 +41,10 @@ it.each([
 });
 
 it.each([
-  ['messages: { bully: 3 }', 1, /line 3: expect.messages: this needs format version 2/],
-  ['clocks: { a: 0 }', 1, /line 3: expect.clocks: this needs format version 2/],
-  ['messages: { buly: 3 }', 2, /found "buly".*bully/],
-  ['messages: { heartbeat.beat: 3 }', 2, /expected a kind of message/],
-  ['messages: { bully: 9:3 }', 2, /found "9:3", expected a whole number/],
-  ['messages: 28', 2, /expected a mapping such as/],
-  ['clocks: { d: 0 }', 2, /found "d".*expected one of these names/],
-  ['clocks: { a: 5 }', 2, /the unit is missing/],
-])('%s is refused in version %i', (expected, version, error) =>
-  expect(() => readText(fileOf(election, expected, version))).toThrow(error),
-);
+  ['messages: { buly: 3 }', /found "buly".*bully/],
+  ['messages: { heartbeat.beat: 3 }', /expected a kind of message/],
+  ['messages: { bully: 9:3 }', /found "9:3", expected a whole number/],
+  ['messages: 28', /expected a mapping such as/],
+  ['clocks: { d: 0 }', /found "d".*expected one of these names/],
+  ['clocks: { a: 5 }', /the unit is missing/],
+])('%s is refused', (expected, error) => expect(() => readText(fileOf(election, expected))).toThrow(error));

@@ -101,8 +101,7 @@ describe('a scenario file', () => {
   });
 
   it.each([
-    [{ lockstep: 6 }, /version 6, but this Lockstep reads versions 1 to 5/],
-    [{ lockstep: 2, name: 'x', logical: 'program' }, /needs format version 3/],
+    [{ lockstep: 7 }, /version 7, but this Lockstep reads versions 1 to 6/],
     [{ lockstep: 3, name: 'x', logical: 'program', clock: 'cristian' }, /remove clock/],
     [{ lockstep: 3, name: 'x', logical: 'program', timeline: ['1s send 1'] }, /two different nodes/],
     [{ lockstep: 3, name: 'x', logical: 'program', timeline: ['1s local 1 2'] }, /unexpected argument/],
@@ -120,8 +119,6 @@ describe('a scenario file', () => {
       { lockstep: 1, name: 'x', span: '10s', timeline: ['50s kill kmc'] },
       /kill kmc": this line runs 50 s after the start, but the span is 10 s/,
     ],
-    [{ lockstep: 4, name: 'x', election: { waitsForMembers: 'on' } }, /needs format version 5/],
-    [{ lockstep: 4, name: 'x', election: { minAnswerWithin: '400ms' } }, /needs format version 5/],
     [{ lockstep: 5, name: 'x', election: { waitsForMembers: 'on', begins: 'manual' } }, /set begins to auto/],
     [{ lockstep: 1, name: 'x', timeline: ['5s enter kmc'] }, /there is no mutex/],
     [{ lockstep: 1, name: 'x', timeline: ['5s elect kmc'] }, /there is no election/],

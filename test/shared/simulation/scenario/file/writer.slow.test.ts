@@ -64,9 +64,19 @@ describe('the writer of scenario files', () => {
     expect(writeScenario(readText(text))).toBe(text);
   });
 
+  it.each([
+    [3, '', 'median'],
+    [4, '', 'usual'],
+    [6, 'tuning: { berkeley: { firstRound: mean } }', 'mean'],
+  ])('writes version %i with %j as the newest, and keeps its first round', (version, tuning, firstRound) => {
+    const text = writeScenario(readText(`lockstep: ${version}\nname: mine\n${tuning}`));
+    expect(text).toMatch(/^lockstep: 6\n/);
+    expect(configOf(readText(text), 'member').berkeley.firstRound).toBe(firstRound);
+  });
+
   it('names the settings that a file cannot state', () => {
     const text = writeScenario({ ...bully10Crashed, mutex: { grace: seconds(2) } }, ['first\nsecond']);
-    expect(text).toMatch(/^# first\n# second\nlockstep: 2\n.*# - mutex\.grace\n$/s);
+    expect(text).toMatch(/^# first\n# second\nlockstep: 6\n.*# - mutex\.grace\n$/s);
     expect(readText(text).mutex).toMatchObject({ algorithm: 'central-lease' });
   });
 
@@ -74,10 +84,9 @@ describe('the writer of scenario files', () => {
     'clock: program',
     'election: { algorithm: program, ring: [5, 4, 3, 2, 1] }\ntimeline: [1s drop OK]',
     'mutex: program\nlinks: [drop request]',
-  ])('writes %j again, which version 1 does not allow', (text) => {
+  ])('writes %j again', (text) => {
     const scenario = readText(`lockstep: 2\nname: mine\n${text}`);
     expect(inputsOf(writeAndRead(scenario))).toEqual(inputsOf(scenario));
-    expect(() => readText(`lockstep: 1\nname: mine\n${text}`)).toThrow(/line 3: \w+: this needs format version 2/);
   });
 
   it('turns any name and title into valid ones', () => {

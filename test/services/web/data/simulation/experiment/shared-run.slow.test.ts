@@ -51,20 +51,18 @@ it('round-trips a hundred random runs through a URL and a file', async () => {
 it('fits forty edits into a URL that is short enough to share', async () => {
   const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => encodeSharedRun(randomRun(seed, 40))));
   expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(maxUrlLength);
-  expect(texts.every((text) => /^2\.[\w-]+$/.test(text))).toBe(true);
+  expect(texts.every((text) => /^4\.[\w-]+$/.test(text))).toBe(true);
 });
 
 it.each([
-  ['9s calm', 3],
-  ['9s start nemesis 7 2min', 3],
-  ['9s start scenario split-classic', 3],
-  ['9s heal partition kmc/mit since 3s', 3],
-  ['9s heal', 2],
-  ['9s nemesis 7 2min', 2],
-])('stores the edit %s in version %i', async (line, stored) => {
+  '9s calm',
+  '9s start nemesis 7 2min',
+  '9s start scenario split-classic',
+  '9s heal partition kmc/mit since 3s',
+])('stores the edit %s', async (line) => {
   const shared = { ...withoutFaults, edits: ['3s partition kmc/mit', line] };
   const [url, file] = [await encodeSharedRun(shared), writeSavedRun(shared)];
-  expect([Number.parseInt(url, 10), JSON.parse(file).version]).toEqual([stored, stored]);
+  expect([Number.parseInt(url, 10), JSON.parse(file).version]).toEqual([4, 4]);
   expect(await decodeSharedRun(url)).toEqual({ ok: true, shared });
   expect(readSavedRun(file, 'run.json')).toEqual({ ok: true, shared });
 });
@@ -91,10 +89,9 @@ it('reports a URL as damaged wherever its run is cut off', async () => {
   }
 });
 
-it('stores a run that was made longer in version 4', async () => {
+it('stores a run that was made longer', async () => {
   const shared = { ...withoutFaults, spanS: 180 };
   const url = await encodeSharedRun(shared);
-  expect(Number.parseInt(url, 10)).toBe(4);
   expect(await decodeSharedRun(url)).toEqual({ ok: true, shared });
 });
 
