@@ -3,6 +3,7 @@
  * so that a refusal comes at once, and writes when it has a result. An existing file is replaced only if it is empty, or
  * of the kind that the command writes, and never if it is one of the command's inputs.
  */
+
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import {
@@ -21,6 +22,7 @@ import {
 } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { decodeText } from '../../shared/simulation/formats/text.ts';
 import { removeFile, renamePath, retryWhileHeld } from '../common/held-files.ts';
 import { exitCodes, Failure, isSystemError, lackOf, reasonOf } from './failure.ts';
 import { readStart } from './input.ts';
@@ -35,7 +37,7 @@ export interface FileKind {
   /** With its article, as in "a history". */
   readonly noun: string;
   /**
-   * Whether Lockstep wrote this file. `start` is its first megabyte, read as UTF-8, without a byte order mark, and with
+   * Whether Lockstep wrote this file. `start` is its first megabyte as text, with
    * `\n` for `\r\n`. `realPath` is for a test that needs the bytes.
    */
   matches(start: string, realPath: string): boolean;
@@ -133,7 +135,7 @@ function orFail<Result>(path: string, exitCode: number, action: () => Result): R
 }
 
 const readText = (path: string): string =>
-  new TextDecoder().decode(retryWhileHeld(() => readStart(path, maxStartBytes), ['EACCES'])).replaceAll('\r\n', '\n');
+  decodeText(retryWhileHeld(() => readStart(path, maxStartBytes), ['EACCES'])).replaceAll('\r\n', '\n');
 
 /**
  * Throws if `output` and `input` are the same file, even through different paths, a symbolic link or a hard link. A

@@ -78,12 +78,6 @@ export function listWords(command: ProgramCommand): readonly string[] {
   return command.flatMap((word, index) => (command[index - 1] === '-c' ? listWords(word) : [word]));
 }
 
-/** Source code without a byte order mark starts with ASCII, in which every second byte of UTF-16 is zero. */
-export function findUtf16([first, second, third, fourth]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0 && fourth === 0)) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && third === 0) ? 'utf-16be' : undefined;
-}
-
 export interface StartError {
   /** A clause that follows "because", if the error is of a known kind. */
   readonly cause?: Wording;
@@ -130,8 +124,7 @@ function describeEncoding(names: readonly string[], cwd: string, line: string): 
     } catch {
       continue;
     }
-    if (findUtf16(bytes) !== undefined) return `the encoding of ${name} is UTF-16, and not UTF-8.`;
-    if (!isUtf8(bytes) && /utf-?8/i.test(line)) return `the encoding of ${name} is not UTF-8.`;
+    if (bytes.includes(0) || (!isUtf8(bytes) && /utf-?8/i.test(line))) return `the encoding of ${name} is not UTF-8.`;
   }
   return /Non-UTF-8|null bytes|'utf-8' codec/.test(line) ? `the encoding of a file is not UTF-8: ${line}` : undefined;
 }

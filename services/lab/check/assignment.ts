@@ -1,16 +1,14 @@
 /** Finds the assignment that a command names: a built-in one, an example, a folder, or one YAML file. */
-import { isUtf8 } from 'node:buffer';
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { didYouMean, matchName } from '../../../shared/core/text/names.ts';
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
-import { decodeSource } from '../../../shared/simulation/scenario/file/source.ts';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { type FolderFiles, readAssignmentFolder } from '../../../shared/teaching/assignments/folder/reader.ts';
 import { fileTooLarge, maxFileBytes } from '../../../shared/teaching/assignments/limits.ts';
 import { type Assignment, assignmentNames, exampleNames } from '../../../shared/teaching/assignments/types.ts';
 import { dockerFolder } from '../../common/package.ts';
-import { findUtf16 } from '../../common/program/start-failure.ts';
 import { builtInFolder } from '../../starter/kit.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { isInside } from './folders.ts';
@@ -30,8 +28,6 @@ const starterFolder = join(dockerFolder, 'services', 'starter');
 export const readStarterFile = (source: string): string =>
   readFileSync(join(starterFolder, source), 'utf8').replaceAll('\r\n', '\n');
 
-const warn = (message: string): void => console.error(printable(`Warning: ${message}`));
-
 /** Reads only the files that the assignment names, so the folder may also hold solutions or submissions. */
 const filesIn = (folder: string): FolderFiles => ({
   get(name) {
@@ -41,12 +37,7 @@ const filesIn = (folder: string): FolderFiles => ({
       const stats = statSync(path);
       if (!stats.isFile()) return { refused: 'it is not a regular file' };
       if (stats.size > maxFileBytes) return fileTooLarge;
-      const bytes = readFileSync(path);
-      if (!isUtf8(bytes) && findUtf16(bytes) === undefined && !bytes.includes(0))
-        warn(
-          `${join(folder, name)} is not UTF-8, so it was read as Windows-1252. If letters look wrong, save it as UTF-8.`,
-        );
-      return decodeSource(bytes);
+      return decodeText(readFileSync(path));
     } catch (error) {
       return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : { refused: reasonOf(error) };
     }
@@ -56,7 +47,7 @@ const filesIn = (folder: string): FolderFiles => ({
 function read(files: FolderFiles, path?: string, main?: string, prefix?: string): OpenedAssignment {
   const result = readAssignmentFolder(files, main, prefix);
   if (!result.ok) throw usageFailure(printableLines(result.error).join('\n'));
-  for (const warning of result.warnings) warn(warning);
+  for (const warning of result.warnings) console.error(printable(`Warning: ${warning}`));
   return { assignment: result.assignment, files: result.files, path };
 }
 

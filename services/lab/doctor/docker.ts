@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { describeFileError } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { isWindows } from '../../common/platform.ts';
@@ -139,7 +140,7 @@ function readEnvFile(): { readonly variables?: NodeJS.ProcessEnv; readonly check
     // PowerShell's `>>` can add UTF-16 to a UTF-8 file, so the byte order mark is not enough.
     if (bytes.includes(0))
       return { checks: [check('.env', 'warning', 'has UTF-16 text, which Compose cannot read: save it as UTF-8')] };
-    return { variables: parseEnv(new TextDecoder().decode(bytes)), checks: [] };
+    return { variables: parseEnv(decodeText(bytes)), checks: [] };
   } catch (error) {
     return { checks: [check('.env', 'warning', `${describeFileError(error)}: replace it with a text file`)] };
   }

@@ -1,8 +1,9 @@
 /** Finds the source files of a student's program, for the report of an exercise. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import type { SourceFile } from '../../../shared/teaching/exercises/program/report.ts';
-import { findUtf16, isSourceName, listWords } from '../../common/program/start-failure.ts';
+import { isSourceName, listWords } from '../../common/program/start-failure.ts';
 import type { Program } from '../check/options.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 
@@ -31,8 +32,8 @@ function readSource(path: string): FoundSource {
   } catch (error) {
     throw usageFailure(`${path} cannot be shown in the report: ${reasonOf(error)}`);
   }
-  const text = new TextDecoder(findUtf16(bytes) ?? 'utf-8').decode(bytes);
-  if (text.includes('\0')) throw usageFailure(`${path} cannot be shown in the report: it is not a text file`);
+  const text = decodeText(bytes);
+  if (text.includes('\0')) throw usageFailure(`${path} cannot be shown in the report: it is not text in UTF-8`);
   return { path, name: isAbsolute(path) ? basename(path) : normalize(path), text };
 }
 

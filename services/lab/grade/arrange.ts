@@ -1,5 +1,4 @@
 /** The second step of grading: arranges the copy of a submission so that the lecturer's command starts one program. */
-import { isUtf8 } from 'node:buffer';
 import {
   chmodSync,
   copyFileSync,
@@ -11,16 +10,16 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
+import { decodeText, hasStrayBytes, replacementCharacter } from '../../../shared/simulation/formats/text.ts';
 import { isFolder } from '../../common/files.ts';
 import { renamePath } from '../../common/held-files.ts';
 import { dockerFolder } from '../../common/package.ts';
-import { findUtf16, isSourceName } from '../../common/program/start-failure.ts';
+import { isSourceName } from '../../common/program/start-failure.ts';
 import { libraryOf } from '../../starter/kit.ts';
 import type { Language } from '../../starter/languages.ts';
 import { adviseOnLanguage, describeMissingProgram } from './advice.ts';
 import { matchSkeletons, maxSourceBytes } from './by-name.ts';
 import type { Search } from './candidates.ts';
-import { decodeSourceFile, decodeText } from './code-pages.ts';
 import { type Commands, findWantedFile, isLocal, listAllWords, replaceFileName } from './commands.ts';
 import { stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, simplifyName } from './file-names.ts';
@@ -75,7 +74,7 @@ export function arrangeCopy(
   }
 
   const sourceOf = (path: string): string =>
-    statSync(join(root, path)).size > maxSourceBytes ? '' : readFileSync(join(root, path), 'latin1');
+    statSync(join(root, path)).size > maxSourceBytes ? '' : decodeText(readFileSync(join(root, path)));
   const saved = unpackSavedPrograms(root, submitted, assignment);
   const isSkeleton = matchSkeletons(skeletons, sourceOf);
   const search = { files, saved, wanted, assignment, commands, sourceOf, isSkeleton };
@@ -176,27 +175,24 @@ function skipOuterFolders(root: string, words: readonly string[], folder = ''): 
 }
 
 /**
- * Python and Java reject a file that is not UTF-8. Java and the shell also reject a byte order mark. Returns a remark
- * if the file has changed.
+ * Python and Java reject a file that is not UTF-8, even for a stray byte in a comment. Java and the shell also reject a
+ * byte order mark. Returns a remark if a letter is lost.
  */
 function convertToUtf8(root: string, path: string): readonly string[] {
   const file = join(root, path);
   const name = simplifyName(path);
   if (!isSourceName(name) || name.endsWith('.jar') || statSync(file).size > maxSourceBytes) return [];
   const bytes = readFileSync(file);
-  const convert = (encoding: string, text: string): readonly string[] => {
-    writeFileSync(file, text);
-    return [`the encoding of ${path} was changed from ${encoding} to UTF-8`];
-  };
-  const utf16 = findUtf16(bytes);
-  if (utf16 !== undefined) return convert('UTF-16', new TextDecoder(utf16).decode(bytes));
   const text = decodeText(bytes);
-  if (text.startsWith('\uFEFF') && /\.(?:java|sh)$/.test(name))
-    return convert('UTF-8 with a byte order mark', text.slice(1));
-  const declaresEncoding = /^(?:.*\r?\n)?[ \t]*#.*coding[:=]\s*(?!utf-?8)\w/i.test(text);
-  if (isUtf8(bytes) || declaresEncoding || !/\.(?:py|java)$/.test(name)) return [];
-  const guess = decodeSourceFile(bytes);
-  return convert(guess.encoding, guess.text);
+  if (!hasStrayBytes(bytes)) {
+    if (!bytes.equals(Buffer.from(text))) writeFileSync(file, text);
+    return [];
+  }
+  // Python itself reads a file that declares its encoding.
+  if (/^(?:.*\r?\n)?[ \t]*#.*coding[:=]\s*(?!utf-?8)\w/i.test(text)) return [];
+  // An underscore is valid in a comment, in a string and in a name.
+  writeFileSync(file, text.replaceAll(replacementCharacter, '_'));
+  return [`${path} is not UTF-8, so some letters were read as _. Save it with the encoding UTF-8`];
 }
 
 /**

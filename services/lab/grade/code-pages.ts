@@ -16,18 +16,6 @@ function tryDecode(encoding: string, bytes: Buffer): string | undefined {
 /** In Shift JIS, GBK and Big5, the second byte of a character can be that of a backslash. */
 const secondByteBackslash = /(?<=[\x81-\xfe])\\/g;
 
-/**
- * A wrong guess only garbles the comments and strings of a program, unless it turns half a character into a backslash.
- */
-export function decodeSourceFile(bytes: Buffer): { readonly encoding: string; readonly text: string } {
-  if (bytes.toString('latin1').search(secondByteBackslash) >= 0)
-    for (const encoding of ['Shift_JIS', 'Big5', 'GBK']) {
-      const text = tryDecode(encoding, bytes);
-      if (text !== undefined && /[\u3040-\u9fff]{2}/.test(text)) return { encoding, text };
-    }
-  return { encoding: 'Windows-1252', text: decodeText(bytes) };
-}
-
 /** The characters from 128 on. `TextDecoder` does not know this code page. */
 const codePage850 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +

@@ -4,6 +4,7 @@
  */
 import { extname, posix } from 'node:path';
 import { buffer as readBytes } from 'node:stream/consumers';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { savedWorkNames } from '../../../shared/simulation/formats/version.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
@@ -45,7 +46,7 @@ export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Pro
   const simple = simplifyName(name);
   const isSource = isSourceName(simple) && !isLibrary(name) && extname(simple) === extname(wanted ?? simple);
   if (kind !== 'file' || !isSource || entry.bytes > maxSourceBytes) return false;
-  return looksLikeProgram((await readBytes(entry.read()).catch(() => '')).toString());
+  return looksLikeProgram(await readBytes(entry.read()).then(decodeText, () => ''));
 }
 
 /** A zip file beside its unpacked folder does not count again. */

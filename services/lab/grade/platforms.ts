@@ -8,7 +8,8 @@
  * Each function takes the entries that it has used out of `rest`.
  */
 import { join } from 'node:path';
-import { text as readText } from 'node:stream/consumers';
+import { buffer as readBytes } from 'node:stream/consumers';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { reasonOf } from '../failure.ts';
 import { type Entry, type FolderEntry, rename } from './entries.ts';
 
@@ -137,7 +138,7 @@ async function readSubmitters(metadata: Entry): Promise<readonly (readonly [fold
     throw new Error(`it is not a file of at most ${maxMetadataBytes / 1e6} MB`);
   const { parseYaml } = await import('../../../shared/simulation/scenario/file/yaml.ts');
   // Some exports end a YAML document between two submissions.
-  const text = (await readText(metadata.read())).replaceAll(/^\.\.\.\r?$/gm, '');
+  const text = decodeText(await readBytes(metadata.read())).replaceAll(/^\.\.\.\r?$/gm, '');
   // The failsafe schema reads every value as text, so a student number keeps its leading zeros.
   const document = parseYaml(text, { schema: 'failsafe', logLevel: 'error' });
   const records: Readonly<Record<string, { readonly ':submitters': readonly Submitter[] }>> = document.toJS({

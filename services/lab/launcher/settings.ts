@@ -1,7 +1,7 @@
 /** Reads the settings that `lockstep up` takes from `--set NAME=value` and from a file in the format of `.env`. */
 import { didYouMean } from '../../../shared/core/text/names.ts';
 import { readElectionStart } from '../../../shared/simulation/formats/election-start.ts';
-import { decodeSource } from '../../../shared/simulation/scenario/file/source.ts';
+import { decodeText, notUtf8, replacementCharacter } from '../../../shared/simulation/formats/text.ts';
 import { variables as nodeVariables } from '../../common/config/variables.ts';
 import { sanitise } from '../../common/log.ts';
 import { variables as consoleVariables } from '../../console/config.ts';
@@ -70,7 +70,8 @@ export function readSettings(file: string | undefined, options: readonly string[
     else if (variable === undefined)
       errors.push(`${source}: there is no setting ${show(name)}${didYouMean(name, [...variables.keys()])}`);
     else if (value === undefined) errors.push(`${source}: the quotes in the value of ${name} do not match`);
-    else if (value !== '' && (value.includes('\0') || !variable.type.safeParse(value).success)) {
+    else if (isInFile && value.includes(replacementCharacter)) errors.push(`${source}: ${notUtf8}`);
+    else if (value !== '' && !variable.type.safeParse(value).success) {
       const shown = name.endsWith('_TOKEN') ? name : `${name}=${show(value)}`;
       errors.push(`${source}: ${shown} is invalid: expected ${variable.allowed}`);
     } else values[name] = value;
@@ -92,7 +93,6 @@ function explainUnused(name: string): string | undefined {
   return composeVariables.includes(name) || name.startsWith('COMPOSE_') ? 'because only Compose reads it' : undefined;
 }
 
-/** PowerShell 5.1 writes UTF-16, and Notepad may write a byte order mark or Windows-1252. */
 function readAssignments(file: string): readonly Assignment[] {
   let bytes: Buffer;
   try {
@@ -101,7 +101,9 @@ function readAssignments(file: string): readonly Assignment[] {
   } catch (error) {
     throw usageFailure(`cannot read the settings in ${file}: ${reasonOf(error)}`);
   }
-  return decodeSource(bytes)
+  const content = decodeText(bytes);
+  if (content.includes('\0')) throw usageFailure(`${file}: ${notUtf8}`);
+  return content
     .split(/\r\n?|\n/)
     .map((text, index) => ({ source: `${file}, line ${index + 1}`, text, isInFile: true }))
     .filter(({ text }) => !/^\s*(?:#|$)/.test(text));

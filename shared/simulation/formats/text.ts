@@ -1,11 +1,27 @@
-/**
- * Decodes stored text files by their byte order mark, or as UTF-8 if they have none. PowerShell's `>` writes UTF-16.
- */
+/** Turns the bytes of a file into text. A file is UTF-8, unless its byte order mark says that it is UTF-16. */
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 
-const encodingOf = ([first, second]: Uint8Array): string =>
-  first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+/** Stands for a stray byte: one that is not valid in the file's encoding, such as an accent of Windows-1252. */
+export const replacementCharacter = '\uFFFD';
 
-export const decodeText = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
+/** A stray byte becomes `replacementCharacter`. The caller decides whether it matters. */
+export const decodeText = (bytes: Uint8Array): string => legacyHookDecode(bytes);
+
+const createDecoder = (start: Uint8Array, fatal = false): InstanceType<typeof TextDecoder> =>
+  new TextDecoder(getBOMEncoding(start) ?? 'utf-8', { fatal });
+
+/** The text does not tell this, because a valid file may have a `replacementCharacter` of its own. */
+export function hasStrayBytes(bytes: Uint8Array): boolean {
+  try {
+    createDecoder(bytes, true).decode(bytes);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+/** Follows the name of a file, and perhaps a line. */
+export const notUtf8 = 'this text is not UTF-8. Open the file in an editor, and save it with the encoding UTF-8';
 
 /**
  * Decodes a file chunk by chunk, and yields its lines without their newline. The first chunk must hold the whole byte
@@ -19,7 +35,7 @@ export function* decodeLines(
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let unfinished = '';
   for (const chunk of chunks) {
-    decoder ??= new TextDecoder(encodingOf(chunk));
+    decoder ??= createDecoder(chunk);
     const lines = decoder.decode(chunk, { stream: true }).split('\n');
     lines[0] = unfinished + lines[0];
     unfinished = lines.pop() ?? '';

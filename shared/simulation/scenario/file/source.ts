@@ -1,4 +1,4 @@
-/** Reads the bytes of a scenario file: its encoding, its YAML or JSON syntax, and the line of each mistake. */
+/** Reads the bytes of a scenario file: its YAML or JSON syntax, and the line of each mistake. */
 import {
   type Document,
   isAlias,
@@ -11,7 +11,7 @@ import {
   visit,
   type YAMLMap,
 } from 'yaml';
-import { decodeText } from '../../formats/text.ts';
+import { decodeText, hasStrayBytes, notUtf8, replacementCharacter } from '../../formats/text.ts';
 import { readScenario, type ScenarioReadResult } from './reader.ts';
 import { foldKey, type Mistake, type Path, quote } from './values.ts';
 import { parseYaml, YamlError } from './yaml.ts';
@@ -35,7 +35,7 @@ export type ScenarioSourceResult =
 export function readScenarioSource(bytes: Uint8Array, path: string): ScenarioSourceResult {
   if (bytes.length > maxScenarioBytes)
     return { ok: false, error: `${path} is too large: a scenario file may have up to ${maxMebibytes} MiB` };
-  const source = parseSource(decodeSource(bytes), path, 'scenario');
+  const source = parseSource(decodeText(bytes), path, 'scenario', hasStrayBytes(bytes));
   if (!source.ok) return source;
   const read = readScenario(source.value);
   if (read.ok) return { ...read, text: source.text };
@@ -54,11 +54,15 @@ export interface Source {
   readonly describe: (mistakes: readonly Mistake[]) => string;
 }
 
-/** Parses YAML or JSON. In messages, `path` names the file, and `subject` is what it should contain. */
+/**
+ * Parses YAML or JSON. In messages, `path` names the file, and `subject` is what it should contain. If the file
+ * `hadStrayBytes`, they must all be in comments.
+ */
 export function parseSource(
   written: string,
   path: string,
   subject: string,
+  hadStrayBytes = false,
 ): Source | { readonly ok: false; readonly error: string } {
   // Text that was copied from a web page or a PDF has no-break spaces, which YAML does not accept as indentation. A
   // Markdown code fence around the text is replaced by empty lines, so that the line numbers do not change.
@@ -76,15 +80,17 @@ export function parseSource(
     return [...lines, ...(more > 0 ? [`${path}: ${more} more mistakes`] : [])].join('\n');
   };
   const failure = (mistakes: readonly LocatedMistake[]) => ({ ok: false, error: format(mistakes) }) as const;
+  if (text.includes('\0')) return { ok: false, error: `${path}: ${notUtf8}` };
+  const isUndecoded = (part: string): boolean => hadStrayBytes && part.includes(replacementCharacter);
   let document: Document;
   try {
     // The library's own check for repeated keys takes quadratic time.
     document = parseYaml(text, { lineCounter, uniqueKeys: false, logLevel: 'error' });
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
-    return failure([parseMistake(error, text, subject)]);
+    return failure([parseMistake(error, text, subject, isUndecoded)]);
   }
-  const structural = structuralMistakes(document);
+  const structural = structuralMistakes(document, isUndecoded);
   if (structural.length > 0) return failure(structural);
   const offsetOf = createLocator(document);
   const describe: Source['describe'] = (mistakes) =>
@@ -101,46 +107,35 @@ export function parseSource(
   }
 }
 
-/**
- * A scenario begins with an ASCII character, so a zero among the first two bytes shows UTF-16 without a byte order
- * mark.
- */
-export function decodeSource(bytes: Uint8Array): string {
-  if (bytes[0] === 0 || bytes[1] === 0) return new TextDecoder(bytes[0] === 0 ? 'utf-16be' : 'utf-16le').decode(bytes);
-  const text = decodeText(bytes);
-  const hasMark = (bytes[0] ?? 0) >= 0xef;
-  return hasMark || isUtf8(bytes) ? text : new TextDecoder('windows-1252').decode(bytes);
-}
+export { decodeText as decodeSource };
 
-function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
-}
+type TextTest = (text: string) => boolean;
 
-function parseMistake({ code, reason, offset }: YamlError, text: string, subject: string): LocatedMistake {
-  if (text.includes('\0'))
-    return { offset: 0, message: 'found binary data, expected YAML or JSON text in UTF-8 or UTF-16' };
+function parseMistake(
+  { code, reason, offset }: YamlError,
+  text: string,
+  subject: string,
+  isUndecoded: TextTest,
+): LocatedMistake {
   if (code === 'TOO_DEEP') return { offset, message: reason };
   if (code === 'MULTIPLE_DOCS')
     return { offset, message: `found a second document, expected one ${subject} in a file` };
   const [line = ''] = text.slice(offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1);
+  if (isUndecoded(line)) return { offset, message: notUtf8 };
   const context = line.trim() === '' ? '' : ` in ${quote(line.trim())}`;
   return { offset, message: `found a syntax error${context}, expected YAML or JSON: ${reason.slice(0, 200)}` };
 }
 
 /**
- * Finds repeated keys, and unknown or circular aliases. `document.toJS()` would hide these mistakes, or report them
+ * Finds stray bytes, repeated keys, and unknown or circular aliases. `document.toJS()` would hide these mistakes, or report them
  * without a line number.
  */
-function structuralMistakes(document: Document): readonly LocatedMistake[] {
+function structuralMistakes(document: Document, isUndecoded: TextTest): readonly LocatedMistake[] {
   const mistakes: LocatedMistake[] = [];
   const anchors = new Set<string>();
   visit(document, (_, node, ancestors) => {
     if (!isNode(node)) return;
+    if (isScalar(node) && isUndecoded(String(node.value))) mistakes.push({ offset: startOf(node), message: notUtf8 });
     if (node.anchor !== undefined) anchors.add(node.anchor);
     if (isAlias(node) && !anchors.has(node.source))
       mistakes.push({

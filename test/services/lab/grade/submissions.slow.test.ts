@@ -133,9 +133,9 @@ describe.runIf(process.platform === 'linux')('a class with every kind of mess', 
       s115: lab/lab6.py was used as bully.py; the missing library lockstep.py was added
       s116: src/lab6.py was used as bully.py; the missing library lockstep.py was added
       s117: src/lab6.py was used as bully.py; the missing library lockstep.py was added
-      s118: the encoding of bully.py was changed from UTF-16 to UTF-8; the encoding of lockstep.py was changed from UTF-16 to UTF-8
+      s118:
       s119:
-      s120: the encoding of bully.py was changed from Windows-1252 to UTF-8
+      s120: bully.py is not UTF-8, so some letters were read as _. Save it with the encoding UTF-8
       submission_129: submitted by Ana Gil 007; lab6/bully.py was used as bully.py"
     `);
   });
@@ -310,9 +310,12 @@ test.each<[string, Files]>([
   expect([read('bully.py'), read('lockstep.py')]).toEqual([source, library]);
 });
 
-test('a source file in Shift JIS gets no backslash', async () => {
-  const { read } = await prepareOne({ 'a/bully.py': Buffer.from('2291e3955c22', 'hex') });
-  expect(read('bully.py')).toBe('"代表"');
+test.each(['bully.py', 'A.java', 'a.c', 'a.mjs'])('the stray bytes of %s become underscores', async (name) => {
+  const { read, note } = await prepareOne({
+    'a/bully.py': source,
+    [`a/${name}`]: Buffer.from('año = 1 # é\n', 'latin1'),
+  });
+  expect([read(name), note]).toEqual(['a_o = 1 # _\n', expect.stringContaining(`${name} is not UTF-8`)]);
 });
 
 describe('the copy', () => {

@@ -25,12 +25,21 @@ const utf16 = (content: string): Buffer => Buffer.from(content, 'utf16le');
 it.each([
   ['UTF-8', Buffer.from(text)],
   ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${text}`)],
-  ['Windows-1252', Buffer.from(text, 'latin1')],
+  [
+    'UTF-8 with stray bytes in comments',
+    Buffer.concat([Buffer.from('# é\nCLOCK=cristian # é\n', 'latin1'), Buffer.from(text)]),
+  ],
   ['UTF-16, as PowerShell 5.1 writes it', utf16(`\uFEFF${text}`)],
-  ['UTF-16 without a byte order mark', utf16(text)],
   ['big-endian UTF-16', utf16(`\uFEFF${text}`).swap16()],
 ])('reads a file in %s', (_, bytes) => {
   expect(readFile(bytes)).toEqual({ values: { CLOCK: 'cristian', PROGRAM_COMMAND: 'python3 zoë.py' }, notices: [] });
+});
+
+it.each([
+  ['Windows-1252', Buffer.from(text, 'latin1'), 'lab.env, line 4: '],
+  ['UTF-16 without a byte order mark', utf16(text), 'lab.env: '],
+])('refuses a value in %s, and says how to save the file', (_, bytes, place) => {
+  expect(() => readFile(bytes)).toThrow(new RegExp(`${place}.*save it .*UTF-8`));
 });
 
 it.each([

@@ -39,10 +39,22 @@ it('reads a file that was copied with its Markdown code fence, and keeps its lin
 const text = `${header}title: Café\n`;
 it.each([
   ['UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
-  ['UTF-16 without a byte order mark', Buffer.from(text, 'utf16le').swap16()],
-  ['Windows-1252', Buffer.from(text, 'latin1')],
+  ['big-endian UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
+  ['stray bytes in comments', Buffer.concat([Buffer.from(text), Buffer.from('# é\nspan: 6s # 5 µs', 'latin1')])],
   ['UTF-8 with a byte order mark and CR', `\ufeff${text.replaceAll('\n', '\r')}`],
 ])('reads %s', (_, content) => expect(readScenarioFile(write(content)).title).toBe('Café'));
+
+it.each([
+  ['a value', Buffer.from(text, 'latin1'), 's.yaml, line 3: '],
+  ['a key', Buffer.from(`${header}nodes: { zoë: {} }`, 'latin1'), 's.yaml, line 3: '],
+  ['an indentation', Buffer.from(`${header}timeline:\n\u00a0 - 1s heal\n`, 'latin1'), 's.yaml, line 4: '],
+  ['UTF-16 without a byte order mark', Buffer.from(text, 'utf16le'), 's.yaml: '],
+])('refuses %s that cannot be decoded, and says how to save the file', (_, content, place) =>
+  expect(() => readScenarioFile(write(content))).toThrow(new RegExp(`${place}.*save it .*UTF-8`)),
+);
+
+it('reads a valid file that has a replacement character of its own', () =>
+  expect(read('title: Caf\ufffd').title).toBe('Caf\ufffd'));
 
 describe('a textbook input', () => {
   it('elects the node with id 0, and expects a leader by its id', () =>

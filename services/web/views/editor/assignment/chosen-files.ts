@@ -1,6 +1,6 @@
 /** Opens an assignment from the files that the user has chosen: a whole folder, or single files of it. */
 
-import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
+import { decodeText } from '../../../../../shared/simulation/formats/text.ts';
 import { mainFileName, versionKey } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { fileTooLarge, maxFileBytes } from '../../../../../shared/teaching/assignments/limits.ts';
 import { type OpenResult, openFolder } from './opened.ts';
@@ -16,7 +16,7 @@ const depthOf = (path: string): number => path.split('/').length;
 async function readContent(file: Blob): Promise<Content> {
   if (file.size > maxFileBytes) return fileTooLarge;
   try {
-    return decodeSource(new Uint8Array(await file.arrayBuffer()));
+    return decodeText(new Uint8Array(await file.arrayBuffer()));
   } catch (error) {
     return { refused: (error as Error).message };
   }
