@@ -38,9 +38,9 @@ export interface FileKind {
   readonly noun: string;
   /**
    * Whether Lockstep wrote this file. `start` is its first megabyte as text, with
-   * `\n` for `\r\n`. `realPath` is for a test that needs the bytes.
+   * `\n` for `\r\n`.
    */
-  matches(start: string, realPath: string): boolean;
+  matches(start: string, path?: string): boolean;
 }
 
 export interface OutputOptions {
@@ -78,6 +78,12 @@ export class ProtectedFile extends Failure {
   }
 }
 
+export function refuseForeignFile(path: string, { noun }: FileKind): never {
+  throw new ProtectedFile(
+    `${path} exists, and is not ${noun} that Lockstep wrote, or it has been edited. Choose another name, or delete the file first.`,
+  );
+}
+
 const maxStartBytes = 1024 * 1024;
 
 /** Creates nothing. Throws a usage failure if the file cannot be written, and a `ProtectedFile` if it must not. */
@@ -93,10 +99,7 @@ export function openOutput(path: string, kind: FileKind, options: OutputOptions 
     if (old?.isFile() === false) throw new Error(old.isDirectory() ? 'it is a folder' : 'it is not a regular file');
     const start = old === undefined ? '' : readText(realPath);
     const hadContent = start.trim() !== '';
-    if (hadContent && !kind.matches(start, realPath))
-      throw new ProtectedFile(
-        `${path} exists, and is not ${kind.noun} that Lockstep wrote, or it has been edited. Choose another name, or delete the file first.`,
-      );
+    if (hadContent && !kind.matches(start)) refuseForeignFile(path, kind);
     if (old !== undefined) closeSync(retryWhileHeld(() => openSync(realPath, 'r+'), ['EACCES']));
     const folder = findWritableFolder(realPath, old !== undefined);
     const keepsHardLinks = submitted === undefined && old !== undefined && old.nlink > 1;

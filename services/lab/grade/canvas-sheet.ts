@@ -4,18 +4,13 @@
  */
 import { foldName } from '../../../shared/core/text/names.ts';
 import { formatNames, isLibrary, isZipName } from './file-names.ts';
-import { type Files, matchOneRow, type Sheet } from './sheet.ts';
+import { matchOneRow, type Sheet } from './sheet.ts';
 import { cellOf, parseNumber, type Refuse, type Row, refuseLongRows } from './table.ts';
 
 const withoutId = (title: string): string => title.replace(/ \(\d+\)$/, '');
 
 /** Returns `undefined` if the rows are not from Canvas. */
-export function readCanvasSheet(
-  rows: readonly Row[],
-  title: string | undefined,
-  refuse: Refuse,
-  zip: (files: Files) => Uint8Array,
-): Sheet | undefined {
+export function readCanvasSheet(rows: readonly Row[], title: string | undefined, refuse: Refuse): Sheet | undefined {
   const header = rows.find((row) => /^(?:Student|LastName)$/.test(cellOf(row, 0)));
   if (header === undefined) return undefined;
   const titles = header.cells.map((cell) => cell.trim());
@@ -66,13 +61,13 @@ export function readCanvasSheet(
     findReaders: (file) => byId.get(file.split('_')[1] ?? '') ?? [],
     // Canvas takes the first two numbers of the name as the user and a submitted file, and shows the report under the
     // name of that file. So the report of a zip file is a zip file.
-    packReport({ name, id, fileIds = new Map() }, report) {
+    nameReport({ name, id, fileIds = new Map() }) {
       const rank = (file: string): number =>
         /\.(?:pdf|docx?|odt|png|jpe?g)$/i.test(file) ? 3 : isZipName(file) ? 2 : isLibrary(file) ? 1 : 0;
       const [file] = [...fileIds.keys()].toSorted((a, b) => rank(a) - rank(b));
-      if (file === undefined) return {};
+      if (file === undefined) return undefined;
       const stem = `${name.replaceAll('_', '').replace(/^\d*$/, 'group$&')}_${id}_${fileIds.get(file)}_feedback`;
-      return isZipName(file) ? { [`${stem}.zip`]: zip({ 'feedback.txt': report }) } : { [`${stem}.txt`]: report };
+      return `${stem}.${isZipName(file) ? 'zip' : 'txt'}`;
     },
   };
 }

@@ -26,7 +26,7 @@ interface ClassFiles {
   /** Whether the scores or a report of an earlier run would be replaced. */
   readonly hasEarlierRun: boolean;
   /** The gradebook is filled in only if `graded` is the whole class. */
-  write(table: string, graded: readonly Summary[]): Messages;
+  write(table: string, graded: readonly Summary[]): Promise<Messages>;
 }
 
 interface LocatedFiles {
@@ -62,10 +62,10 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
     const uploads = gradebook === undefined ? undefined : await openUploads(gradebook, flags, submissions, options);
     return {
       hasEarlierRun: [scores, ...reports.values()].some((output) => output?.hadContent),
-      write(table, graded) {
+      async write(table, graded) {
         const failures = [scores && tryToWrite(scores, [table])];
         const filled =
-          graded.length === submissions.length ? uploads?.write(graded.map(({ mark }) => mark)) : undefined;
+          graded.length === submissions.length ? await uploads?.write(graded.map(({ mark }) => mark)) : undefined;
         for (const { mark, report } of graded) {
           const output = reports.get(mark.submission);
           // If the mark of an earlier run stays, so does its report.

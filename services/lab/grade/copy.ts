@@ -2,13 +2,13 @@
  * Copies a submission into an empty folder, and unpacks its zip files there. What cannot be copied is left out, with a
  * remark.
  */
-import { createWriteStream, lstatSync, mkdirSync, symlinkSync } from 'node:fs';
+import { createWriteStream, lstatSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, extname, join, posix, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { removeFile, renamePath } from '../../common/held-files.ts';
 import { isInside } from '../check/folders.ts';
 import { reasonOf } from '../failure.ts';
-import { type Entry, type FileEntry, findFreeName, openZip, type Zip } from './entries.ts';
+import { type Entry, type FileEntry, findFreeName, maxZipRecords, openZip } from './entries.ts';
 import { formatNames, isPackageFolder, isZipName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
 import { isSavedList } from './saved-work.ts';
@@ -58,9 +58,9 @@ export async function copySubmission(
   const own: PendingFolder[] = [{ path: '', zipDepth: 0, isOwn: true, list: submission.list }];
   const packages: PendingFolder[] = [];
   const zips: { readonly path: string; readonly zipDepth: number }[] = [];
-  const opened: Zip[] = [];
   const links: { readonly path: string; readonly target: string }[] = [];
   let { bytes: freeBytes, entries: freeEntries } = limits;
+  let freeRecords: number = maxZipRecords.ofSubmission;
 
   function leaveOut(path: string, reason: string): void {
     if (!leftOut.has(reason)) leftOut.set(reason, []);
@@ -133,8 +133,8 @@ export async function copySubmission(
   async function unpack({ path, zipDepth }: (typeof zips)[number]): Promise<void> {
     try {
       if (zipDepth > limits.zipDepth) throw new Error(`it is inside ${limits.zipDepth} other zip files`);
-      const zip = await openZip(join(root, path));
-      opened.push(zip);
+      const zip = await openZip(readFileSync(join(root, path)), freeRecords);
+      freeRecords -= zip.count;
       renamePath(join(root, path), join(root, findFreePath(posix.dirname(path), '.unpacked')));
       mkdirSync(join(root, path));
       own.push({ path, zipDepth, isOwn: true, list: () => zip.entries });
@@ -146,20 +146,13 @@ export async function copySubmission(
     }
   }
 
-  try {
-    while (!signal.aborted) {
-      const zip = own.length === 0 ? zips.shift() : undefined;
-      const folder = zip === undefined ? (own.shift() ?? packages.shift()) : undefined;
-      if (zip !== undefined) await unpack(zip);
-      else if (folder !== undefined)
-        await copyFolder(folder).catch((error: unknown) => leaveOut(folder.path, reasonOf(error)));
-      else break;
-      // A submission may have more zip files than a process can hold open.
-      if (own.length === 0 && !packages.some(({ zipDepth }) => zipDepth > 0))
-        for (const each of opened.splice(0)) each.close();
-    }
-  } finally {
-    for (const zip of opened) zip.close();
+  while (!signal.aborted) {
+    const zip = own.length === 0 ? zips.shift() : undefined;
+    const folder = zip === undefined ? (own.shift() ?? packages.shift()) : undefined;
+    if (zip !== undefined) await unpack(zip);
+    else if (folder !== undefined)
+      await copyFolder(folder).catch((error: unknown) => leaveOut(folder.path, reasonOf(error)));
+    else break;
   }
   // Links are made last, so that no file is written through one.
   for (const { path, target } of links) {

@@ -1,10 +1,11 @@
-/** Reads the filled gradebook and the feedback zip that a run is about to replace. */
-import { copyCell, type Files, type Sheet } from './sheet.ts';
+/** Reads the filled gradebook that a run is about to replace. */
+import type { Files } from '../../../shared/simulation/formats/zip.ts';
+import { copyCell, type Sheet } from './sheet.ts';
 import { cellOf, type Row, readTable } from './table.ts';
 
 export interface EarlierFiles {
   readonly csv: Uint8Array;
-  readonly zip: Uint8Array | undefined;
+  readonly reports: Files;
 }
 
 interface EarlierMark {
@@ -16,7 +17,6 @@ interface EarlierMark {
 export interface EarlierRun {
   /** By the row of the gradebook. */
   readonly marks: ReadonlyMap<Row, EarlierMark>;
-  readonly reports: Files;
   /** Whether the files are for another assignment or other students, or cannot be read. */
   readonly hasOthers: boolean;
 }
@@ -28,20 +28,14 @@ export interface EarlierRun {
 export const keepsEarlierMark = ({ hasRun }: { readonly hasRun: boolean }, isFull: boolean): boolean =>
   !hasRun || isFull;
 
-export function readEarlierRun(
-  sheet: Sheet,
-  files: EarlierFiles | undefined,
-  unzip: (zip: Uint8Array) => Files,
-): EarlierRun {
-  const nothing = { marks: new Map(), reports: {}, hasOthers: files !== undefined };
+export function readEarlierRun(sheet: Sheet, files: EarlierFiles | undefined): EarlierRun {
+  const nothing = { marks: new Map(), hasOthers: files !== undefined };
   if (files === undefined) return nothing;
   let rows: readonly Row[];
-  let reports: Files;
   try {
     ({ rows } = readTable(Buffer.from(files.csv), (reason) => {
       throw new Error(reason);
     }));
-    reports = files.zip === undefined ? {} : unzip(files.zip);
   } catch {
     return nothing;
   }
@@ -63,5 +57,5 @@ export function readEarlierRun(
     );
     marks.set(row, { text: markOf(earlier), fits: isSameRow && hasSameMaximum });
   }
-  return { marks, reports, hasOthers: marks.size < marked.length };
+  return { marks, hasOthers: marks.size < marked.length };
 }

@@ -1,13 +1,12 @@
 /** The contents of a folder or of a zip file, as one kind of tree. Nothing here writes a file. */
 
-import { isUtf8 } from 'node:buffer';
-import { createReadStream, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { createReadStream, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { extname, sep } from 'node:path';
-import { crc32 } from 'node:zlib';
-import type { ZipFile, Entry as ZipRecord } from 'yauzl';
+import { buffer as readBytes } from 'node:stream/consumers';
+import { replacementCharacter } from '../../../shared/simulation/formats/text.ts';
+import type { LargeFile, ZipRecord } from '../../../shared/simulation/formats/zip.ts';
 import { isWindows } from '../../common/platform.ts';
-import { reasonOf } from '../failure.ts';
-import { createNameDecoder, decodeText } from './code-pages.ts';
+import { isSystemError, reasonOf } from '../failure.ts';
 
 export interface FileEntry {
   readonly kind: 'file';
@@ -17,7 +16,7 @@ export interface FileEntry {
   /** The real path of the file, if the entry is a symbolic link. */
   readonly target?: string;
   /** Yields at most `bytes` bytes. */
-  read(): AsyncIterable<Buffer>;
+  read(): AsyncIterable<Uint8Array>;
 }
 
 export interface FolderEntry {
@@ -53,7 +52,12 @@ export function findFreeName(name: string, isTaken: (name: string) => boolean, e
 export function listFolder(folder: string | Buffer): readonly Entry[] {
   return readdirSync(folder, 'buffer')
     .toSorted(Buffer.compare)
-    .map((name) => describePath(decodeText(name), Buffer.concat([Buffer.from(folder), Buffer.from(sep), name])))
+    .map((name) =>
+      describePath(
+        name.toString().replaceAll(replacementCharacter, '_'),
+        Buffer.concat([Buffer.from(folder), Buffer.from(sep), name]),
+      ),
+    )
     .filter(({ name }) => !isSystemFile(name));
 }
 
@@ -72,71 +76,50 @@ function describePath(name: string, path: Buffer): Entry {
 
 export interface Zip {
   readonly entries: readonly Entry[];
-  /** How the names were read, if the zip file does not tell their encoding. */
-  readonly guessedEncoding: string | undefined;
-  close(): void;
+  /** The number of its records. */
+  readonly count: number;
+  /** Whether a name is not UTF-8, so that its letters may be wrong. */
+  readonly hasNamesInDoubt: boolean;
 }
 
-/** The list of a zip file is held in memory. */
-const maxZipRecords = 500_000;
+/** Each record takes about 6 kB of memory. */
+export const maxZipRecords = { ofClass: 200_000, ofSubmission: 100_000 } as const;
 const maxPathParts = 64;
-const maxRepairedBytes = 200e6;
-const utf8Flag = 0x800;
-const unicodePathField = 0x7075;
 
 interface ZipFolder {
   readonly files: Entry[];
   readonly folders: Map<string, ZipFolder>;
 }
 
+const openLargeFile = (path: string): LargeFile => ({
+  size: statSync(path).size,
+  readUint8Array: async (start, length) =>
+    length === 0
+      ? new Uint8Array()
+      : new Uint8Array(await readBytes(createReadStream(path, { start, end: start + length - 1 }))),
+});
+
 /** Reads only the list of the files. Throws an error whose message can follow "cannot be unpacked:". */
-export async function openZip(source: string | Buffer): Promise<Zip> {
-  const { openPromise, fromBufferPromise, getFileNameLowLevel } = (await import('yauzl')).default;
+export async function openZip(
+  source: string | Uint8Array,
+  maxRecords: number = maxZipRecords.ofSubmission,
+): Promise<Zip> {
+  const { listZip } = await import('../../../shared/simulation/formats/zip.ts');
   const root: ZipFolder = { files: [], folders: new Map() };
-  // With `decodeStrings`, yauzl rejects the whole zip file for one bad path.
-  const options = { autoClose: false, decodeStrings: false };
-  const openBytes = (bytes: Buffer): Promise<ZipFile> => fromBufferPromise(withoutTrailingBytes(bytes), options);
-  const opening =
-    typeof source === 'string'
-      ? openPromise(source, options).catch((error: Error) => {
-          if (!/comment length/.test(error.message) || statSync(source).size > maxRepairedBytes) throw error;
-          return openBytes(readFileSync(source));
-        })
-      : openBytes(source);
-  const zip = await opening.catch(rejectAsDamaged);
+  let count = 0;
+  let hasNamesInDoubt = false;
   try {
-    if (zip.entryCount > maxZipRecords) throw new Error(`it has more than ${maxZipRecords} files`);
-    const records = await Array.fromAsync(zip.eachEntry()).catch(rejectAsDamaged);
-    // macOS writes UTF-8 without the flag that says so.
-    const guessed = new Set(
-      records.filter(
-        ({ fileNameRaw, extraFields }) =>
-          !isUtf8(fileNameRaw) && !extraFields.some(({ id }) => id === unicodePathField),
-      ),
-    );
-    const decoder = guessed.size > 0 ? createNameDecoder([...guessed].map((each) => each.fileNameRaw)) : undefined;
-    for (const record of records) {
-      const { fileNameRaw, extraFields } = record;
-      const name =
-        decoder !== undefined && guessed.has(record) ? Buffer.from(decoder.decode(fileNameRaw)) : fileNameRaw;
-      addRecord(root, getFileNameLowLevel(isUtf8(name) ? utf8Flag : 0, name, extraFields, false), zip, record);
+    for await (const record of listZip(typeof source === 'string' ? openLargeFile(source) : source)) {
+      count += 1;
+      if (count > maxRecords) break;
+      hasNamesInDoubt ||= record.isPathInDoubt;
+      addRecord(root, record);
     }
-    return { entries: listZipFolder(root), guessedEncoding: decoder?.encoding, close: () => zip.close() };
   } catch (error) {
-    zip.close();
-    throw error;
+    throw isSystemError(error) ? error : new Error('it is damaged, or it is not a zip file');
   }
-}
-
-/** Some servers append a line break to a download, and yauzl rejects anything after the last record and its comment. */
-function withoutTrailingBytes(bytes: Buffer): Buffer {
-  const recordBytes = 22;
-  const start = bytes.lastIndexOf('PK\x05\x06', -recordBytes);
-  return start < 0 ? bytes : bytes.subarray(0, start + recordBytes + bytes.readUInt16LE(start + recordBytes - 2));
-}
-
-function rejectAsDamaged(error: unknown): never {
-  throw error instanceof Error && 'syscall' in error ? error : new Error('it is damaged, or it is not a zip file');
+  if (count > maxRecords) throw new Error(`it has more than ${maxRecords} files`);
+  return { entries: listZipFolder(root), count, hasNamesInDoubt };
 }
 
 const listZipFolder = ({ files, folders }: ZipFolder): readonly Entry[] => [
@@ -148,11 +131,13 @@ const listZipFolder = ({ files, folders }: ZipFolder): readonly Entry[] => [
 const forbiddenInName = isWindows ? /[\p{Cc}<>:"|?*]/gu : /\p{Cc}/gu;
 
 /** An absolute path is read as a relative one, as `unzip` does. */
-function addRecord(root: ZipFolder, path: string, zip: ZipFile, record: ZipRecord): void {
+function addRecord(root: ZipFolder, record: ZipRecord): void {
+  const { path } = record;
   const parts = path
     .normalize()
     .replace(/^[a-z]:\//i, '')
     .replaceAll(forbiddenInName, '_')
+    .replaceAll(replacementCharacter, '_')
     .split('/')
     .filter((part) => part !== '' && part !== '.');
   if (parts.length === 0 || parts.some(isSystemFile)) return;
@@ -171,28 +156,17 @@ function addRecord(root: ZipFolder, path: string, zip: ZipFile, record: ZipRecor
       name,
       reason: firstBad < maxPathParts ? 'its path contains ..' : 'its path is too long',
     });
-  else if (folderCount < parts.length) folder.files.push(describeRecord(name, zip, record));
+  else if (folderCount < parts.length) folder.files.push(describeRecord(name, record));
 }
 
-function describeRecord(name: string, zip: ZipFile, record: ZipRecord): Entry {
-  const mode = record.externalFileAttributes >>> 16;
+function describeRecord(name: string, { mode, size, obstacle, read: unpack }: ZipRecord): Entry {
   if ((mode & 0o170000) === 0o120000) return { kind: 'unusable', name, reason: 'it is a link' };
-  if (record.isEncrypted()) return { kind: 'unusable', name, reason: 'it is encrypted with a password' };
-  if (!record.canDecodeFileData())
-    return { kind: 'unusable', name, reason: 'it is compressed with another method than Deflate' };
+  if (obstacle !== undefined) return { kind: 'unusable', name, reason: obstacle };
 
-  /** yauzl checks the size of the data, but not its checksum. */
-  async function* read(): AsyncIterable<Buffer> {
-    let checksum = 0;
-    try {
-      for await (const chunk of await zip.openReadStreamPromise(record)) {
-        checksum = crc32(chunk, checksum);
-        yield chunk;
-      }
-    } catch {
-      checksum = -1;
-    }
-    if (checksum !== record.crc32) throw new Error('it is damaged');
+  async function* read(): AsyncIterable<Uint8Array> {
+    yield await unpack().catch(() => {
+      throw new Error('it is damaged');
+    });
   }
-  return { kind: 'file', name, bytes: record.uncompressedSize, isExecutable: (mode & 0o100) !== 0, read };
+  return { kind: 'file', name, bytes: size, isExecutable: (mode & 0o100) !== 0, read };
 }

@@ -4,10 +4,12 @@
  * compare them. Only a name that looks like a formula is changed.
  */
 import { printable } from '../../../shared/core/text/printable.ts';
+import type { Files } from '../../../shared/simulation/formats/zip.ts';
 import { endSentence } from '../../../shared/teaching/assignments/failure.ts';
 import { usageFailure } from '../failure.ts';
 import { readCanvasSheet } from './canvas-sheet.ts';
 import { type EarlierFiles, keepsEarlierMark, readEarlierRun } from './earlier-run.ts';
+import { packReport } from './feedback.ts';
 import { formatNames } from './file-names.ts';
 import { readMoodleSheet } from './moodle-sheet.ts';
 import type { Submission } from './platforms.ts';
@@ -41,7 +43,7 @@ export interface GradebookOptions {
 
 export interface Filled {
   readonly csv: string;
-  readonly zip: Uint8Array;
+  readonly reports: Files;
   /** Each student of the gradebook is in one of these counts. */
   readonly counts: Readonly<Record<'entered' | 'kept' | 'empty', number>>;
   /** The submissions that get no mark now, and keep that of an earlier run. */
@@ -62,27 +64,26 @@ export interface Gradebook {
   readonly separator: string;
   readonly maximum: number;
   /** A cell that would stay empty gets its mark from `earlier`, the files of the last run. */
-  fill(marks: readonly Mark[], earlier?: EarlierFiles): Filled;
+  fill(marks: readonly Mark[], earlier?: EarlierFiles): Promise<Filled>;
 }
 
 /** Canvas writes EX for an excused student, and N/A for one who cannot get a mark. */
 const isExempt = (cell: string): boolean => /^(?:EX|N\/A)$/i.test(cell);
 
 /** Throws if the file cannot take the scores. */
-export async function readGradebook(
+export function readGradebook(
   bytes: Buffer,
   path: string,
   options: GradebookOptions,
   submissions: readonly Submission[],
-): Promise<Gradebook> {
+): Gradebook {
   const refuse: Refuse = (reason) => {
     throw usageFailure(printable(`${path} cannot be filled in: ${reason}.`));
   };
-  const { unzipSync, zipSync } = await import('fflate');
   const table = readTable(bytes, refuse);
   const authors = submissions.flatMap(({ author }) => author ?? []);
   const sheet =
-    readCanvasSheet(table.rows, options.column, refuse, zipSync) ??
+    readCanvasSheet(table.rows, options.column, refuse) ??
     readMoodleSheet(table.rows, options.column, refuse, authors) ??
     refuse(explainUnknownTable(table));
   const { platform, header, students, column } = sheet;
@@ -94,8 +95,8 @@ export async function readGradebook(
       `none of its rows can take a score. ${unmatched[0]} Export it and the submissions from one assignment in ${platform}`,
     );
 
-  function fill(marks: readonly Mark[], earlierFiles?: EarlierFiles): Filled {
-    const earlier = readEarlierRun(sheet, earlierFiles, unzipSync);
+  async function fill(marks: readonly Mark[], earlierFiles?: EarlierFiles): Promise<Filled> {
+    const earlier = readEarlierRun(sheet, earlierFiles);
     const markOf = new Map(marks.flatMap((mark) => rowsOf.get(mark.submission)?.map((row) => [row, mark]) ?? []));
     const carried = new Map<Row, string>();
     for (const [row, { text, fits }] of earlier.marks) {
@@ -105,7 +106,7 @@ export async function readGradebook(
       if (fits && stays && cellOf(row, column) === '') carried.set(row, text);
     }
     const entered = new Map(carried);
-    const files: Record<string, Uint8Array> = {};
+    const reports: Record<string, Uint8Array> = {};
     const problems = unmatched.map((sentence) => `${sentence} Enter its score in ${platform}.`);
     const notices: string[] = [];
     const unchanged = new Set<Submission>();
@@ -141,12 +142,12 @@ export async function readGradebook(
       const { name, author } = mark.submission;
       const agreements = (rowsOf.get(mark.submission) ?? []).map((row) => enter(row, mark));
       if (author === undefined || 'whyNoMark' in mark || !agreements.includes(true)) continue;
-      const packed = sheet.packReport(author, Buffer.from(mark.report));
-      if (Object.keys(packed).length === 0)
+      const file = sheet.nameReport(author);
+      if (file === undefined)
         notices.push(
           `${name} gets no report, because its name lacks an id that ${platform} needs. --reports writes it to a folder.`,
         );
-      Object.assign(files, packed);
+      else reports[file] = await packReport(file, mark.report);
     }
     if (canReplace)
       problems.push(
@@ -157,8 +158,8 @@ export async function readGradebook(
       notices.push(`These marks are from the last run's filled file: ${formatNames(names, 50)}.`);
     }
     const isSame = (a: string, b = ''): boolean => a === b || parseNumber(a) === parseNumber(b);
-    for (const [file, report] of Object.entries(earlier.reports))
-      if (sheet.findReaders(file).some((row) => carried.has(row))) files[file] = report;
+    for (const [file, report] of Object.entries(earlierFiles?.reports ?? {}))
+      if (sheet.findReaders(file).some((row) => carried.has(row))) reports[file] = report;
     const dropsEarlier =
       earlier.hasOthers ||
       [...earlier.marks].some(
@@ -171,7 +172,7 @@ export async function readGradebook(
     );
     const empty = students.filter((row) => !entered.has(row) && cellOf(row, column) === '').length;
     const counts = { entered: entered.size, kept: students.length - entered.size - empty, empty };
-    return { csv: formatTable(table, cells), zip: zipSync(files), counts, unchanged, dropsEarlier, problems, notices };
+    return { csv: formatTable(table, cells), reports, counts, unchanged, dropsEarlier, problems, notices };
   }
   return { platform, title: cellOf(header, column), titles: header.cells, separator: table.separator, maximum, fill };
 }

@@ -73,8 +73,8 @@ export function readMoodleSheet(
     maximum,
     ...createMatcher(sheet, column, authors),
     // Moodle reads the participant or the group from the second part of the name. The default group has no id.
-    packReport: ({ name, id }, report) =>
-      id === '' ? {} : { [`${wordsOf(name).join(' ')}_${id}_assignsubmission_file_feedback.txt`]: report },
+    nameReport: ({ name, id }) =>
+      id === '' ? undefined : `${wordsOf(name).join(' ')}_${id}_assignsubmission_file_feedback.txt`,
   };
 }
 

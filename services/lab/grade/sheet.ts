@@ -2,8 +2,6 @@
 import type { Author } from './platforms.ts';
 import type { Row } from './table.ts';
 
-export type Files = Readonly<Record<string, Uint8Array>>;
-
 /** A group has a row for each member. `doubt` says why no row is certain, as a clause about the submission. */
 export type Match = { readonly rows: readonly Row[] } | { readonly doubt: string };
 
@@ -22,9 +20,9 @@ export interface Sheet {
   /** The most points, as the file writes them. */
   readonly maximum: string;
   findRows(author: Author): Match;
-  /** The files for the upload of feedback, by their names. There is none if the platform cannot take a report. */
-  packReport(author: Author, report: Uint8Array): Files;
-  /** The students who get a file of `packReport`. */
+  /** The name of the author's file in the upload of feedback, if the platform can take a report. */
+  nameReport(author: Author): string | undefined;
+  /** The students who get a file of `nameReport`. */
   findReaders(file: string): readonly Row[];
 }
 

@@ -9,7 +9,7 @@ import { printable, printableLines } from '../../../shared/core/text/printable.t
 import { isFolder } from '../../common/files.ts';
 import { Failure, reasonOf, usageFailure } from '../failure.ts';
 import { takeCanvasSubmissions } from './canvas.ts';
-import { type Entry, type FileEntry, findFreeName, listFolder, openZip, stemOf } from './entries.ts';
+import { type Entry, type FileEntry, findFreeName, listFolder, maxZipRecords, openZip, stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, isZipName } from './file-names.ts';
 import { findInnerClass, type InnerClass, isOneSubmission } from './nesting.ts';
 import {
@@ -43,8 +43,6 @@ interface Class {
 export interface OpenedClass extends Class {
   /** Sentences for the lecturer. The first one says how the class was read. */
   readonly notices: readonly string[];
-  /** Closes the zip file. */
-  close(): void;
 }
 
 /** A folder on the way to the submissions. */
@@ -59,7 +57,6 @@ interface Place {
 
 export async function openSubmissions(path: string, options: ClassOptions = {}): Promise<OpenedClass> {
   const warnings: string[] = [];
-  let close = (): void => undefined;
   try {
     let top: Place;
     if (isFolder(path)) {
@@ -70,12 +67,11 @@ export async function openSubmissions(path: string, options: ClassOptions = {}):
       top = { name: basename(resolve(path)), path, folder, entries };
     } else {
       if (isOtherArchive(path)) throw new Error('only zip files are unpacked. Unpack it, and give the folder');
-      const zip = await openZip(path);
-      close = zip.close;
+      const zip = await openZip(path, maxZipRecords.ofClass);
       top = { name: stemOf(basename(path)), path, folder: undefined, entries: zip.entries };
-      if (zip.guessedEncoding !== undefined)
+      if (zip.hasNamesInDoubt)
         warnings.push(
-          `${path} does not say how its names are encoded, so they were read as ${zip.guessedEncoding}. If they look wrong, unpack it on the computer that made it, and give the folder.`,
+          `${path} does not say how its names are encoded. If they look wrong, unpack it on the computer that made it, and give the folder.`,
         );
     }
     const place = skipOuterFolders(top, top.folder === undefined);
@@ -84,9 +80,8 @@ export async function openSubmissions(path: string, options: ClassOptions = {}):
       throw usageFailure(
         `${path} has no submissions. Give a folder or a zip file that has a folder, a zip file or a program for each student.`,
       );
-    return { ...found, notices: [describeLayout(found.submissions), ...warnings], close };
+    return { ...found, notices: [describeLayout(found.submissions), ...warnings] };
   } catch (error) {
-    close();
     const message = error instanceof Failure ? error.message : `${path} cannot be read: ${reasonOf(error)}`;
     throw usageFailure(printableLines(message).join('\n'));
   }

@@ -1,13 +1,14 @@
 /** The two files that go back to Moodle or Canvas. They are written beside the gradebook, which stays as it is. */
 import { readFileSync } from 'node:fs';
 import { pluralise } from '../../../shared/core/text/plural.ts';
+import { type Files, writeZip } from '../../../shared/simulation/formats/zip.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { readStart } from '../input.ts';
-import { type FileKind, type Output, type OutputOptions, openOutput } from '../output.ts';
+import { type FileKind, type Output, type OutputOptions, openOutput, refuseForeignFile } from '../output.ts';
 import { stemOf } from './entries.ts';
+import { readFeedback } from './feedback.ts';
 import { type Filled, type GradebookOptions, type Mark, readGradebook } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
-import { feedbackKind, filledGradebookKind } from './upload-kinds.ts';
 
 const maxGradebookBytes = 50e6;
 const advice = {
@@ -29,14 +30,31 @@ export const listUploadPaths = (gradebook: string): readonly string[] => [
   ...Object.values(endings).map((ending) => stemOf(gradebook) + ending),
 ];
 
+const findFirstWord = (start: string): string | undefined => /\p{L}+/u.exec(start)?.[0];
+
+/** A filled gradebook begins with the same title as `header`, the first row of the gradebook. */
+const filledGradebookKind = (header: readonly string[]): FileKind => ({
+  noun: 'a filled gradebook',
+  matches: (start) => findFirstWord(start) === findFirstWord(header.join()),
+});
+
+/** `readEarlierReports` checks the rest. */
+const feedbackKind: FileKind = { noun: 'a zip file of reports', matches: (start) => start.startsWith('PK') };
+
 const readEarlierFile = ({ hadContent, realPath }: Output): Buffer | undefined =>
   hadContent ? readFileSync(realPath) : undefined;
+
+/** Throws if Lockstep has not written the file. */
+async function readEarlierReports(output: Output): Promise<Files> {
+  const zip = readEarlierFile(output);
+  return zip === undefined ? {} : ((await readFeedback(zip)) ?? refuseForeignFile(output.path, feedbackKind));
+}
 
 interface Uploads {
   /** Returns sentences for the lecturer. Each of the `problems` is about a score that was not entered. */
   write(
     marks: readonly Mark[],
-  ): Readonly<Record<'notices' | 'problems', readonly string[]>> & Pick<Filled, 'unchanged'>;
+  ): Promise<Readonly<Record<'notices' | 'problems', readonly string[]>> & Pick<Filled, 'unchanged'>>;
 }
 
 /** Reads the gradebook before any program runs, so that a wrong file is refused at once. */
@@ -53,12 +71,7 @@ export async function openUploads(
   } catch (error) {
     throw usageFailure(`${gradebook} cannot be read: ${reasonOf(error)}`);
   }
-  const { platform, title, titles, separator, maximum, fill } = await readGradebook(
-    bytes,
-    gradebook,
-    options,
-    submissions,
-  );
+  const { platform, title, titles, separator, maximum, fill } = readGradebook(bytes, gradebook, options, submissions);
   const open = (ending: string, kind: FileKind): Output => openOutput(stemOf(gradebook) + ending, kind, outputOptions);
   const files = {
     csv: open(endings.csv, filledGradebookKind(titles)),
@@ -67,14 +80,17 @@ export async function openUploads(
     oldZip: open(endings.oldZip, feedbackKind),
   };
   const [oldCsv, oldZip] = [files.csv, files.zip].map(readEarlierFile);
+  const oldReports = await readEarlierReports(files.zip);
+  await readEarlierReports(files.oldZip);
   const option = platform === 'Moodle' ? moodleSeparators[separator] : undefined;
   const choice = option === undefined ? '' : ` (choose the separator "${option}")`;
   return {
-    write(marks) {
-      const { csv, zip, counts, unchanged, dropsEarlier, problems, notices } = fill(
+    async write(marks) {
+      const { csv, reports, counts, unchanged, dropsEarlier, problems, notices } = await fill(
         marks,
-        oldCsv && { csv: oldCsv, zip: oldZip },
+        oldCsv && { csv: oldCsv, reports: oldReports },
       );
+      const zip = await writeZip(reports);
       if (dropsEarlier && oldCsv) files.oldCsv.write([oldCsv]);
       if (dropsEarlier && oldZip) files.oldZip.write([oldZip]);
       files.csv.write([csv]);

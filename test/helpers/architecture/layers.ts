@@ -32,7 +32,7 @@ const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/m
 
 const pure = (...imports: readonly string[]) => ({
   imports: [...core, ...imports],
-  packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue', '@exodus'],
+  packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue', '@exodus', '@zip.js'],
 });
 const family = (...others: readonly string[]) => pure(...under('shared/algorithms', ...others));
 
@@ -64,7 +64,7 @@ export const architecture: Architecture = {
     web.map((layer) => [layer]),
     {
       imports: [...library, 'shared/algorithms/logical-clocks/', 'services/starter/'],
-      packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'fflate', 'pyodide'],
+      packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'pyodide'],
       mayImportAnyType: true,
     },
   ),

@@ -150,62 +150,56 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     }
   }
 
-  const { submissions, looseFiles, notices, close } = await openSubmissions(path, {
+  const { submissions, looseFiles, notices } = await openSubmissions(path, {
     ignored: located.realPaths,
     wanted: findWantedFile(program),
     namedFolders: listNamedFolders(program),
     layout: flags.layout,
   });
-  try {
-    for (const notice of notices) tell(notice);
-    const files = await located.open(submissions);
-    const checker = chooseChecker(program, flags);
-    const interrupted = createInterruptSignal();
-    const options = {
-      plan,
-      program,
-      checker,
-      isTrusted: trust,
-      timeLimitMs: timeLimit,
-      interrupted,
-      looseFiles,
-      skeletons,
-    };
-    for (const [index, each] of submissions.entries()) {
-      const onProgress = (text: string): void =>
-        showProgress(printable(`${index + 1} of ${submissions.length}: ${each.name}, ${text}`));
-      onProgress('starting');
-      const grade = await gradeSubmission(each, { ...options, onProgress }).finally(() => showProgress(''));
-      if (interrupted.aborted) break;
-      summaries.push(summarise(each, grade, plan, program, flags));
-      // Redirected output may go to a file, in which the next program could read the seed.
-      if (process.stdout.isTTY) printNewScores();
-    }
-    printNewScores();
-
-    const olderPythons = summaries.flatMap(({ olderPython }) => olderPython ?? []);
-    if (olderPythons.length > 0) tell(formatPythonWarning(olderPythons, flags));
-    const table = header + summaries.map(({ row }) => row).join('');
-    // A program that fails at once deserves a report, but a class of them must not replace the scores of a run that worked.
-    const hasStartedAny = summaries.some(
-      ({ start }) => start === 'works' || (start === 'fails' && !files.hasEarlierRun),
-    );
-    const keepsEarlierRun = interrupted.aborted && files.hasEarlierRun;
-    const written = hasStartedAny && !keepsEarlierRun ? files.write(table, summaries) : undefined;
-    for (const notice of written?.notices ?? []) tell(notice);
-    const problems = [...summaries.flatMap(({ problem }) => problem ?? []), ...(written?.problems ?? [])];
-    for (const problem of problems) console.error(printable(problem));
-    if (problems.length > 0) process.exitCode = exitCodes.failed;
-    if (interrupted.aborted) {
-      if (keepsEarlierRun) console.error('Grading was interrupted, so the files of the last run stay as they are.');
-      process.exitCode = exitCodes.interrupted;
-    } else if (!hasStartedAny) {
-      console.error(trust || flags.image !== undefined ? noStart : `${noStart}\n${containerAdvice}`);
-      process.exitCode = exitCodes.usage;
-    } else if (!json && !isAscii(Buffer.from(table))) tell(excelAdvice);
-  } finally {
-    close();
+  for (const notice of notices) tell(notice);
+  const files = await located.open(submissions);
+  const checker = chooseChecker(program, flags);
+  const interrupted = createInterruptSignal();
+  const options = {
+    plan,
+    program,
+    checker,
+    isTrusted: trust,
+    timeLimitMs: timeLimit,
+    interrupted,
+    looseFiles,
+    skeletons,
+  };
+  for (const [index, each] of submissions.entries()) {
+    const onProgress = (text: string): void =>
+      showProgress(printable(`${index + 1} of ${submissions.length}: ${each.name}, ${text}`));
+    onProgress('starting');
+    const grade = await gradeSubmission(each, { ...options, onProgress }).finally(() => showProgress(''));
+    if (interrupted.aborted) break;
+    summaries.push(summarise(each, grade, plan, program, flags));
+    // Redirected output may go to a file, in which the next program could read the seed.
+    if (process.stdout.isTTY) printNewScores();
   }
+  printNewScores();
+
+  const olderPythons = summaries.flatMap(({ olderPython }) => olderPython ?? []);
+  if (olderPythons.length > 0) tell(formatPythonWarning(olderPythons, flags));
+  const table = header + summaries.map(({ row }) => row).join('');
+  // A program that fails at once deserves a report, but a class of them must not replace the scores of a run that worked.
+  const hasStartedAny = summaries.some(({ start }) => start === 'works' || (start === 'fails' && !files.hasEarlierRun));
+  const keepsEarlierRun = interrupted.aborted && files.hasEarlierRun;
+  const written = hasStartedAny && !keepsEarlierRun ? await files.write(table, summaries) : undefined;
+  for (const notice of written?.notices ?? []) tell(notice);
+  const problems = [...summaries.flatMap(({ problem }) => problem ?? []), ...(written?.problems ?? [])];
+  for (const problem of problems) console.error(printable(problem));
+  if (problems.length > 0) process.exitCode = exitCodes.failed;
+  if (interrupted.aborted) {
+    if (keepsEarlierRun) console.error('Grading was interrupted, so the files of the last run stay as they are.');
+    process.exitCode = exitCodes.interrupted;
+  } else if (!hasStartedAny) {
+    console.error(trust || flags.image !== undefined ? noStart : `${noStart}\n${containerAdvice}`);
+    process.exitCode = exitCodes.usage;
+  } else if (!json && !isAscii(Buffer.from(table))) tell(excelAdvice);
   const result = {
     assignment: assignment.name,
     firstSeed: plan.firstSeed,

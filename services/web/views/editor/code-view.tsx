@@ -191,8 +191,8 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
             type="button"
             class="download"
             title={`One zip file with ${main.name} and ${library.name}`}
-            onClick={() =>
-              download(writeArchive(opened, currentProgram()), `${assignment.name}.zip`, 'application/zip')
+            onClick={async () =>
+              download(await writeArchive(opened, currentProgram()), `${assignment.name}.zip`, 'application/zip')
             }
           >
             Download

@@ -5,6 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
+import { writeZip } from '../../../../shared/simulation/formats/zip.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
 import {
   importCanvasFeedback,
@@ -18,9 +19,8 @@ import { zip } from '../../../programs/zip.ts';
 async function fill(shares, exported, column?, replace = false, earlier = undefined) {
   const path = join(temporaryFolder(), 'export.zip');
   writeFileSync(path, zip(Object.fromEntries(Object.keys(shares).map((name) => [name, '']))));
-  const { submissions, close } = await openSubmissions(path);
-  close();
-  const { title, fill } = await readGradebook(Buffer.from(exported), 'grades.csv', { column, replace }, submissions);
+  const { submissions } = await openSubmissions(path);
+  const { title, fill } = readGradebook(Buffer.from(exported), 'grades.csv', { column, replace }, submissions);
   const shareOf = ({ name }) => Object.entries(shares).find(([file]) => file.replace('LATE_', '').startsWith(name))[1];
   const marks = submissions.map((submission) =>
     shareOf(submission) === undefined
@@ -29,7 +29,8 @@ async function fill(shares, exported, column?, replace = false, earlier = undefi
         ? { submission, whyNoMark: 'it reached the time limit', hasRun: true }
         : { submission, share: shareOf(submission), report: submission.name },
   );
-  return { title, ...fill(marks, earlier) };
+  const filled = await fill(marks, earlier);
+  return { title, ...filled, zip: await writeZip(filled.reports) };
 }
 
 describe('Moodle', () => {
@@ -245,8 +246,7 @@ describe('Moodle', () => {
   });
 
   test.each([
-    ['no zip file', () => ({ zip: undefined }), false],
-    ['a damaged zip file', () => ({ zip: Buffer.from('x') }), true],
+    ['no zip file', () => ({ reports: {} }), false],
     ['another encoding', (csv) => ({ csv: Buffer.from(`${csv}é`, 'latin1') }), true],
     ['another student', (csv) => ({ csv: csv.replace('Participant 1', 'Participant 9') }), true],
     ['a row of totals', (csv) => ({ csv: `${csv}Lab 6 total,,,,10\n` }), false],

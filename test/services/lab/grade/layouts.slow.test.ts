@@ -96,10 +96,9 @@ async function ownersOf(entries): Promise<readonly string[]> {
 
 /** Returns the owners of the files in each row. */
 async function readRows(path, layout?) {
-  const { submissions, close } = await openSubmissions(path, { wanted, layout });
+  const { submissions } = await openSubmissions(path, { wanted, layout });
   const rows = [];
   for (const { list } of submissions) rows.push([...new Set(await ownersOf(list()))].join(' and '));
-  close();
   return rows.toSorted();
 }
 
@@ -174,8 +173,7 @@ test.each([
   [{ 'amal/ring.py': '', 'amal/old/ring.py': '', 'amal/lab.zip': '' }, false, undefined, ['amal']],
   [{ 'ring.py': '', 'amal/ring.py': '', 'lockstep.py': '' }, false, undefined, ['amal', 'ring']],
 ])('finds the submissions of %j', async (files, isZip, layout, names) => {
-  const { submissions, close } = await openSubmissions(write(files, isZip), { wanted, layout });
-  close();
+  const { submissions } = await openSubmissions(write(files, isZip), { wanted, layout });
   expect(submissions.map(({ name }) => name)).toEqual(names);
 });
 

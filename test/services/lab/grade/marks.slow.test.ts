@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import fc from 'fast-check';
-import { unzipSync } from 'fflate';
+import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
@@ -117,7 +117,7 @@ async function openCourse(drawn, path: string) {
   const exported = isCanvas ? exportCanvas(drawn) : exportMoodle(drawn);
   fc.pre(Object.keys(exported.files).length > 0);
   writeFileSync(path, zip(exported.files));
-  const { submissions, close } = await openSubmissions(path, {
+  const { submissions } = await openSubmissions(path, {
     wanted: 'ring.py',
     layout: isCanvas ? 'canvas' : undefined,
   });
@@ -126,11 +126,10 @@ async function openCourse(drawn, path: string) {
     const score = JSON.parse(await readText(program.read()));
     return score === null ? withoutMark({ submission }) : { submission, share: score / 10, report: submission.name };
   });
-  close();
 
   function read(rows, replace = false) {
     const lines = rows.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(drawn.separator));
-    const open = (column?: string) =>
+    const open = async (column?: string) =>
       readGradebook(Buffer.from(drawn.top + lines.join('\r\n')), 'grades.csv', { column, replace }, submissions);
     return open().catch((error) => {
       expect(error.message).toContain('--column');
@@ -146,15 +145,15 @@ test('a score goes into its own empty cell, all other cells stay, and a second g
   const path = join(temporaryFolder(), 'export.zip');
   const property = fc.asyncProperty(course, async (drawn) => {
     const { rows, scores, select, isCanvas, marks, read } = await openCourse(drawn, path);
-    const first = (await read(rows)).fill(marks);
+    const first = await (await read(rows)).fill(marks);
     const expected = rows.map((row, i) => row.with(4, row[4] || `${scores[i] ?? ''}`));
     const entered = expected.filter((row, i) => row[4] !== rows[i][4]);
     expect(readCsv(first.csv, drawn.separator)).toEqual(
       (isCanvas ? [...rows.slice(0, 2), ...entered] : expected).map(select),
     );
     expect(first.counts.entered).toBe(entered.length);
-    for (const [id, , report] of importMoodleFeedback(first.zip)) expect(report).toContain(`_${id}_`);
-    const second = (await read(expected)).fill(marks, first);
+    for (const [id, , report] of importMoodleFeedback(zipSync(first.reports))) expect(report).toContain(`_${id}_`);
+    const second = await (await read(expected)).fill(marks, first);
     expect(second).toMatchObject({ counts: { entered: 0 }, dropsEarlier: false });
     expect(readCsv(second.csv, drawn.separator)).toEqual((isCanvas ? rows.slice(0, 2) : expected).map(select));
   });
@@ -173,8 +172,8 @@ test('after two runs and marks given by hand, an import loses no mark, and chang
     const current = students.map(({ old, byHand }) => byHand ?? old);
     const latest = exportsAgain ? rows.map((row, i) => (i < top ? row : row.with(4, current[i - top]))) : rows;
     const marksOf = (run) => marks.map((mark, i) => (students[i].run === run ? mark : withoutMark(mark)));
-    const first = (await read(rows)).fill(marksOf(0));
-    const second = (await read(latest, replace)).fill(replace ? marks : marksOf(1), first);
+    const first = await (await read(rows)).fill(marksOf(0));
+    const second = await (await read(latest, replace)).fill(replace ? marks : marksOf(1), first);
 
     function upload(): readonly string[] {
       if (!isCanvas) {
@@ -199,8 +198,8 @@ test('after two runs and marks given by hand, an import loses no mark, and chang
       return isEntered && (isCanvas || exportsAgain || !byHand) ? score : current[i];
     });
     expect(upload()).toEqual(expected);
-    const reportsOf = ({ zip }) => Object.keys(unzipSync(zip));
-    const reportsInOneRun = async (table) => reportsOf((await read(table, replace)).fill(marks));
+    const reportsOf = ({ reports }) => Object.keys(reports);
+    const reportsInOneRun = async (table) => reportsOf(await (await read(table, replace)).fill(marks));
     const onlyEmpty = latest.map((row, i) => (i < top || row[4] === '' ? row : row.with(4, 'EX')));
     expect(reportsOf(second)).toEqual(expect.arrayContaining(await reportsInOneRun(onlyEmpty)));
     expect(await reportsInOneRun(latest)).toEqual(expect.arrayContaining(reportsOf(second)));

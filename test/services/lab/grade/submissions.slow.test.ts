@@ -13,7 +13,6 @@ import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { quoteArgument } from '../../../../services/common/program/command.ts';
 import { arrangeCopy } from '../../../../services/lab/grade/arrange.ts';
-import { createNameDecoder } from '../../../../services/lab/grade/code-pages.ts';
 import { type Commands, findWantedFile, resolveOuterPaths } from '../../../../services/lab/grade/commands.ts';
 import { type CopyLimits, copyLimits, copySubmission } from '../../../../services/lab/grade/copy.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
@@ -46,7 +45,7 @@ function asFolder(files: Files): string {
 const asFile = (bytes: Buffer): string => join(asFolder({ 'class.zip': bytes }), 'class.zip');
 
 async function prepare(path: string, commands = python, limits: Partial<CopyLimits> = {}, layout?: 'entries') {
-  const { submissions, close } = await openSubmissions(path, { wanted: findWantedFile(commands), layout });
+  const { submissions } = await openSubmissions(path, { wanted: findWantedFile(commands), layout });
   const prepared = [];
   for (const submission of submissions) {
     const parent = temporaryFolder();
@@ -68,7 +67,6 @@ async function prepare(path: string, commands = python, limits: Partial<CopyLimi
       read: (name: string) => readFileSync(join(cwd, name), 'utf8'),
     });
   }
-  close();
   return prepared;
 }
 
@@ -105,11 +103,14 @@ describe.runIf(process.platform === 'linux')('a class with every kind of mess', 
 
   test('has a name and a note for each student', async () => {
     const notes = await notesOf(asFolder(messy));
-    expect(await notesOf(asFile(zipFiles(messy)))).toEqual(notes);
+    // Only a zip file has a code page for a name that is not UTF-8.
+    expect(await notesOf(asFile(zipFiles(messy)))).toEqual(
+      notes.map(([name, note]) => [name.replace('Jos_', 'José'), note]),
+    );
     expect(notes.map((row) => row.join(': ').trim()).join('\n')).toMatchInlineSnapshot(`
       "Ana Gil_122_assignsubmission_file_:
       Ana Gil_123_assignsubmission_file: Ana Gil_123_assignsubmission_onlinetext is part of this submission; lab6.zip/lab6/bully.py was used as bully.py
-      José 121:
+      Jos_ 121:
       Zoë Ng_124_assignsubmission_file:
       anon_aB128: the missing library lockstep.py was added
       gilana_125:
@@ -140,11 +141,11 @@ describe.runIf(process.platform === 'linux')('a class with every kind of mess', 
     `);
   });
 
-  test('keeps apart two names that differ only in their encoding', async () => {
-    const prepared = await prepare(asFolder({ ...tidy('a', 'José/'), ...tidy('b', `Jos${oldAccent}/`) }));
+  test('keeps apart two names that differ only in a stray byte', async () => {
+    const prepared = await prepare(asFolder({ ...tidy('a', 'Jos_/'), ...tidy('b', `Jos${oldAccent}/`) }));
     expect(prepared.map(({ name, read }) => [name, read('bully.py')])).toEqual([
-      ['José', 'a'],
-      ['José (2)', 'b'],
+      ['Jos_', 'a'],
+      ['Jos_ (2)', 'b'],
     ]);
   });
 });
@@ -227,19 +228,15 @@ describe('the list of submissions', () => {
     ]);
   });
 
-  test('keeps apart the names of a zip file in a code page, and says that it guesses', async () => {
+  test('keeps apart the names of a zip file in a code page, and says that they may look wrong', async () => {
     // These are 十河 and 十川 in Shift JIS. The second byte of each is a backslash.
     const names = ['8f5c89cd', '8f5c90ec'].map((hex) => Buffer.from(hex, 'hex'));
     const path = asFile(zipRecords(names.map((name) => ({ name: Buffer.concat([name, Buffer.from('/bully.py')]) }))));
-    const { submissions, notices, close } = await openSubmissions(path);
-    close();
+    const { submissions, notices } = await openSubmissions(path);
     expect([submissions.length, notices[1]]).toEqual([
       2,
       expect.stringContaining('unpack it on the computer that made it'),
     ]);
-    expect(names.map(createNameDecoder(names, 'ja-JP').decode)).toEqual(['十河', '十川']);
-    const portuguese = Buffer.from('4a6fc66f', 'hex');
-    expect(createNameDecoder([portuguese], 'en-US').decode(portuguese)).toBe('João');
   });
 
   test.each([

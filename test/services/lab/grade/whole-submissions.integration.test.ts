@@ -45,12 +45,12 @@ async function gradeFiles(
 ) {
   const folder = temporaryFolder();
   writeFiles(folder, files);
-  const { submissions, close } = await openSubmissions(folder, { wanted, layout: 'single' });
+  const { submissions } = await openSubmissions(folder, { wanted, layout: 'single' });
   return gradeSubmission(submissions[0], {
     ...options,
     plan: { ...plan, assignment: { name } },
     program: { command: [executable, wanted].flat() },
-  }).finally(close);
+  });
 }
 
 async function grade(...given) {

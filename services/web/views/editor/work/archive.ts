@@ -1,5 +1,5 @@
 /** The zip file that the Code view gives for `lockstep check`. */
-import { strToU8, zipSync } from 'fflate';
+import { writeZip } from '../../../../../shared/simulation/formats/zip.ts';
 import type { Opened } from '../assignment/opened.ts';
 import type { Program, SourceFile } from '../worker/messages.ts';
 
@@ -9,13 +9,13 @@ export const assignmentFolder = 'assignment';
 export const argumentOf = ({ assignment, studentsCopy }: Opened): string =>
   studentsCopy === undefined ? assignment.name : `./${assignmentFolder}`;
 
-export const zipFiles = (files: readonly SourceFile[]): Uint8Array<ArrayBuffer> =>
-  new Uint8Array(zipSync(Object.fromEntries(files.map(({ name, text }) => [name, strToU8(text)]))));
+export const zipFiles = (files: readonly SourceFile[]): Promise<Uint8Array<ArrayBuffer>> =>
+  writeZip(Object.fromEntries(files.map(({ name, text }) => [name, new TextEncoder().encode(text)])));
 
 export const writeArchive = (
   { studentsCopy = new Map() }: Opened,
   { main, library }: Program,
-): Uint8Array<ArrayBuffer> =>
+): Promise<Uint8Array<ArrayBuffer>> =>
   zipFiles([
     main,
     library,

@@ -39,7 +39,7 @@ function libraryOf(language: Language): SourceFile {
   return { name, text: libraries[`../../../../starter/${language}/${name}`] as string };
 }
 
-export function writeWorkZip({ numbers, programs, assignments }: SavedWork): Uint8Array<ArrayBuffer> {
+export function writeWorkZip({ numbers, programs, assignments }: SavedWork): Promise<Uint8Array<ArrayBuffer>> {
   const files: SourceFile[] = [];
   let otherTextCount = 0;
 

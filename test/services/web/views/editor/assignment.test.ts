@@ -86,7 +86,7 @@ describe('the URL', () => {
 
 it('downloads the program, the library and the students’ copy as one file', async () => {
   const program = { main: { name: 'lab.py', text: '# ü' }, library: { name: 'lockstep.py', text: '' } };
-  const files = unzipSync(writeArchive(await open(lecturersFolder), program));
+  const files = unzipSync(await writeArchive(await open(lecturersFolder), program));
   expect(Object.keys(files).join(' ')).toBe(
     'lab.py lockstep.py assignment/assignment.yaml assignment/task.md assignment/lab.mjs',
   );

@@ -90,8 +90,7 @@ it('each program is a file, which grade finds', () =>
     writeFileSync(join(folder, 'Amal.zip'), zip);
     for (const [i, { opened, name, text }] of programs.entries()) {
       expect(pathsOf(text).map((path) => path.split('/').at(-1))).toEqual([name]);
-      const { submissions, close } = await openSubmissions(join(folder, 'Amal.zip'), { wanted: name });
-      close();
+      const { submissions } = await openSubmissions(join(folder, 'Amal.zip'), { wanted: name });
       expect(submissions.map((each) => each.name)).toEqual(['Amal']);
       const root = join(folder, `${i}`);
       for (const [path, content] of files) {

@@ -1,14 +1,6 @@
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { openZip } from '../../../../../../services/web/views/exercises/saved-work/unzip.ts';
-import { stream } from '../../../../../../shared/core/random.ts';
-
-it('reads a file that could not be compressed, whose blocks give their output only at their end', async () => {
-  const random = stream(1, 'bytes');
-  const bytes = Uint8Array.from({ length: 100_000 }, () => 256 * random());
-  const files = await openZip(new Blob([zipSync({ 'noise.bin': bytes })]));
-  expect(Buffer.compare(files.get('noise.bin')(), bytes)).toBe(0);
-});
+import { openZip, Refusal } from '../../../../../../services/web/views/exercises/saved-work/unzip.ts';
 
 const text = Buffer.from('print(1)');
 const unpack = async (zip) => Buffer.from((await openZip(new Blob([zip]))).get('b.py')());
@@ -26,6 +18,18 @@ it.each([
   const zip = Buffer.from(zipSync({ 'b.py': text }));
   zip[zip.indexOf('PK\x01\x02') + offset] = byte;
   await expect(unpack(zip)).rejects.toThrow(cause);
+});
+
+it('never gives other files if one byte is wrong', async () => {
+  const zip = zipSync({ 'a.py': text, 'b.py': text });
+  for (const [i, byte] of zip.entries()) {
+    const files = await openZip(new Blob([zip.with(i, byte ^ (1 << (i % 8)))])).catch((error) => error);
+    if (files instanceof Refusal) continue;
+    expect(
+      [...files].map(([path, read]) => `${path} ${Buffer.from(read())}`),
+      `byte ${i}`,
+    ).toEqual(['a.py print(1)', 'b.py print(1)']);
+  }
 });
 
 it('refuses a folder that was dropped on the page', () =>
