@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { decodeText, hasStrayBytes, replacementCharacter } from '../../../shared/simulation/formats/text.ts';
+import { decodeText, hasStrayBytes, maskStrayBytes } from '../../../shared/simulation/formats/text.ts';
 import { isFolder } from '../../common/files.ts';
 import { renamePath } from '../../common/held-files.ts';
 import { dockerFolder } from '../../common/package.ts';
@@ -190,8 +190,7 @@ function convertToUtf8(root: string, path: string): readonly string[] {
   }
   // Python itself reads a file that declares its encoding.
   if (/^(?:.*\r?\n)?[ \t]*#.*coding[:=]\s*(?!utf-?8)\w/i.test(text)) return [];
-  // An underscore is valid in a comment, in a string and in a name.
-  writeFileSync(file, text.replaceAll(replacementCharacter, '_'));
+  writeFileSync(file, maskStrayBytes(text));
   return [`${path} is not UTF-8, so some letters were read as _. Save it with the encoding UTF-8`];
 }
 

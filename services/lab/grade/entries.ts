@@ -3,7 +3,7 @@
 import { createReadStream, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { extname, sep } from 'node:path';
 import { buffer as readBytes } from 'node:stream/consumers';
-import { replacementCharacter } from '../../../shared/simulation/formats/text.ts';
+import { maskStrayBytes } from '../../../shared/simulation/formats/text.ts';
 import type { LargeFile, ZipRecord } from '../../../shared/simulation/formats/zip.ts';
 import { isWindows } from '../../common/platform.ts';
 import { isSystemError, reasonOf } from '../failure.ts';
@@ -53,10 +53,7 @@ export function listFolder(folder: string | Buffer): readonly Entry[] {
   return readdirSync(folder, 'buffer')
     .toSorted(Buffer.compare)
     .map((name) =>
-      describePath(
-        name.toString().replaceAll(replacementCharacter, '_'),
-        Buffer.concat([Buffer.from(folder), Buffer.from(sep), name]),
-      ),
+      describePath(maskStrayBytes(name.toString()), Buffer.concat([Buffer.from(folder), Buffer.from(sep), name])),
     )
     .filter(({ name }) => !isSystemFile(name));
 }
@@ -133,11 +130,10 @@ const forbiddenInName = isWindows ? /[\p{Cc}<>:"|?*]/gu : /\p{Cc}/gu;
 /** An absolute path is read as a relative one, as `unzip` does. */
 function addRecord(root: ZipFolder, record: ZipRecord): void {
   const { path } = record;
-  const parts = path
+  const parts = maskStrayBytes(path)
     .normalize()
     .replace(/^[a-z]:\//i, '')
     .replaceAll(forbiddenInName, '_')
-    .replaceAll(replacementCharacter, '_')
     .split('/')
     .filter((part) => part !== '' && part !== '.');
   if (parts.length === 0 || parts.some(isSystemFile)) return;

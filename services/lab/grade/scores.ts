@@ -1,7 +1,8 @@
 /** The scores of the submissions as CSV. */
 
 import { printable } from '../../../shared/core/text/printable.ts';
-import { textField } from '../../../shared/simulation/exports/csv.ts';
+import { type Cells, formatCsv } from '../../../shared/simulation/formats/csv.ts';
+import { maskStrayBytes } from '../../../shared/simulation/formats/text.ts';
 import type { Stage } from '../../../shared/teaching/assignments/types.ts';
 import { pointsOf, type StageResult, scoreOf } from '../check/stages.ts';
 import type { OlderPythonError } from './python-version.ts';
@@ -42,8 +43,8 @@ export function noteOf(grade: Grade): string {
   return printable(finding === undefined ? about : about === '' ? finding : `${finding} (${about})`);
 }
 
-const formatRow = (cells: readonly (string | number)[]): string =>
-  `${cells.map((cell) => textField(`${cell}`)).join()}\n`;
+/** A note may quote a program's output, which may have stray bytes. */
+const formatRow = (cells: Cells): string => maskStrayBytes(formatCsv([cells]));
 
 export const formatCsvHeader = (stages: readonly Stage[]): string =>
   formatRow(['submission', 'score', 'max_score', ...stages.map(({ name }) => name), 'first_seed', 'note']);

@@ -1,5 +1,8 @@
 /** Reads and writes the CSV of a gradebook, also after a spreadsheet has saved it. */
-import { isUtf8 } from 'node:buffer';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { CsvError, parse } from 'csv-parse/sync';
+import { formatExactCsv } from '../../../shared/simulation/formats/csv.ts';
+import { decodeText, hasStrayBytes } from '../../../shared/simulation/formats/text.ts';
 
 export interface Row {
   /** The line of the file on which the row starts, from 1. */
@@ -11,6 +14,7 @@ export interface Table {
   /** Without the empty ones. */
   readonly rows: readonly Row[];
   readonly separator: string;
+  /** Excel needs it to recognise UTF-8, so a file that had one gets one again. */
   readonly byteOrderMark: string;
 }
 
@@ -26,31 +30,43 @@ export const parseNumber = (cell: string): number =>
 
 const countLineBreaks = (text: string): number => text.match(/\r\n?|\n/g)?.length ?? 0;
 
-/**
- * A file that was edited by hand may have spaces around a quoted cell, or a quote that is never closed. Released versions
- * read both, but csv-parse and Papa Parse split such cells differently or refuse the file.
- */
-export function readTable(bytes: Buffer, refuse: Refuse): Table {
-  const [, byteOrderMark = '', text = ''] = /^(\uFEFF?)(.*)$/s.exec(bytes.toString()) ?? [];
-  if (!isUtf8(bytes) || bytes.includes(0)) {
+/** A title, a date or a decimal number may have another separator, but the right one gives the most cells. */
+function findSeparator(text: string): string {
+  const unquoted = text.slice(0, 100_000).replaceAll(/"[^"]*"/g, '');
+  const countCells = (separator: string): number => unquoted.split(separator).length;
+  return [',', ';', '\t'].reduce((best, each) => (countCells(each) > countCells(best) ? each : best));
+}
+
+export function readTable(bytes: Uint8Array, refuse: Refuse): Table {
+  const text = decodeText(bytes);
+  if (hasStrayBytes(bytes) || text.includes('\0')) {
     const line = 1 + countLineBreaks(text.slice(0, text.search(/[\0\uFFFD]/)));
-    refuse(`line ${line} is not CSV in UTF-8. Give the file as the platform exports it, or save it as "CSV UTF-8"`);
+    refuse(
+      `line ${line} is not CSV in UTF-8. Give the file as the platform exports it, or save it in Excel as "CSV UTF-8"`,
+    );
   }
-  // A title, a date or a decimal number may have another separator, but the right one gives the most cells.
-  const countCells = (each: string): number =>
-    text
-      .slice(0, 100_000)
-      .replaceAll(/"[^"]*"/g, '')
-      .split(each).length;
-  const [separator = ','] = [',', ';', '\t'].toSorted((a, b) => countCells(b) - countCells(a));
-  const field = new RegExp(`(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`, 'gy');
+  const separator = findSeparator(text);
+  const rows: Row[] = [];
   let line = 1;
-  const rows = [{ line, cells: [] as string[] }];
-  for (const [all, quoted, plain = '', end] of text.matchAll(field)) {
-    rows.at(-1)?.cells.push(quoted?.replaceAll('""', '"') ?? plain);
-    line += countLineBreaks(all);
-    if (end !== separator) rows.push({ line, cells: [] });
+  function addRow(cells: string[]): undefined {
+    rows.push({ line, cells });
+    line += 1 + countLineBreaks(cells.join());
   }
+  try {
+    // With `relax_quotes`, an unclosed quote would join the rows of two students.
+    parse(text, {
+      delimiter: separator,
+      record_delimiter: ['\r\n', '\n', '\r'],
+      relax_column_count: true,
+      on_record: addRow,
+    });
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    refuse(
+      `line ${line} has a quote (") that is not closed, or not at the edge of its cell. Correct it, or give the file as the platform exports it`,
+    );
+  }
+  const byteOrderMark = getBOMEncoding(bytes) === null ? '' : '\uFEFF';
   return { rows: rows.filter((row) => countFilled(row) > 0), separator, byteOrderMark };
 }
 
@@ -62,8 +78,5 @@ export function refuseLongRows(header: Row, rows: readonly Row[], refuse: Refuse
     refuse(`line ${long.line} has ${long.cells.length} cells, but line ${header.line} has only ${length} titles`);
 }
 
-export function formatTable({ separator, byteOrderMark }: Table, rows: readonly (readonly string[])[]): string {
-  const quote = (cell: string): string =>
-    cell.includes(separator) || /["\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
-  return byteOrderMark + rows.map((cells) => `${cells.map(quote).join(separator)}\n`).join('');
-}
+export const formatTable = ({ separator, byteOrderMark }: Table, rows: readonly (readonly string[])[]): string =>
+  byteOrderMark + formatExactCsv(rows, separator);

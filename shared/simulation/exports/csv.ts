@@ -1,7 +1,8 @@
-/** Events as CSV, quoted as in RFC 4180. */
+/** Events as CSV. */
 
 import { printable } from '../../core/text/printable.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import { type Cells, formatCsv } from '../formats/csv.ts';
 import { type Names, nameOf } from '../report/transcript.ts';
 import {
   type Excerpt,
@@ -14,35 +15,33 @@ import {
 
 export const exportCsv = (excerpt: Excerpt): ExportResult => exportWithFold(foldCsv, excerpt);
 
+/** Each call of the library checks its options again, which costs more than a row. */
+const rowsPerCall = 500;
+
 export function foldCsv(nodes: readonly ExportedNode[], writeLine: (line: string) => void): ExportFold {
   const names = namesIn({ nodes });
   writeLine('seq,trueUs,clockUs,node,kind,lamport,details');
-  return { observe: (event) => writeLine(formatRow(event, names)), finish: () => undefined };
+  const rows: Cells[] = [];
+  function flush(): undefined {
+    if (rows.length > 0) writeLine(formatCsv(rows.splice(0)).slice(0, -'\n'.length));
+  }
+  return {
+    observe(event) {
+      rows.push(listCells(event, names));
+      if (rows.length === rowsPerCall) flush();
+    },
+    finish: flush,
+  };
 }
 
 /**
- * An event that the console added has `null` as its clock. `join` writes that as an empty field. The escapes of
+ * An event that the console added has `null` as its clock, which is an empty field. The escapes of
  * `printable` are valid JSON.
  */
-const formatRow = (
+const listCells = (
   { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }: HistoryEvent,
   names: Names,
-): string =>
-  [
-    seq,
-    trueUs,
-    clockUs,
-    textField(escapeName(nameOf(names, node))),
-    kind,
-    lamport,
-    textField(printable(JSON.stringify(details))),
-  ].join();
+): Cells => [seq, trueUs, clockUs, escapeName(nameOf(names, node)), kind, lamport, printable(JSON.stringify(details))];
 
 /** A line feed and a tab stay, because CSV can quote them and they cannot control a terminal. */
 const escapeName = (name: string): string => name.replaceAll(/[^\n\t]+/g, printable);
-
-/** A spreadsheet evaluates a field that starts like a formula, even in quotes. An apostrophe in front makes it text. */
-export function textField(value: string): string {
-  const text = /^\s*[=+\-@]|^[\t\r]/.test(value) ? `'${value}` : value;
-  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}

@@ -7,6 +7,9 @@ export const replacementCharacter = '\uFFFD';
 /** A stray byte becomes `replacementCharacter`. The caller decides whether it matters. */
 export const decodeText = (bytes: Uint8Array): string => legacyHookDecode(bytes);
 
+/** For text that must go on despite its stray bytes. An underscore is valid in a name, a comment and a string. */
+export const maskStrayBytes = (text: string): string => text.replaceAll(replacementCharacter, '_');
+
 const createDecoder = (start: Uint8Array, fatal = false): InstanceType<typeof TextDecoder> =>
   new TextDecoder(getBOMEncoding(start) ?? 'utf-8', { fatal });
 

@@ -32,7 +32,7 @@ const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/m
 
 const pure = (...imports: readonly string[]) => ({
   imports: [...core, ...imports],
-  packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue', '@exodus', '@zip.js'],
+  packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue', '@exodus', '@zip.js', 'csv-stringify'],
 });
 const family = (...others: readonly string[]) => pure(...under('shared/algorithms', ...others));
 

@@ -286,18 +286,18 @@ describe('Moodle', () => {
     },
   );
 
-  test.each([
-    [' "Gil, Ana" ', '"Gil, Ana"'],
-    [' Ana ', ' Ana '],
-    ['"An"a', '"""An""a"'],
-    ['"Ana', '"""Ana"'],
-  ])('reads the name %j, as typed by hand', async (typed, written) => {
-    const rows = (name, grade) => `Identifier,Full name,Grade,Maximum grade\nParticipant 1,${name},${grade},100\n`;
-    expect((await fill(from('Ana_1'), rows(typed, ''))).csv).toBe(rows(written, '100'));
+  test.each([' Ana ', '"Gil, Ana"', '"Ana ""Bea"" Gil"', 'Ana \uFFFD'])('keeps the name %j', async (name) => {
+    const rows = (grade) => `Identifier,Full name,Grade,Maximum grade\nParticipant 1,${name},${grade},100\n`;
+    expect((await fill(from('Ana_1'), rows(''))).csv).toBe(rows('100'));
   });
+
+  test('fills in UTF-16 as it does UTF-8', async () =>
+    expect((await fill(shares, Buffer.from(worksheet, 'utf16le'))).csv).toBe((await fill(shares, worksheet)).csv));
 
   test.each([
     [worksheet.replace('"Dan Roe"', 'Roe, Dan'), 'line 6 has 10 cells'],
+    [worksheet.replace('"Dan Roe"', '"Dan Roe'), 'line 6 has a quote'],
+    [worksheet.replace('"Dan Roe"', ' "Roe, Dan" '), 'line 6 has a quote'],
     [worksheet.replace('100.00', '90'), 'line 2 has "90" as the maximum grade'],
     [worksheet.replaceAll('100.00', '"fail\npass"'), 'it has no maximum grade'],
     [worksheet.replaceAll('Participant 1', 'Participant 9'), 'none of its rows can take a score'],

@@ -23,6 +23,9 @@ it.each([
   ['a\nb', 'utf16le', 'line 1 '],
 ])('names the line of %j that is in %s', (text, encoding, line) => expect(() => read(text, encoding)).toThrow(line));
 
+it('counts a line break in a cell once', () =>
+  expect(read('a,"b\r\nc"\r\n\r\nd').rows.map(({ line }) => line)).toEqual([1, 4]));
+
 it('reads only a whole cell as a number', () =>
   expect(['12,25', '12.25', 'A1', '1st', ''].map(parseNumber)).toEqual([
     12.25,
