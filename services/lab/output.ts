@@ -40,7 +40,7 @@ export interface FileKind {
    * Whether Lockstep wrote this file. `start` is its first megabyte as text, with
    * `\n` for `\r\n`.
    */
-  matches(start: string, path?: string): boolean;
+  matches(start: string): boolean;
 }
 
 export interface OutputOptions {

@@ -78,7 +78,7 @@ describe('a failure', () => {
     ['a syntax error', '\nif True\n', /because of a syntax error in bad\.py, line 2: SyntaxError/],
     ['no call of run', 'pass', /exited with code 0\. It must read and answer lines/],
     ['a missing module', 'import no_such_module', /because the module no_such_module is missing/],
-    ['the encoding UTF-16', Buffer.from('\uFEFFpass\n', 'utf16le'), /because the encoding of bad\.py is UTF-16/],
+    ['the encoding UTF-16', Buffer.from('\uFEFFpass\n', 'utf16le'), /because the encoding of bad\.py is not UTF-8/],
     [
       'the encoding Windows-1252',
       Buffer.from('name = "José"\n', 'latin1'),
