@@ -17,8 +17,6 @@ export const savedWorkFormat = { id: 'lockstep-work', noun: 'zip file', version:
 /** What the zip file of saved work has beside its programs and their libraries. */
 export const savedWorkNames = {
   list: 'lockstep-work.json',
-  /** The list of version 2. It has the texts of all programs but those of the lab record. */
-  hiddenList: '.lockstep-work.json',
   otherTexts: 'other-texts',
   morePrograms: 'more-programs',
 } as const;

@@ -4,25 +4,11 @@
  * has `file.KEY` and `skeleton.KEY`. These keys are a stored format.
  */
 import { batch } from '@preact/signals';
+import { isFromFolder, parseProgramKey } from '../../../../starter/program-key.ts';
 import { type Area, newId, programsPrefix as prefix } from '../../../data/storage/stored-data.ts';
 import { type Language, languages } from '../worker/messages.ts';
 
-export interface ProgramKey {
-  /** The key of the assignment. That of a folder is `folder.NAME.HASH`. */
-  readonly assignment: string;
-  readonly name: string;
-  readonly language: Language;
-}
-
-/** Returns `undefined` for the key of anything but a program. */
-export function parseProgramKey(key: string): ProgramKey | undefined {
-  const [, assignment, folderName, end] = /^([a-z-]+|folder\.(.+)\.[\da-f]{16})\.(\w+)$/.exec(key) ?? [];
-  const language = languages.find((each) => each === end);
-  return assignment && language ? { assignment, name: folderName ?? assignment, language } : undefined;
-}
-
-/** Whether the key is that of a lecturer's assignment, or of a program for one. */
-export const isFromFolder = (key: string): boolean => key.startsWith('folder.');
+export type { ProgramKey } from '../../../../starter/program-key.ts';
 
 /** A second text of a program: two tabs have both changed it, or saved work has replaced it. */
 export interface OtherText {

@@ -1,6 +1,7 @@
 /** The stored list of the assignments that were opened from a file or a URL, the newest first. */
 import { parseJson } from '../../../../../shared/core/json.ts';
-import { type Drafts, isFromFolder, parseProgramKey } from './drafts.ts';
+import { isFromFolder, parseProgramKey } from '../../../../starter/program-key.ts';
+import type { Drafts } from './drafts.ts';
 
 /** An assignment that is not part of Lockstep. `value` is what the URL has after `assignment=`. */
 export interface Entry {

@@ -1,7 +1,8 @@
 /** Which stored texts are programs, what their files are called, and which language counts. The functions read signals. */
 import { programNameOf } from '../../../../starter/languages.ts';
+import { isFromFolder, type ProgramKey, parseProgramKey } from '../../../../starter/program-key.ts';
 import { listSkeletonVersions } from '../../../../starter/skeleton-versions.ts';
-import { type Drafts, isFromFolder, type ProgramKey, parseProgramKey } from '../../editor/work/drafts.ts';
+import type { Drafts } from '../../editor/work/drafts.ts';
 import { readEntries } from '../../editor/work/entries.ts';
 import { type Language, languages, type SourceFile } from '../../editor/worker/messages.ts';
 
@@ -32,7 +33,7 @@ export function fileNameOf(drafts: Drafts, key: string): string {
 }
 
 /**
- * Releases up to 0.8.0 stored no file names, so they are read from the assignments. That code is large, and is loaded
+ * Reads the file names that the storage lacks from the assignments. That code is large, and is loaded
  * only if it is needed. If it cannot be loaded, a file has the name of its assignment.
  */
 export async function recoverFileNames(drafts: Drafts): Promise<void> {
@@ -51,8 +52,8 @@ export interface SavedProgram extends SourceFile {
 }
 
 /**
- * The record takes the first: the one that was chosen, changed or checked last. Releases up to 0.7.0 did not store
- * which that is, and took one that has passed, or else the one in the language of the Code view.
+ * The record takes the first: the one that was chosen, changed or checked last. If the storage does not say
+ * which that is, it takes one that has passed, or else the one in the language of the Code view.
  */
 export function listPrograms(drafts: Drafts, assignment: string): readonly SavedProgram[] {
   const rankOf = ({ language, hasPassed }: SavedProgram): number =>

@@ -1,14 +1,13 @@
 /** Reads a student's work from the sheet's zip file, or from a download of the Code view. */
-import { isObject, parseJson } from '../../../../../shared/core/json.ts';
 import { formatAll } from '../../../../../shared/core/text/plural.ts';
-import { savedWorkFormat, savedWorkNames, versionError } from '../../../../../shared/simulation/formats/version.ts';
 import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
 import { mainFileName } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
+import { type ProgramKey, parseProgramKey } from '../../../../starter/program-key.ts';
+import { type ListedText, listNames, readWorkList } from '../../../../starter/saved-work.ts';
 import { openFolder } from '../../editor/assignment/opened.ts';
 import { decodeAssignment, encodeAssignment } from '../../editor/assignment/url.ts';
 import { assignmentFolder } from '../../editor/work/archive.ts';
-import { isFromFolder, type ProgramKey, parseProgramKey } from '../../editor/work/drafts.ts';
 import { type Entry, toEntries } from '../../editor/work/entries.ts';
 import { packagedNames, starterProgram } from '../../editor/work/starter-files.ts';
 import { languages, type SourceFile } from '../../editor/worker/messages.ts';
@@ -19,7 +18,6 @@ import type { SavedWork, WorkProgram } from './zip-writer.ts';
 /** Returns the text of a file in the folder of the work. */
 type ReadFile = (name: string) => string | undefined;
 
-const { hiddenList } = savedWorkNames;
 /** Drive and Moodle put a download into a zip file of their own. */
 const maxZipDepth = 3;
 
@@ -34,7 +32,7 @@ const isFromMacos = (path: string): boolean => /(?:^|\/)(?:__MACOSX\/|\._)/.test
 
 /** A zip file that was unpacked and packed again often has the work in a folder. */
 function findFolder(files: ZipFiles): string | undefined {
-  const names = [savedWorkNames.list, hiddenList, assignmentFile, ...packaged.map(fileNameOf)];
+  const names = [...listNames, assignmentFile, ...packaged.map(fileNameOf)];
   const paths = [...files.keys()].filter((path) => !isFromMacos(path));
   const all = paths.flatMap((path) =>
     names.filter((name) => `/${path}`.endsWith(`/${name}`)).map((name) => path.slice(0, -name.length)),
@@ -71,60 +69,34 @@ async function readOwnAssignment(read: ReadFile): Promise<SavedWork> {
   };
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string';
-
-type Fields = Readonly<Record<string, unknown>>;
-/** The fields of a program that depend on the version. They are `undefined` if the list is damaged. */
-type Contents = Pick<WorkProgram, 'fileName' | 'text' | 'otherTexts' | 'isChosen'> | undefined;
-
-const areTexts = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isText);
-
-function readVersion2(program: ProgramKey, { text, otherTexts }: Fields, readText: ReadFile): Contents {
-  if (!areTexts(otherTexts)) return undefined;
-  return {
-    fileName: isFromFolder(program.assignment) ? undefined : fileNameOf(program),
-    text: isText(text) ? forEditor(text) : readText(fileNameOf(program)),
-    otherTexts: otherTexts.map(forEditor),
-    isChosen: !isText(text),
-  };
-}
-
-function readVersion3({ fileName, file, otherTexts, isChosen }: Fields, readText: ReadFile): Contents {
-  const isFileName = isText(fileName) && /^[^/\\]+\.(?:py|mjs)$/.test(fileName);
-  if (!isFileName || !areTexts(otherTexts) || (file !== undefined && !isText(file))) return undefined;
-  return {
-    fileName,
-    text: file === undefined ? undefined : readText(file),
-    otherTexts: otherTexts.flatMap((path) => readText(path) ?? []),
-    isChosen: isChosen === true,
-  };
-}
-
 /** `inFiles` are the files that are named after an assignment. The student may have added one to those of the list. */
 function readList(name: string, read: ReadFile, inFiles: readonly WorkProgram[]): SavedWork {
   const damaged = new Refusal(`its file ${name} is damaged`);
-  const list = parseJson(read(name) as string);
-  if (!isObject(list) || list.format !== savedWorkFormat.id) throw damaged;
-  if (versionError(savedWorkFormat, list.version) !== undefined)
-    throw Number(list.version) > savedWorkFormat.version
-      ? new Refusal('it was saved by a newer version of Lockstep, which you need to open it')
-      : damaged;
-  if (!areNumbers(list.tasks) || !Array.isArray(list.programs)) throw damaged;
+  const list = readWorkList(name, read(name) as string);
+  if (list.problem === 'later-version')
+    throw new Refusal('it was saved by a newer version of Lockstep, which you need to open it');
+  if (list.problem === 'damaged' || !areNumbers(list.tasks)) throw damaged;
   const used = new Set<string | undefined>();
   const missing: string[] = [];
-  const readText: ReadFile = (path) => {
-    const text = read(path);
-    if (text === undefined) missing.push(path);
+  function readText({ path, text }: ListedText): string | undefined {
+    if (text !== undefined) return forEditor(text);
+    const inFile = read(path);
+    if (inFile === undefined) missing.push(path);
     used.add(path);
-    return text && forEditor(text);
-  };
-  const listed = list.programs.map((each: unknown): WorkProgram => {
-    const fields = isObject(each) ? each : {};
-    const program = isText(fields.key) ? parseProgramKey(fields.key) : undefined;
+    return inFile && forEditor(inFile);
+  }
+  const listed = list.programs.map(({ key = '', fileName, main, otherTexts, isChosen }): WorkProgram => {
+    const program = parseProgramKey(key);
     if (program === undefined) throw damaged;
-    const contents = name === hiddenList ? readVersion2(program, fields, readText) : readVersion3(fields, readText);
-    if (contents === undefined) throw damaged;
-    return { ...program, key: fields.key as string, ...contents };
+    const text = main && readText(main);
+    return {
+      ...program,
+      key,
+      fileName,
+      text,
+      otherTexts: otherTexts.flatMap((each) => readText(each) ?? []),
+      isChosen,
+    };
   });
   const added = inFiles.filter(({ fileName }) => !used.has(fileName));
   const programs = [
@@ -164,7 +136,7 @@ async function readWork(file: Blob, depth = 1): Promise<SavedWork> {
     return bytes && decodeSource(bytes);
   };
   const programs = packaged.flatMap((program) => readProgram(program, fileNameOf(program), read));
-  const list = [savedWorkNames.list, hiddenList].find((name) => files.has(folder + name));
+  const list = listNames.find((name) => files.has(folder + name));
   if (list !== undefined) return readList(list, read, programs);
   const work = files.has(folder + assignmentFile)
     ? await readOwnAssignment(read)
