@@ -7,8 +7,8 @@
 import type { ClockFault } from '../../../shared/algorithms/clocks/oscillator.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
-import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
-import { groupOf } from '../../../shared/runtime/faults/overlap.ts';
+import { FaultTracker } from '../../../shared/runtime/faults/intervals.ts';
+import { isLasting } from '../../../shared/runtime/faults/overlap.ts';
 import { maxFaultDuration, type NodeFault } from '../../../shared/runtime/faults/types.ts';
 import { blockThread } from '../block-thread.ts';
 import { trueNow } from '../clock.ts';
@@ -31,7 +31,7 @@ const periodMs = 100;
 
 export class LocalFaultInjector {
   readonly #node: LocalFaultTarget;
-  readonly #faults = new ActiveNodeFaults<NodeId>();
+  readonly #faults = new FaultTracker<NodeId>();
   #throttle: NodeJS.Timeout | undefined;
 
   constructor(node: LocalFaultTarget) {
@@ -40,7 +40,7 @@ export class LocalFaultInjector {
 
   /** Applies the fault and schedules its end, so that it is reverted even if the operator has disconnected. */
   applyFault(requested: LocalFault): void {
-    const fault: LocalFault = needsRevert(requested) ? { lasts: maxFaultDuration, ...requested } : requested;
+    const fault: LocalFault = isLasting(requested) ? { lasts: maxFaultDuration, ...requested } : requested;
     this.#inject(fault);
     const now = trueNow();
     this.#faults.record(fault, now);
@@ -85,6 +85,3 @@ export class LocalFaultInjector {
     schedulePeriod();
   }
 }
-
-/** Whether the fault stays active until it is reverted. */
-const needsRevert = (fault: LocalFault): boolean => groupOf(fault)?.undoes === false;

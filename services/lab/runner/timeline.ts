@@ -10,17 +10,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { findNode } from '../../../shared/core/text/names.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/core/time.ts';
 import {
+  isProcessCommand,
   type ProcessCommandName,
-  processCommands,
   undoCommands,
 } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
+import { nodeOf } from '../../../shared/runtime/faults/intervals.ts';
 import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../shared/simulation/scenario/text.ts';
 import { trueNow } from '../../common/clock.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
-import { nodeOf, scheduleSteps } from './schedule.ts';
+import { scheduleSteps } from './schedule.ts';
 
 /** The two ways to send a command to a cluster: through the console, or to a process from outside. */
 export interface ClusterAccess {
@@ -104,6 +105,3 @@ async function executeStep(step: TimelineEntry, cluster: ClusterAccess): Promise
     : sendCommand(cluster.console, { id: randomUUID(), verb: command, args }));
   return ok ? undefined : (error ?? 'the command failed');
 }
-
-const isProcessCommand = (command: string): command is ProcessCommandName =>
-  (processCommands as readonly string[]).includes(command);

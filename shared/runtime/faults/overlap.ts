@@ -3,7 +3,15 @@
  * end of one fault never ends another. A fault's key identifies its kind and its target. Faults with different keys all
  * apply. Of the faults with the same key, the newest one applies.
  */
-import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type NodeFault } from './types.ts';
+import {
+  cutsOf,
+  directionsOf,
+  type FaultAction,
+  isLinkFault,
+  type LinkEnds,
+  type LinkFault,
+  type NodeFault,
+} from './types.ts';
 
 /** The groups of node faults that have a duration. One command, such as `resume`, undoes all faults of a group. */
 export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';
@@ -37,6 +45,69 @@ const groups: readonly (readonly [group: FaultGroup, starts: readonly string[], 
   ['freeze', ['freeze'], 'thaw'],
   ['wobble', ['strobe', 'wander', 'sine'], 'steady'],
 ];
+
+/** Whether the node has no process after this command, until a `restart`. */
+export const takesDown = ({ verb }: { readonly verb: string }): boolean =>
+  verb === 'kill' || verb === 'wipe' || verb === 'stop' || verb === 'crash';
+
+/** Whether the node's process takes no step during this fault. */
+export const suspends = ({ verb }: { readonly verb: string }): boolean => verb === 'pause' || verb === 'stall';
+
+/** Whether the action stays active for a time. A `step` or a `drift` does not, because nothing undoes it. */
+export function isLasting(action: FaultAction<unknown>): boolean {
+  if (isLinkFault(action)) return action.verb !== 'heal' && action.verb !== 'break';
+  return takesDown(action) || action.verb === 'stall' || groupOf(action)?.undoes === false;
+}
+
+/** Whether a command ends a fault that is active. The faults of a process end with it, but link faults stay. */
+export function ends<N>(command: FaultAction<N>, fault: FaultAction<N>): boolean {
+  if (isLinkFault<N>(fault)) return command.verb === 'heal';
+  if (isLinkFault<N>(command) || command.node !== fault.node) return false;
+  if (command.verb === 'restart') return true;
+  if (takesDown(command)) return !takesDown(fault);
+  const undone = groupOf(command);
+  return undone?.undoes === true && undone.group === groupOf(fault)?.group;
+}
+
+/** Whether the effect of a fault that expires goes on, because of the `older` and `newer` faults that stay active. */
+export function continues<N>(
+  fault: FaultAction<N>,
+  older: readonly FaultAction<N>[],
+  newer: readonly FaultAction<N>[],
+): boolean {
+  const others = [...older, ...newer];
+  if (!isLinkFault<N>(fault) && suspends(fault))
+    return others.some((one) => !isLinkFault<N>(one) && suspends(one) && one.node === fault.node);
+  if (fault.verb === 'partition')
+    return coversLinks(
+      others.flatMap((one) => (one.verb === 'partition' ? cutsOf(one) : [])),
+      cutsOf(fault),
+    );
+  if (fault.verb === 'hold') {
+    const holds = others.filter(
+      (one) => one.verb === 'hold' && one.nth === undefined && (one.message ?? fault.message) === fault.message,
+    );
+    return coversLinks(
+      holds.flatMap((one) => ('links' in one ? directionsOf(one.links) : [])),
+      directionsOf(fault.links),
+    );
+  }
+  const { key, overrides } = overlapOf(fault);
+  // An older fault that applies again has another effect, unless its value is the same.
+  const alike = overrides ? older.filter((one) => settingOf(one) === settingOf(fault)) : older;
+  return key !== undefined && [...alike, ...newer].some((one) => overlapOf(one).key === key);
+}
+
+const settingOf = (fault: FaultAction<unknown>): string =>
+  JSON.stringify({ ...fault, at: undefined, lasts: undefined, links: undefined });
+
+/** Whether `some` select every directed link that `others` select. */
+function coversLinks<N>(some: readonly LinkEnds<N>[], others: readonly LinkEnds<N>[]): boolean {
+  const has = (side: readonly N[] | undefined, node: N | undefined): boolean => side?.includes(node as N) ?? true;
+  return others.every(({ from = [undefined], to = [undefined] }) =>
+    from.every((a) => to.every((b) => some.some((one) => has(one.from, a) && has(one.to, b)))),
+  );
+}
 
 export function overlapOf<N>(action: FaultAction<N>): Overlap {
   if (isLinkFault<N>(action)) return linkOverlap(action);

@@ -115,10 +115,10 @@ export const maxFaultDuration = seconds(600);
 /** The wait for a process command that has begun. The launcher and the agent give up sooner, so their result arrives. */
 export const finishWithinMs = 75_000;
 
-/** A link fault as part of the configuration. It lasts for the whole run, so any duration is dropped. */
-export function withoutDuration<F extends LinkFault<string>>(fault: F): F {
+/** The fault as it lasts until it is undone. A `hold` and a `stall` cannot do that. */
+export function withoutDuration<F extends FaultAction<string>>(fault: F): F {
   const { lasts, ...rest }: Timed & { readonly verb: string } = fault;
-  return fault.verb === 'hold' ? fault : (rest as F);
+  return fault.verb === 'hold' || fault.verb === 'stall' ? fault : (rest as F);
 }
 
 /** The link rules for a fault injected at `now`. `heal` and `break` add no rules. */
@@ -128,7 +128,7 @@ export function rulesOfFault(fault: LinkFault<NodeId>, now: TrueTime = 0 as True
     case 'break':
       return [];
     case 'partition':
-      return partitionRules(fault);
+      return cutsOf(fault).map((ends) => ({ ...ends, does: 'cut' }));
     default: {
       const { message, nth } = fault;
       const filter = { ...(message === undefined ? {} : { message }), ...(nth === undefined ? {} : { nth }) };
@@ -150,13 +150,14 @@ function effectOf(fault: ShapingFault<NodeId>, now: TrueTime) {
   }
 }
 
-const partitionRules = ({ sides, oneWay = false }: Partition<NodeId>): readonly LinkRule[] =>
-  sides.flatMap((from, i) =>
-    sides.flatMap((to, j): readonly LinkRule[] => (i === j || (oneWay && i !== 0) ? [] : [{ from, to, does: 'cut' }])),
-  );
+/** One direction of the links between some nodes. */
+type Direction<N> = Omit<LinkEnds<N>, 'both'>;
 
-export function directionsOf({ from, to, both = false }: LinkEnds<NodeId>): readonly Pick<LinkRule, 'from' | 'to'>[] {
-  const direction = (a: LinkEnds<NodeId>['from'], b: LinkEnds<NodeId>['to']) => ({
+export const cutsOf = <N>({ sides, oneWay = false }: Partition<N>): readonly Direction<N>[] =>
+  sides.flatMap((from, i) => sides.flatMap((to, j) => (i === j || (oneWay && i !== 0) ? [] : [{ from, to }])));
+
+export function directionsOf<N>({ from, to, both = false }: LinkEnds<N>): readonly Direction<N>[] {
+  const direction = (a: LinkEnds<N>['from'], b: LinkEnds<N>['to']) => ({
     ...(a && { from: a }),
     ...(b && { to: b }),
   });

@@ -31,7 +31,7 @@ import { Host } from '../../runtime/driver/host.ts';
 import type { Ports } from '../../runtime/driver/ports.ts';
 import type { HostSetup } from '../../runtime/driver/setup.ts';
 import { VirtualClock } from '../../runtime/driver/virtual-clock.ts';
-import { ActiveNodeFaults } from '../../runtime/faults/node-faults.ts';
+import { FaultTracker } from '../../runtime/faults/intervals.ts';
 import type { EventBody } from '../../runtime/history.ts';
 import type { Node } from '../../runtime/node/node.ts';
 import { requireFiniteEffects } from './finite.ts';
@@ -91,7 +91,7 @@ export class Process {
   #clock: VirtualClock;
   #host: Host | undefined;
   #incarnation: Incarnation = incarnation(0);
-  #faults = new ActiveNodeFaults<NodeId>();
+  #faults = new FaultTracker<NodeId>();
   /** The start time of the oscillator, and whether a fault has changed the oscillator since. */
   #oscillatorStart: TrueTime;
   #isDisturbed = false;
@@ -120,7 +120,7 @@ export class Process {
   get clock(): VirtualClock {
     return this.#clock;
   }
-  get faults(): ActiveNodeFaults<NodeId> {
+  get faults(): FaultTracker<NodeId> {
     return this.#faults;
   }
   get incarnation(): Incarnation {
@@ -148,7 +148,7 @@ export class Process {
 
   start(): void {
     if (this.up) return;
-    this.#faults = new ActiveNodeFaults();
+    this.#faults = new FaultTracker();
     this.#incarnation = incarnation(this.#incarnation + 1);
     const { spec, clock } = this;
     const { members, shared } = this.#sim;

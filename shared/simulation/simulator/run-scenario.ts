@@ -2,6 +2,7 @@
 
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import { type Duration, later, none, type TrueTime } from '../../core/time.ts';
+import { type Expiry, withExpiries } from '../../runtime/faults/intervals.ts';
 import { isLinkFault, mapFaultNodes, rulesOfFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { type Node, type NodeConfig, node } from '../../runtime/node/node.ts';
@@ -10,14 +11,12 @@ import { programLimits } from '../../runtime/program/protocol.ts';
 import {
   baseLinkRulesOf,
   configOf,
-  type Expiry,
   isClusterRequest,
   isLateStart,
   isLogicalRequest,
   type Run,
   type Scenario,
   type TimelineEntry,
-  withExpiries,
 } from '../scenario/scenario.ts';
 import { deliverLogicalRequest, deliverRequest, expireFaults, injectFault } from './inject.ts';
 import { Simulator, type SimulatorSetup } from './simulator.ts';

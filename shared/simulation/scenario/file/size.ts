@@ -4,6 +4,8 @@
  * up.
  */
 import { p90DelayOf } from '../../../runtime/faults/delay.ts';
+import { expandTimeline, nodeOf } from '../../../runtime/faults/intervals.ts';
+import { takesDown } from '../../../runtime/faults/overlap.ts';
 import { configOf, type Scenario } from '../scenario.ts';
 
 export interface RunSize {
@@ -66,12 +68,8 @@ export function estimateRunSize(scenario: Scenario): RunSize {
   };
 }
 
-function nodesThatStayDown({ timeline }: Scenario): ReadonlySet<string> {
-  const down = new Set<string>();
-  for (const entry of timeline.toSorted((a, b) => a.at - b.at)) {
-    if (entry.verb === 'restart' || entry.verb === 'resume') down.delete(entry.node);
-    if ((entry.verb === 'kill' || entry.verb === 'stop' || entry.verb === 'pause') && !('lasts' in entry))
-      down.add(entry.node);
-  }
-  return down;
+function nodesThatStayDown({ timeline }: Scenario): ReadonlySet<string | undefined> {
+  const endless = expandTimeline(timeline).filter(({ until }) => until === Number.POSITIVE_INFINITY);
+  const stops = endless.filter(({ action }) => takesDown(action) || action.verb === 'pause');
+  return new Set(stops.map(({ action }) => nodeOf(action)));
 }

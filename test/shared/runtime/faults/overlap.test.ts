@@ -103,6 +103,15 @@ it('a live run gives a paused node its fault when it resumes, for the time that 
   expect(steps).toMatchObject([{ verb: 'pause' }, { verb: 'resume' }, { verb: 'clock', at: 500_000, lasts: 700_000 }]);
 });
 
+it.each([
+  [['1s pause 1', '2s freeze 1', '2s resume 1'], 'pause resume clock'],
+  [['1s pause 1', '2s freeze 1', '2s kill 1'], 'pause kill'],
+  [['1s stall 1 5s', '1500ms freeze 1', '2s restart 1'], 'stall restart'],
+  [['1s freeze 1', '1s pause 1'], 'clock pause'],
+])('a live run sends no command to a node that cannot receive it: %j', (timeline, verbs) =>
+  expect(scheduleSteps(read(timeline).timeline).map(({ verb }) => verb)).toEqual(verbs.split(' ')),
+);
+
 it('restart stops a running node and starts it again', () => {
   const events = runScenario(read(['1s restart kmc'])).history.filter(
     ({ kind, trueUs }) => trueUs > 0 && /^node\.st/.test(kind),

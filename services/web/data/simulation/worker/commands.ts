@@ -19,6 +19,7 @@ import {
 } from '../../../../../shared/monitor/commands/timeline-plans.ts';
 import type { FaultView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../../../shared/monitor/monitor.ts';
+import { withExpiries } from '../../../../../shared/runtime/faults/intervals.ts';
 import { isLinkFault, type LastingLinkFault } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { noLeaderToSwitch } from '../../../../../shared/runtime/node/node.ts';
@@ -29,7 +30,6 @@ import {
   isClusterRequest,
   type Scenario,
   type TimelineEntry,
-  withExpiries,
 } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { findNewestLeader } from '../../../../../shared/simulation/simulator/newest-leader.ts';
 import type { Process } from '../../../../../shared/simulation/simulator/process.ts';
