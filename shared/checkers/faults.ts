@@ -19,8 +19,10 @@ import type { NodeId } from '../core/protocol.ts';
 import { amount, clause, messageName, nodeName, type Text } from '../core/text/clause.ts';
 import { type Duration, later, longest, none, sum, type TrueTime } from '../core/time.ts';
 import { type Delay, maxDelayOf, worstDelayOf } from '../runtime/faults/delay.ts';
+import { expandTimeline, type Interval, type PlannedEntry } from '../runtime/faults/intervals.ts';
 import { linkFaultOfRecord } from '../runtime/faults/link-event.ts';
 import { type LinkRule, maxReorderDelay } from '../runtime/faults/link-rules.ts';
+import { isLasting, suspends } from '../runtime/faults/overlap.ts';
 import {
   directionsOf,
   type FaultAction,
@@ -37,11 +39,7 @@ import { faultRetention, lateShare, toleratedShare, toleratedTimerDrift } from '
 import { describeInferredStart, PresumedCrashes } from './presumed-crashes.ts';
 import { type ClusterSettings, findSettingsConflicts, type SettingsConflict } from './settings.ts';
 
-/** An entry of a timeline. Those that are no faults are ignored. */
-export interface PlannedEntry {
-  readonly at: Duration;
-  readonly verb: string;
-}
+export type { PlannedEntry };
 
 /** What is known about a cluster's links and faults before its first event. */
 export interface FaultPlan {
@@ -71,8 +69,8 @@ export interface Period {
 interface Span {
   readonly from: TrueTime;
   until: TrueTime;
-  /** The keys of the commands and events that end the fault early. */
-  readonly endedBy: readonly string[];
+  /** For a recorded fault: the key of the events that end it early. */
+  readonly endedBy?: string;
   readonly proof: readonly HistoryEvent[];
   /** For a stop or a restart, which disturbs the cluster only for an instant: when the node was down. */
   readonly outage?: Outage | undefined;
@@ -136,7 +134,6 @@ export class Faults {
       rule,
       from: 0 as TrueTime,
       until: rule.does === 'hold' ? rule.until : forever,
-      endedBy: [],
       proof: [],
     }));
     this.schedule(timeline);
@@ -145,19 +142,9 @@ export class Faults {
   /** Adds entries to the timeline. */
   schedule(entries: readonly PlannedEntry[]): void {
     this.#timeline = [...this.#timeline, ...entries].toSorted((a, b) => a.at - b.at);
-    const planned: Fault[] = [];
-    /** The faults that each key can still end. */
-    const open = new Map<string, Fault[]>();
-    for (const entry of this.#timeline) {
-      const from = later(this.#plan.from ?? (0 as TrueTime), entry.at);
-      const ended = keyEndedBy(entry as FaultAction<string>);
-      if (ended !== undefined) end(open.get(ended)?.splice(0) ?? [], ended, from);
-      for (const fault of ended === undefined ? this.#faultsOf(entry as FaultAction<string>, from) : []) {
-        planned.push(fault);
-        for (const key of fault.endedBy) if (open.get(key)?.push(fault) === undefined) open.set(key, [fault]);
-      }
-    }
-    this.#planned = planned;
+    this.#planned = expandTimeline(this.#timeline).flatMap((one) =>
+      this.#faultsOf(one as Interval<FaultAction<string>>),
+    );
   }
 
   readonly on: EventHandlers = {
@@ -195,16 +182,12 @@ export class Faults {
       if (this.#starting.size === 0 || !this.#starting.delete(node) || Math.abs(event.driftPpm) <= toleratedTimerDrift)
         return;
       const description = clause`the timers of ${this.#cluster.name(node)} drift by ${event.driftPpm} ppm`;
-      this.#recordOnNode(event, 'bounded-drift', description, { until: forever, endedBy: [`timers of ${node}`] });
+      this.#recordOnNode(event, 'bounded-drift', description, { until: forever, endedBy: `timers of ${node}` });
     },
     'link.shaped': (event, node, from) => {
       const key = `links of ${node}`;
-      const span = {
-        from,
-        until: event.lasts === null ? forever : later(from, event.lasts),
-        endedBy: [key],
-        proof: [event],
-      };
+      const until = event.lasts === null ? forever : later(from, event.lasts);
+      const span = { from, until, endedBy: key, proof: [event] };
       if (event.verb === 'heal') end(this.#recorded, key, from);
       else this.#record(linkFaultsOf(linkFaultOfRecord(event, node), span), from);
     },
@@ -233,9 +216,9 @@ export class Faults {
 
   /** Whether the node's persisted state can have been deleted by `at`. */
   mayHaveLostDisk(node: NodeId, at: TrueTime): boolean {
-    const isWipe = (fault: FaultAction<string>): boolean => fault.verb === 'wipe' && this.#idOf(fault.node) === node;
+    const isWipe = (one: PlannedEntry): boolean => one.verb === 'wipe' && this.#idOf(one.node as string) === node;
     const from = this.#plan.from ?? 0;
-    return !this.isComplete || this.#timeline.some((one) => from + one.at <= at && isWipe(one as FaultAction<string>));
+    return !this.isComplete || this.#timeline.some((one) => from + one.at <= at && isWipe(one));
   }
 
   /** Whether the timeline calls an election during the period. A node may wait before it records the start. */
@@ -406,30 +389,20 @@ export class Faults {
     return 'probability' in rule ? time * rule.probability : time;
   }
 
-  #faultsOf(fault: FaultAction<string>, from: TrueTime): readonly Fault[] {
-    const span = {
-      from,
-      until: 'lasts' in fault && fault.lasts !== undefined ? later(from, fault.lasts) : forever,
-      proof: [],
-    };
-    if (isLinkFault<string>(fault)) return linkFaultsOf(this.#withIds(fault), { ...span, endedBy: ['heal'] });
-    const { verb, node: name } = fault;
-    if (verb !== 'pause' && verb !== 'stall' && verb !== 'slow') return [];
+  /** The history shows when a node is down, and the faults of its clock. */
+  #faultsOf({ action, from, until }: Interval<FaultAction<string>>): readonly Fault[] {
+    const start = this.#plan.from ?? 0;
+    const span = { from: (start + from) as TrueTime, until: (start + until) as TrueTime, proof: [] };
+    if (isLinkFault<string>(action)) return linkFaultsOf(this.#withIds(action), span);
+    const { verb, node: name } = action;
+    if (!suspends(action) && !(verb === 'slow' && isLasting(action))) return [];
     const description = clause`${nodeName(name)} was ${verb === 'slow' ? 'slowed down' : 'paused'}`;
-    return [
-      {
-        ...span,
-        endedBy: [`process of ${name}`, `${verb} of ${name}`],
-        node: this.#idOf(name),
-        assumption: 'no-long-pause',
-        description,
-      },
-    ];
+    return [{ ...span, node: this.#idOf(name), assumption: 'no-long-pause', description }];
   }
 
   #recordOnNode(event: HistoryEvent, assumption: Assumption, description: Text, span: Partial<Span> = {}): void {
     const { node, trueUs: at } = event;
-    this.#record([{ from: at, until: at, endedBy: [], proof: [event], node, assumption, description, ...span }], at);
+    this.#record([{ from: at, until: at, proof: [event], node, assumption, description, ...span }], at);
   }
 
   #record(faults: readonly Fault[], at: TrueTime): void {
@@ -485,26 +458,7 @@ function keyOf(fault: Fault): string | undefined {
 }
 
 function end(faults: readonly Fault[], key: string, at: TrueTime): void {
-  for (const fault of faults) if (fault.until > at && fault.endedBy.includes(key)) fault.until = at;
-}
-
-function keyEndedBy(command: FaultAction<string>): string | undefined {
-  switch (command.verb) {
-    case 'heal':
-      return 'heal';
-    case 'resume':
-      return `pause of ${command.node}`;
-    case 'slow':
-      return command.factor === 1 ? `slow of ${command.node}` : undefined;
-    case 'kill':
-    case 'crash':
-    case 'wipe':
-    case 'stop':
-    case 'restart':
-      return `process of ${command.node}`;
-    default:
-      return undefined;
-  }
+  for (const fault of faults) if (fault.until > at && fault.endedBy === key) fault.until = at;
 }
 
 /** A broken connection loses the frames in flight, like a cut for an instant. */

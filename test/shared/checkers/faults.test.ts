@@ -37,6 +37,7 @@ it.each([
     ['no-long-pause [2] 1-2', 'no-long-pause [2] 3-4', 'no-long-pause [2] 5-Infinity'],
   ],
   [{ timeline: ['1s stall mit 9s', '2s resume mit', '3s kill mit'] }, ['no-long-pause [2] 1-3']],
+  [{ timeline: ['1s kill mit --for 2s', '2s pause mit'] }, []],
   [{ timeline: ['1s heal', '2s partition kmc / mit', '3s heal', '4s heal'] }, ['no-loss [2,1] 2-3']],
   [{ links: ['duplicate all 0.5', 'delay all constant:50ms', 'lose all 1 message=berkeley.poll'] }, []],
 ])('finds what holds up the heartbeats from mit to kmc in %j', (fields, expected) => {
