@@ -1,5 +1,6 @@
 /** The faults that operators injected and that are still active, each with the command that undoes it. */
-import type { Overlap } from '../runtime/faults/overlap.ts';
+import { ends, type Overlap } from '../runtime/faults/overlap.ts';
+import type { NodeFault } from '../runtime/faults/types.ts';
 import type { FaultView } from './frames/live-frames.ts';
 
 /** In microseconds. A paused node has resumed if it has reported a time this far past the start of the pause. */
@@ -47,6 +48,13 @@ export class ActiveFaults {
     this.#faults = this.#faults.filter((fault) => !matches(fault));
   }
 
+  /** Ends the faults that a command for a node ends. A timeline, which `calm` undoes, is no fault of a node. */
+  endBy(command: NodeFault<string>): void {
+    this.end(
+      ({ verb, args: [node], undo }) => undo.verb !== 'calm' && ends(command, { verb, node } as NodeFault<string>),
+    );
+  }
+
   isPaused = (node: string): boolean => this.#has('pause', node);
   isKilled = (node: string): boolean => this.#has('kill', node);
 
@@ -65,12 +73,8 @@ export class ActiveFaults {
     return this.at(this.#nowUs).some(({ verb, args }) => verb === command && args[0] === node);
   }
 
-  /**
-   * Call this when a node has restarted. The restart ends the node's `kill` fault and the faults inside its old
-   * process.
-   */
   handleRestart(node: string): void {
-    this.end(({ undo, args }) => undo.verb !== 'heal' && args[0] === node);
+    this.endBy({ verb: 'restart', node });
   }
 }
 

@@ -5,13 +5,14 @@
  */
 
 import { formatLinkFaultArguments } from '../../runtime/faults/link-fault-text.ts';
-import { groupOf, overlapOf } from '../../runtime/faults/overlap.ts';
+import { isLasting, overlapOf } from '../../runtime/faults/overlap.ts';
 import {
   isLinkCommandName,
   type LastingLinkFault,
   maxFaultDuration,
   type NodeFault,
   undoActionOf,
+  withoutDuration,
 } from '../../runtime/faults/types.ts';
 import { commandOf } from '../../simulation/scenario/text.ts';
 import { isNth } from '../frames/fault-view.ts';
@@ -19,16 +20,10 @@ import type { Monitor } from '../monitor.ts';
 
 /** Call this after a node has accepted a fault. A lasting fault becomes active, and an undo command ends one. */
 export function recordNodeFault({ activeFaults }: Monitor, fault: NodeFault<string>, untilUs: number | null): void {
-  const commandJson = JSON.stringify(commandOf(fault));
-  activeFaults.end(({ undo }) => JSON.stringify(undo) === commandJson);
-  if (groupOf(fault)?.undoes !== false) return;
-  const { lasts, ...withoutDuration } = { lasts: maxFaultDuration, ...fault };
-  const undoAction = undoActionOf({ ...withoutDuration, lasts } as NodeFault<string>);
-  if (undoAction !== undefined)
-    activeFaults.begin(
-      { ...commandOf(withoutDuration as NodeFault<string>), untilUs, undo: commandOf(undoAction) },
-      overlapOf(fault),
-    );
+  activeFaults.endBy(fault);
+  const undo = isLasting(fault) ? undoActionOf({ lasts: maxFaultDuration, ...fault } as NodeFault<string>) : undefined;
+  if (undo !== undefined)
+    activeFaults.begin({ ...commandOf(withoutDuration(fault)), untilUs, undo: commandOf(undo) }, overlapOf(fault));
 }
 
 /** Returns the fault's number. */
@@ -37,8 +32,8 @@ export function recordLinkFault(
   fault: LastingLinkFault<string>,
   untilUs: number | null,
 ): number {
-  const { lasts: _, ...withoutDuration } = fault;
-  const args = formatLinkFaultArguments(withoutDuration as LastingLinkFault<string>);
+  const { lasts: _, ...untimed } = fault;
+  const args = formatLinkFaultArguments(untimed as LastingLinkFault<string>);
   return activeFaults.begin({ verb: fault.verb, args, untilUs }, overlapOf(fault));
 }
 

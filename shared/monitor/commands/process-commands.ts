@@ -23,15 +23,8 @@ export function recordProcessFault(
   untilUs: number | null,
 ): void {
   const inverse = undoCommands[verb];
-  // When a process ends, its pause and its clock faults end too. A `kill` fault ends only when the node is restarted.
-  const isEnded = (undo: string): boolean =>
-    verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart');
-  activeFaults.end(
-    ({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb),
-  );
+  const command = { verb, node } as NodeFault<string>;
+  activeFaults.endBy(command);
   if (inverse !== undefined)
-    activeFaults.begin(
-      { verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } },
-      overlapOf({ verb, node } as NodeFault<string>),
-    );
+    activeFaults.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf(command));
 }
