@@ -2,6 +2,7 @@
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
+import { expandTimeline } from '../../../shared/runtime/faults/intervals.ts';
 import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
 import { usageFailure } from '../failure.ts';
 import type { Program } from './programs.ts';
@@ -23,7 +24,7 @@ export function readFaults(lines: readonly string[], programs: readonly Program[
     id: nodeId(i + 1),
     name: /^[a-z][\w-]*$/i.test(name) ? name : `${i + 1}`,
   }));
-  const faults = lines.flatMap((line): readonly Fault[] => {
+  const timeline = lines.map((line) => {
     const refuse = (cause: string, remedy = example): never => {
       throw usageFailure(printable(`--faults "${line.trim()}": ${cause}. ${remedy}`));
     };
@@ -32,12 +33,13 @@ export function readFaults(lines: readonly string[], programs: readonly Program[
     const [entry] = parsed.entries;
     if (parsed.plan !== undefined || (entry?.verb !== 'kill' && entry?.verb !== 'restart'))
       return refuse(`sockets does not have this fault: ${advice}`);
-    const lastsUs = entry.verb === 'kill' ? entry.lasts : undefined;
-    const lastUs = entry.at + (lastsUs ?? 0);
-    if (lastUs >= forMs * 1_000)
+    if (entry.at + (('lasts' in entry && entry.lasts) || 0) >= forMs * 1_000)
       return refuse(`the run ends after ${describeDuration(forMs * 1_000)}`, 'Give a longer time with --for.');
-    const fault = { atUs: entry.at, verb: entry.verb, process: nodes.findIndex(({ name }) => name === entry.node) };
-    return lastsUs === undefined ? [fault] : [fault, { ...fault, atUs: lastUs, verb: 'restart' }];
+    return entry;
   });
-  return faults.toSorted((a, b) => a.atUs - b.atUs);
+  return expandTimeline(timeline).map(({ action: { at, verb, node } }) => ({
+    atUs: at,
+    verb: verb as Fault['verb'],
+    process: nodes.findIndex(({ name }) => name === node),
+  }));
 }

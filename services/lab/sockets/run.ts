@@ -109,7 +109,13 @@ export class SocketRun {
       if (!interrupt.aborted) await Promise.race([this.#start(index).ready.promise, end.promise]);
     this.#readyUs = wallNow();
     this.#endIfIdle();
-    const timers = faults.map((fault) => setTimeout(() => this.#inject(fault), fault.atUs / 1_000));
+    const injected = new Map<number, Promise<void>>();
+    const timers = faults.map((fault) =>
+      setTimeout(
+        () => injected.set(fault.process, this.#inject(fault, injected.get(fault.process))),
+        fault.atUs / 1_000,
+      ),
+    );
     timers.push(setTimeout(() => (isLimitDefault && this.#hasTyped) || end.resolve('time'), forMs));
     const endedBy = await end.promise;
 
@@ -173,9 +179,12 @@ export class SocketRun {
     if (this.#readyUs !== undefined && this.#awaited.size === 0) this.#end.resolve('programs');
   }
 
-  #inject(fault: Fault): void {
+  /** A restart waits for the old process to end, and the next fault of that process must find the new one. */
+  async #inject(fault: Fault, previous: Promise<void> | undefined): Promise<void> {
+    await previous;
+    if (this.#isStopping) return;
     if (fault.verb === 'kill') this.#kill(fault.process);
-    else void this.#restart(fault.process);
+    else await this.#restart(fault.process);
     this.#awaited.delete(fault);
   }
 

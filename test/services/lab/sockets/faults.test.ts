@@ -10,3 +10,12 @@ it('finds a process by its position or its name, and sorts the faults', () =>
     { atUs: 5e6, verb: 'kill', process: 2 },
     { atUs: 9e6, verb: 'restart', process: 2 },
   ]));
+
+it.each([
+  ['1s kill 2 --for 5s, 2s kill 2 --for 1s', [6e6]],
+  ['1s kill 2, 2s kill 2 --for 1s', []],
+  ['1s kill 2 --for 5s, 2s restart 2', [2e6]],
+])('restarts a process as run does, after %s', (timeline, times) => {
+  const faults = readFaults(timeline.split(','), programs, 12_000);
+  expect(faults.filter(({ verb }) => verb === 'restart').map(({ atUs }) => atUs)).toEqual(times);
+});

@@ -45,6 +45,13 @@ describe.runIf(canIsolate)('a process', () => {
     expect([report.endedBy, said('one')]).toEqual(['programs', ['up', 'up']]);
   });
 
+  it('is killed even while its restart waits for the old process', async () => {
+    const args = ['one.py', '--faults', '100ms restart 1, 100ms kill 1', '--for', '10s'];
+    const { report, causes } = await runSockets({ 'one.py': 'import time\ntime.sleep(60)' }, args);
+    expect(causes.filter((cause) => cause !== 'one-process')).toEqual(['killed', 'restarted', 'killed']);
+    expect(report.endedBy).toBe('programs');
+  });
+
   it('that ignores the interrupt is killed, and another can close its file', async () => {
     const folder = writePrograms({
       'deaf.py': 'import os, signal\nsignal.signal(2, signal.SIG_IGN)\nprint("pid", os.getpid())\nsignal.pause()',
