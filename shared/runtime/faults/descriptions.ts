@@ -5,10 +5,27 @@ import { amount, Clause, clause, type Text } from '../../core/text/clause.ts';
 import { describeDuration } from '../../core/text/duration.ts';
 import type { Duration } from '../../core/time.ts';
 import type { Delay } from './delay.ts';
-import type { LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
+import {
+  type FaultAction,
+  isLinkFault,
+  type LinkEnds,
+  type LinkFault,
+  type NodeFault,
+  type Partition,
+  type ShapingFault,
+  withoutDuration,
+} from './types.ts';
 
 /** A running cluster ends every fault after this time. A scenario does not. */
 const liveLimit = ', for ten minutes at most';
+
+/** Describes a fault of a timeline, with the name of its node. Without `hasEnd`, it does not say for how long. */
+export function explainFault(fault: FaultAction<string>, hasEnd: boolean): Clause {
+  if (!hasEnd && fault.verb === 'stall') return clause`${fault.node} stalls`;
+  if (!hasEnd && fault.verb === 'hold') return clause`${describeTraffic(fault)} is held back`;
+  const told = hasEnd ? fault : withoutDuration(fault);
+  return isLinkFault<string>(told) ? explainLinkFault(told, '') : clause`${told.node} ${explainNodeFault(told, '')}`;
+}
 
 /** `untimed` ends the sentence of a fault that has no duration. */
 export const explainLinkFault = (fault: LinkFault<string>, untimed = liveLimit): Clause =>

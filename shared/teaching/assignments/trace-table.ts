@@ -2,10 +2,10 @@
 
 import { pluralise } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
-import { explainLinkFault, explainNodeFault } from '../../runtime/faults/descriptions.ts';
+import { explainFault } from '../../runtime/faults/descriptions.ts';
+import { endsAsStated, expandTimeline } from '../../runtime/faults/intervals.ts';
 import { isLinkFault } from '../../runtime/faults/types.ts';
 import { isClusterRequest, isLateStart, type Scenario } from '../../simulation/scenario/scenario.ts';
-import { endOf } from './checks/periods.ts';
 import { nameOf } from './text.ts';
 import { describeActions, describeInput, formatSeconds, isWarning, shorten } from './trace.ts';
 import { findLosses, isSentBeforeFault } from './trace-messages.ts';
@@ -42,19 +42,18 @@ interface Note {
   readonly text: string;
 }
 
-function faultNotesOf({ timeline }: Scenario): readonly Note[] {
-  return timeline.flatMap((entry): readonly Note[] => {
-    if (isClusterRequest(entry)) return [];
-    const { at } = entry;
-    const withEnd = (start: string, end: string): readonly Note[] => [
-      { at, text: start },
-      ...(endOf(entry) > at ? [{ at: endOf(entry), text: end }] : []),
-    ];
-    if (isLinkFault(entry))
-      return withEnd(String(explainLinkFault(entry)), `the fault that began at ${formatSeconds(at)} ends`);
-    if (isLateStart(entry)) return [{ at: endOf(entry), text: `${entry.node} starts` }];
-    if (entry.verb !== 'kill') return [{ at, text: `${entry.node} ${explainNodeFault(entry)}` }];
-    return withEnd(`${entry.node} crashes`, `${entry.node} restarts`);
+function faultNotesOf({ timeline, links }: Scenario): readonly Note[] {
+  const intervals = expandTimeline(timeline);
+  const notStarted = new Set(timeline.filter(isLateStart).map(({ node }) => node));
+  return intervals.flatMap((interval): readonly Note[] => {
+    const { action, from: at, until, isRepeat } = interval;
+    if (isClusterRequest(action) || action.verb === 'resume') return [];
+    if (action.verb === 'kill') return isRepeat || isLateStart(action) ? [] : [{ at, text: `${action.node} crashes` }];
+    if (action.verb === 'restart')
+      return [{ at, text: `${action.node} ${notStarted.delete(action.node) ? 'starts' : 'restarts'}` }];
+    const start = { at, text: String(explainFault(action, endsAsStated(interval, intervals, links))) };
+    const hasEnd = isLinkFault(action) && until > at && Number.isFinite(until);
+    return hasEnd ? [start, { at: until, text: `the fault that began at ${formatSeconds(at)} ends` }] : [start];
   });
 }
 
