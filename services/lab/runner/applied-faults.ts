@@ -1,193 +1,93 @@
 /**
- * The faults of a timeline that took effect. A pause leaves no event, and a link fault leaves one on every node, so
- * these come from the timeline. But the history says whether there was a process to pause, and when that process ended.
+ * The faults of a run's timeline that took effect. A pause leaves no event, and a link fault leaves one on every node,
+ * so these come from the timeline. The history says when a process has started and ended.
  */
 import { type NodeState, notedState } from '../../../shared/core/node-state.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import { ActiveLinkFaults } from '../../../shared/runtime/faults/active-link-faults.ts';
-import { explainLinkFault, explainNodeFault } from '../../../shared/runtime/faults/descriptions.ts';
-import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
-import { endTime } from '../../../shared/runtime/faults/overlap.ts';
+import { countsAsActive, listConfiguredFaults } from '../../../shared/runtime/faults/active-link-faults.ts';
+import { explainFault, explainLinkFault } from '../../../shared/runtime/faults/descriptions.ts';
 import {
-  isLinkFault,
-  type LinkCommandName,
-  type LinkFault,
-  type NodeFault,
-  withoutDuration,
-} from '../../../shared/runtime/faults/types.ts';
+  endsAsStated,
+  expandTimeline,
+  nodeOf,
+  type TimelineInterval,
+} from '../../../shared/runtime/faults/intervals.ts';
+import { suspends } from '../../../shared/runtime/faults/overlap.ts';
+import { isLinkFault, type LinkCommandName } from '../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import {
-  type Expiry,
-  isClusterRequest,
-  type RunStart,
-  type TimelineEntry,
-  withExpiries,
-} from '../../../shared/simulation/scenario/scenario.ts';
+import { namesOf, type RunStart, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 
 export interface AppliedFault {
   /** Since the start of the run. */
   readonly atUs: number;
-  text: string;
+  readonly text: string;
   /** Whether its node takes no step after it. */
   readonly suspends: boolean;
 }
 
-/** A fault whose text gives a duration. `withoutEnd` is its text if it ends before `untilUs`. */
-interface TimedFault {
-  readonly applied: AppliedFault;
-  readonly verb: string;
-  readonly untilUs: number;
-  readonly withoutEnd: string;
-}
-
-interface Process {
-  readonly faults: ActiveNodeFaults<string>;
-  readonly timed: TimedFault[];
-  isPaused: boolean;
-  stalledUntilUs: number;
-  /** What the console of a live cluster has noted. */
-  noted: NodeState | undefined;
-}
+type Interval = TimelineInterval<TimelineEntry>;
 
 export class AppliedFaults {
   readonly #run: RunStart;
-  readonly #entries: readonly (TimelineEntry | Expiry)[];
-  readonly #applied: AppliedFault[] = [];
-  readonly #links: ActiveLinkFaults;
-  readonly #timedLinkFaults: TimedFault[] = [];
-  /** The nodes that are up. One that is down from the start has no event. */
-  readonly #processes = new Map<NodeId, Process>();
-  #next = 0;
+  readonly #names: ReadonlyMap<NodeId, string>;
+  readonly #intervals: readonly Interval[];
+  /** The nodes that are up, as the console of a live cluster has noted them. One that is down from the start has no event. */
+  readonly #states = new Map<NodeId, NodeState>();
 
   constructor(run: RunStart) {
     this.#run = run;
-    this.#links = new ActiveLinkFaults();
-    this.#entries = run.hasUnknownFaults ? [] : withExpiries(run.scenario.timeline).toSorted((a, b) => a.at - b.at);
+    this.#names = namesOf(run.scenario);
+    this.#intervals = expandTimeline(run.hasUnknownFaults ? [] : run.scenario.timeline);
   }
 
   observe(event: HistoryEvent): void {
-    const { node, kind, trueUs } = event;
-    const atUs = trueUs - this.#run.from;
-    // The entries of an instant wait for its events, which show whether the node has started or stopped.
-    this.#applyUpTo(atUs - 1);
-    if (kind === 'node.stopped' || kind === 'node.started') this.#endProcess(node, atUs);
-    if (kind === 'node.stopped') return;
-    const process = this.#processes.get(node) ?? createProcess();
-    process.noted = notedState(event) ?? process.noted;
-    this.#processes.set(node, process);
+    const { node, kind } = event;
+    if (kind === 'node.stopped') this.#states.delete(node);
+    else if (kind === 'node.started') this.#states.set(node, 'running');
+    else this.#states.set(node, notedState(event) ?? this.#states.get(node) ?? 'running');
   }
 
   /** The faults at `trueUs`, which must not be before the last event. `isOver`: that instant has no more events. */
   at(trueUs: number, isOver: boolean): { stateOf(id: NodeId): NodeState; linkFaults: readonly LinkCommandName[] } {
     const atUs = trueUs - this.#run.from;
-    this.#applyUpTo(isOver ? atUs : atUs - 1);
-    const stateOf = (id: NodeId): NodeState => {
-      const process = this.#processes.get(id);
-      if (process === undefined) return 'down';
-      return process.isPaused || process.stalledUntilUs > atUs ? 'paused' : (process.noted ?? 'running');
-    };
-    return { stateOf, linkFaults: this.#links.at(atUs) };
+    // The events of an instant come after the faults that end then, and before those that begin.
+    const active = this.#intervals
+      .filter(({ from, until }) => (isOver ? from <= atUs : from < atUs) && atUs < until)
+      .map(({ action }) => action);
+    const paused = active.filter(suspends).map(nodeOf);
+    const stateOf = (id: NodeId): NodeState =>
+      this.#states.has(id) && paused.includes(this.#names.get(id)) ? 'paused' : (this.#states.get(id) ?? 'down');
+    const linkFaults = active.flatMap((one) => (isLinkFault<string>(one) && countsAsActive(one) ? [one.verb] : []));
+    return { stateOf, linkFaults };
   }
 
-  /** Call this after the last event. */
   listUpTo(atUs: number): readonly AppliedFault[] {
-    this.#applyUpTo(atUs);
-    return this.#applied;
+    return this.#intervals.flatMap((interval) => {
+      const text = interval.from <= atUs ? this.#describe(interval) : undefined;
+      return text === undefined ? [] : [{ atUs: interval.from, text, suspends: suspends(interval.action) }];
+    });
   }
 
-  #applyUpTo(atUs: number): void {
-    for (let entry = this.#entries[this.#next]; entry && entry.at <= atUs; entry = this.#entries[this.#next]) {
-      this.#next += 1;
-      if (entry.verb === 'expire')
-        for (const undo of this.#findProcess(entry.node)?.faults.expire(entry.at) ?? []) {
-          if (undo.verb === 'resume') this.#applyNodeFault(undo, entry.at);
-        }
-      else if (isLinkFault(entry)) this.#applyLinkFault(entry, entry.at);
-      else if (!isClusterRequest(entry)) {
-        this.#findProcess(entry.node)?.faults.record(entry, entry.at);
-        this.#applyNodeFault(entry, entry.at);
-      }
+  /** `undefined` for what the history tells. */
+  #describe(interval: Interval): string | undefined {
+    const { action, from } = interval;
+    if (action.verb === 'heal') return this.#describeHeal();
+    if (action.verb === 'wipe') return `${action.node} loses its disk`;
+    if (action.verb === 'resume') {
+      const isStalled = (one: Interval): boolean =>
+        one.action.verb === 'stall' && one.action.node === action.node && one.from < from && from < one.until;
+      return this.#intervals.some(isStalled) ? undefined : `${action.node} resumes`;
     }
+    if (!isLinkFault<string>(action) && action.verb !== 'pause' && action.verb !== 'stall' && action.verb !== 'slow')
+      return undefined;
+    const hasEnd = endsAsStated(interval, this.#intervals, this.#run.scenario.links);
+    return explainFault(action, hasEnd).describe();
   }
 
-  #applyLinkFault(fault: LinkFault<string>, atUs: number): void {
-    this.#links.add(fault, atUs);
-    const describe = (one: LinkFault<string>): string => explainLinkFault(one, '').describe();
-    const applied = this.#add(atUs, fault.verb === 'heal' ? 'the network is repaired' : describe(fault));
-    if (fault.verb === 'heal') cutShort(this.#timedLinkFaults.splice(0), atUs);
-    else {
-      const withoutEnd = describe(withoutDuration(fault));
-      this.#timedLinkFaults.push({ applied, verb: fault.verb, untilUs: endTime(fault, atUs), withoutEnd });
-    }
+  #describeHeal(): string {
+    const remaining = listConfiguredFaults(this.#run.scenario).map((one) => explainLinkFault(one, '').describe());
+    return remaining.length === 0
+      ? 'the network is repaired'
+      : `heal ends only the link faults of the timeline; as configured, ${remaining.join('; ')}`;
   }
-
-  #applyNodeFault(fault: NodeFault<string>, atUs: number): void {
-    const { verb, node } = fault;
-    if (verb === 'wipe') this.#add(atUs, `${node} loses its disk`);
-    const process = this.#findProcess(node);
-    if (process === undefined) return;
-    const describe = (one: NodeFault<string>): string => `${node} ${explainNodeFault(one, '').describe()}`;
-    const addTimed = (withoutEnd: string): void => {
-      const applied = this.#add(atUs, describe(fault), verb !== 'slow');
-      process.timed.push({ applied, verb, untilUs: endTime(fault, atUs), withoutEnd });
-    };
-    const endAll = (ended: string): void =>
-      cutShort(
-        process.timed.filter((one) => one.verb === ended),
-        atUs,
-      );
-    switch (fault.verb) {
-      case 'pause':
-        process.isPaused = true;
-        addTimed(describe({ verb: 'pause', node }));
-        break;
-      case 'stall':
-        process.stalledUntilUs = Math.max(process.stalledUntilUs, atUs + fault.lasts);
-        addTimed(`${node} stalls`);
-        break;
-      case 'slow':
-        endAll('slow');
-        addTimed(describe({ verb: 'slow', node, factor: fault.factor }));
-        break;
-      case 'resume':
-        if (process.isPaused) this.#add(atUs, describe(fault));
-        process.isPaused = false;
-        endAll('pause');
-        break;
-      // The history shows that the process ends at this instant, but not whether that was after a pause.
-      case 'restart':
-        process.isPaused = false;
-        process.stalledUntilUs = 0;
-        cutShort(process.timed, atUs);
-        break;
-    }
-  }
-
-  #add(atUs: number, text: string, suspends = false): AppliedFault {
-    const applied = { atUs, text, suspends };
-    this.#applied.push(applied);
-    return applied;
-  }
-
-  #findProcess(name: string): Process | undefined {
-    const node = this.#run.scenario.nodes.find((one) => one.name === name);
-    return node && this.#processes.get(node.id);
-  }
-
-  #endProcess(node: NodeId, atUs: number): void {
-    cutShort(this.#processes.get(node)?.timed ?? [], atUs);
-    this.#processes.delete(node);
-  }
-}
-
-const createProcess = (): Process => ({
-  faults: new ActiveNodeFaults(),
-  timed: [],
-  isPaused: false,
-  stalledUntilUs: 0,
-  noted: undefined,
-});
-
-function cutShort(faults: readonly TimedFault[], atUs: number): void {
-  for (const { applied, untilUs, withoutEnd } of faults) if (untilUs > atUs) applied.text = withoutEnd;
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../core/protocol.ts';
 import { type LinkFaultRecord, linkFaultOfRecord } from './link-event.ts';
-import { endTime } from './overlap.ts';
+import { isLasting } from './overlap.ts';
 import type { LinkCommandName, LinkFault } from './types.ts';
 
 export interface ConfiguredLinks {
@@ -19,28 +19,29 @@ interface Entry {
   node: NodeId | undefined;
 }
 
-const isLasting = (fault: LinkFault<unknown>): boolean =>
-  fault.verb !== 'break' && fault.verb !== 'heal' && !('nth' in fault && fault.nth !== undefined);
+export const countsAsActive = (fault: LinkFault<unknown>): boolean =>
+  isLasting(fault) && !('nth' in fault && fault.nth !== undefined);
+
+/** The faults that `heal` leaves in place. */
+export const listConfiguredFaults = ({ loss, links = [] }: ConfiguredLinks): readonly LinkFault<string>[] => [
+  ...(loss > 0 ? [{ verb: 'lose', links: {}, probability: loss } as const] : []),
+  ...links.filter((fault) => countsAsActive(fault) && fault.verb !== 'delay'),
+];
 
 export class ActiveLinkFaults {
   readonly #configured: readonly LinkCommandName[];
   #entries: readonly Entry[] = [];
 
-  constructor({ loss, links = [] }: ConfiguredLinks = { loss: 0 }) {
-    const verbs = links.filter((fault) => isLasting(fault) && fault.verb !== 'delay').map(({ verb }) => verb);
-    this.#configured = loss > 0 ? ['lose', ...verbs] : verbs;
-  }
-
-  /** Takes a command for the whole cluster, or the part of it that `node` has recorded. */
-  add(fault: LinkFault<unknown>, atUs: number, node?: NodeId): void {
-    const isHealed = (entry: Entry): boolean => fault.verb === 'heal' && (entry.node ?? node) === node;
-    const rest = this.#entries.filter((entry) => entry.untilUs > atUs && !isHealed(entry));
-    this.#entries = isLasting(fault) ? [...rest, { verb: fault.verb, untilUs: endTime(fault, atUs), node }] : rest;
+  constructor(configured: ConfiguredLinks = { loss: 0 }) {
+    this.#configured = listConfiguredFaults(configured).map(({ verb }) => verb);
   }
 
   addRecord(record: LinkFaultRecord, atUs: number, node: NodeId): void {
-    const fault = record.verb === 'heal' ? { verb: record.verb } : linkFaultOfRecord(record, node);
-    this.add({ ...fault, ...(record.lasts !== null && { lasts: record.lasts }) }, atUs, node);
+    const { verb, lasts } = record;
+    const isHealed = (entry: Entry): boolean => verb === 'heal' && (entry.node ?? node) === node;
+    const rest = this.#entries.filter((entry) => entry.untilUs > atUs && !isHealed(entry));
+    const isActive = verb !== 'heal' && countsAsActive(linkFaultOfRecord(record, node));
+    this.#entries = isActive ? [...rest, { verb, untilUs: atUs + (lasts ?? Number.POSITIVE_INFINITY), node }] : rest;
   }
 
   /** The faults of its links outlast a node's process, until any node records a `heal`. */

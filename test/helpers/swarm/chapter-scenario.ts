@@ -1,5 +1,5 @@
 /**
- * Short random scenarios with the settings that the chapters suggest, and at most two faults. A run ends soon after its
+ * Short random scenarios with the settings that the chapters suggest, and at most two faults or two stalls. A run ends soon after its
  * last fault, so that its end finds the lock at any stage of a recovery. No fault ends after the run.
  */
 import { stringify } from 'yaml';
@@ -31,6 +31,18 @@ function drawFault(dice, nodes, algorithm) {
   ]);
 }
 
+/** A stall, and a second one that begins during it. Either may end first. */
+function drawStalls(dice, nodes, fromMs, spanMs) {
+  const node = dice.pick(nodes);
+  const firstEndMs = dice.integer(fromMs + 1, spanMs);
+  const secondMs = dice.integer(fromMs, firstEndMs - 1);
+  const secondEndMs = dice.integer(secondMs + 1, spanMs);
+  return [
+    `${fromMs}ms stall ${node} ${firstEndMs - fromMs}ms`,
+    `${secondMs}ms stall ${node} ${secondEndMs - secondMs}ms`,
+  ];
+}
+
 /** The text of a scenario file. */
 export function drawChapterScenario(seed, locks = choices.mutex) {
   const dice = new Dice(seed, false, 'chapter scenario');
@@ -55,6 +67,7 @@ export function drawChapterScenario(seed, locks = choices.mutex) {
     ...dice.some(0.3, { tree: dice.pick(['star', 'line']) }),
   };
   const election = drawElection(dice);
+  const timeline = dice.chance(0.15) ? drawStalls(dice, nodes, firstMs, spanMs) : faults;
   return stringify({
     lockstep: 5,
     name: `seed-${seed}`,
@@ -64,6 +77,6 @@ export function drawChapterScenario(seed, locks = choices.mutex) {
     mutex,
     ...(delay && { delay }),
     span: `${spanMs}ms`,
-    timeline: faults.filter((line) => election !== 'off' || !line.includes('switch')),
+    timeline: timeline.filter((line) => election !== 'off' || !line.includes('switch')),
   });
 }

@@ -31,7 +31,7 @@ const sentences = [
 ];
 /** Lines with these events must be in the order of the history. */
 const orderedKinds = ['node.started', 'node.stopped', 'mutex.requested', 'mutex.entered', 'mutex.exited'];
-const linkLine = /cut off from|^traffic |^the next |% of traffic|^the network is repaired$/;
+const linkLine = /cut off from|^traffic |^the next |% of traffic|^the network is repaired$|^heal ends only /;
 
 /** `pauses` has `{ node, atUs, isPaused }` for each change, also for the end of a paused process. */
 export function checkSummary(lines, { scenario, history }, pauses) {
@@ -67,16 +67,18 @@ export function checkSummary(lines, { scenario, history }, pauses) {
       }
   }
 
-  function checkPause(id, text, isNow) {
+  function checkPause(id, text, atUs, isNow) {
     const own = pauses.filter(({ node }) => node === id);
-    const [, amount, unit] = /, for ([\d.]+) (m?s)$/.exec(text) ?? [];
+    const [, amount, unit] = / for ([\d.]+) (m?s)$/.exec(text) ?? [];
     if (text === 'resumes') return expect(own.some((one) => isNow(one.atUs) && !one.isPaused && one.isUp)).toBe(true);
-    const start = own.findLast(({ atUs }) => isNow(atUs, true));
+    const start = own.findLast((one) => isNow(one.atUs, true));
     expect(start?.isPaused).toBe(true);
+    if (amount === undefined) return;
+    const statedUs = Number(amount) * (unit === 's' ? 1e6 : 1e3);
     const end = own[own.indexOf(start) + 1];
     // The duration has three digits.
-    if (amount !== undefined && end !== undefined)
-      expect(end.atUs - start.atUs).toBeGreaterThan(0.99 * Number(amount) * (unit === 's' ? 1e6 : 1e3));
+    if (end === undefined) expect(atUs + 1.01 * statedUs).toBeGreaterThan(scenario.span);
+    else expect(Math.abs(end.atUs - atUs - statedUs)).toBeLessThan(0.01 * statedUs);
   }
 
   let lastUs = 0;
@@ -99,7 +101,7 @@ export function checkSummary(lines, { scenario, history }, pauses) {
     }
     const [, names, rest] = /^(\w+(?:(?:, | and )(?:\d+ others|\w+))*) (.*)$/.exec(text);
     const subjects = readNodes(names);
-    if (/^(?:is paused|resumes)/.test(rest)) return checkPause(subjects.ids[0], rest, isNow);
+    if (/^(?:is paused|stalls|resumes)/.test(rest)) return checkPause(subjects.ids[0], rest, atUs, isNow);
     if (/^runs \d+ times slower/.test(rest)) return expect(isUp(subjects.ids[0], untilUs)).toBe(true);
     const [, messages, senders] = /^must wait for (.*) from (.*)$/.exec(rest) ?? [];
     if (messages !== undefined) return checkWait(subjects, messages, readNodes(senders), events, untilUs);

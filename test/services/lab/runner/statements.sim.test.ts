@@ -74,15 +74,35 @@ describe('the lines', () => {
     ['2s pause a --for 5s, 4s kill a', ['2.000 s  a is paused']],
     ['2s kill a, 3s pause a --for 1s, 5s slow a 2, 6s stall a 1s', []],
     ['2s resume a', []],
+    ['3s pause a, 2s kill a --for 1s', []],
     ['2s pause a --for 5s, 3s resume a', ['2.000 s  a is paused', '3.000 s  a resumes']],
     ['2s pause a --for 5s, 3s restart a', ['2.000 s  a is paused']],
-    ['2s pause a --for 1s, 2.5s pause a', ['2.000 s  a is paused, for 1 s', '2.500 s  a is paused']],
+    ['2s pause a --for 1s, 2.5s pause a', ['2.000 s  a is paused', '2.500 s  a is paused']],
+    ['1s pause a, 2s pause a --for 3s', ['1.000 s  a is paused', '2.000 s  a is paused']],
+    ['2s stall a 5s, 3s stall a 1s', ['2.000 s  a stalls for 5 s', '3.000 s  a stalls']],
+    ['2s stall a 5s, 3s pause a --for 1s', ['2.000 s  a stalls for 5 s', '3.000 s  a is paused']],
+    [
+      '2s stall a 2s, 3s pause a --for 2s',
+      ['2.000 s  a stalls', '3.000 s  a is paused, for 2 s', '5.000 s  a resumes'],
+    ],
+    [
+      '2s partition a/b, 3s partition a:b --for 1s',
+      ['2.000 s  a is cut off from b', '3.000 s  traffic from a to b is cut'],
+    ],
     ['2s partition a/b --for 5s, 3s heal', ['2.000 s  a is cut off from b']],
     ['2s delay a/b constant:50ms', ['2.000 s  traffic between a and b is delayed by 50 ms']],
   ])('tell the faults of %s as they happened', (timeline, told) => {
     const { lines } = check('a, b, c', '10s', timeline, bully);
-    expect(lines.filter((line) => /paused|resumes|slower|stalls|cut off|delayed/.test(line))).toEqual(told);
+    expect(lines.filter((line) => /paused|resumes|slower|stalls|cut|delayed/.test(line))).toEqual(told);
   });
+
+  it.each([
+    ['links: [partition a/b]', /^2.000 s {2}heal ends only .* a is cut off from b$/],
+    ['loss: 0.01', /^2.000 s {2}heal ends only .* 1 % of traffic between all nodes is lost$/],
+    ['links: [delay a/b constant:5ms]', /^2.000 s {2}the network is repaired$/],
+  ])('say what heal leaves of %s', (setting, line) =>
+    expect(check('a, b', '3s', '2s heal', bully, setting).lines).toContainEqual(expect.stringMatching(line)),
+  );
 });
 
 describe('the end', () => {
@@ -100,6 +120,12 @@ describe('the end', () => {
     const { end, promise } = check('a, b, c', '10s', '2s enter c, 3s kill c, 4s enter a', mutex);
     expect(end).toMatch(/lost with c, which is down.* no election, so no node replaces the leader, c/);
     expect(promise).toBe('restart');
+  });
+
+  it('names a stalled node after the end of a shorter stall', () => {
+    const mutex = 'mutex: { algorithm: ricart-agrawala, think: off }';
+    const { end } = check('a, b', '5s', '1s stall a 20s, 2s stall a 1s, 4s enter b', mutex);
+    expect(end).toMatch(/b waits for REPLY from a, which is paused/);
   });
 
   it('names a paused holder', () => {
