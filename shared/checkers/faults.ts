@@ -15,8 +15,9 @@ import {
 } from '../algorithms/failure-detector/heartbeat.ts';
 import { mutexDefaults } from '../algorithms/locks/config.ts';
 import type { Assumption } from '../core/assumptions.ts';
+import { messageNameOf } from '../core/message-names.ts';
 import type { NodeId } from '../core/protocol.ts';
-import { amount, clause, messageName, nodeName, type Text } from '../core/text/clause.ts';
+import { amount, clause, nodeName, type Text } from '../core/text/clause.ts';
 import { type Duration, later, longest, none, sum, type TrueTime } from '../core/time.ts';
 import { type Delay, maxDelayOf, worstDelayOf } from '../runtime/faults/delay.ts';
 import { expandTimeline, type Interval, type PlannedEntry } from '../runtime/faults/intervals.ts';
@@ -161,7 +162,7 @@ export class Faults {
       const outage = this.#outages.get(node) ?? { from: at, until: at };
       this.#outages.delete(node);
       outage.until = at;
-      const downtime = at > outage.from ? clause` after it was down for ${amount(at - outage.from, 's', 1)}` : '';
+      const downtime = at > outage.from ? clause` after it was down for ${amount(at - outage.from)}` : '';
       const description =
         event.seq === 0 ? describeInferredStart(event) : clause`${nodeName(event.name)} restarted${downtime}`;
       this.#recordOnNode(event, 'stable-membership', description, { outage });
@@ -497,7 +498,7 @@ function isHarmless(rule: LinkRule, maxDelay: Duration): boolean {
 }
 
 function describeEffect(rule: LinkRule): Text {
-  const frames = rule.message === undefined ? 'messages' : clause`${messageName(rule.message)} messages`;
+  const frames = rule.message === undefined ? 'messages' : clause`${messageNameOf(rule.message)} messages`;
   switch (rule.does) {
     case 'cut':
       return 'was cut';

@@ -199,7 +199,7 @@ export class Findings {
       rule: this.#invariant,
       ...this.#describe(finding, summary),
       isViolated: violation !== undefined,
-      ...(violation && { summary: String(summary), summaryParts: dataOf(summary).parts }),
+      ...(violation && { summary: String(summary) }),
       ...present,
       ...(proof.length > 0 && { evidence: proof.toSorted((a, b) => a.trueUs - b.trueUs).map(evidenceOf) }),
     });

@@ -81,13 +81,12 @@ export function problemsOf(verdicts: readonly Verdict[]): readonly Problem[] {
       finding = of.detail,
       nodes,
       amountsUs,
-      parts,
       cause,
       possibleCauses,
       atUs,
     } = (when === 'now' && of.ongoing) || of;
     const severity = severityOf(when, verdict, of.rule);
-    return { when, severity, of, verdict, kind, finding, nodes, amountsUs, parts, cause, possibleCauses, atUs };
+    return { when, severity, of, verdict, kind, finding, nodes, amountsUs, cause, possibleCauses, atUs };
   };
   const wasWorse = wrongNow.filter(({ verdict, ongoing }) => verdict !== ongoing?.verdict);
   return [

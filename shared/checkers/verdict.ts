@@ -1,6 +1,6 @@
 /** The five verdicts, and their wording. `findings.ts` decides which one an invariant gets. */
 import { type Assumption, assumptions as statements } from '../core/assumptions.ts';
-import { amountsOf, Clause, nodesOf, type Part, type Text } from '../core/text/clause.ts';
+import { amountsOf, nodesOf, type Text } from '../core/text/clause.ts';
 
 export type VerdictKind = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
 
@@ -20,13 +20,11 @@ export type FindingKind =
   | 'late'
   | 'deadlock';
 
-/** The data of a sentence. A list is left out if it is empty, and the console of an earlier release sends none. */
+/** The data of a sentence. A list is left out if it is empty. */
 interface SentenceData {
   /** The names of the nodes, in the order of the sentence. */
   readonly nodes?: readonly string[] | undefined;
   readonly amountsUs?: readonly number[] | undefined;
-  /** The whole sentence, if people read it in other words than programs do: it has an amount or a message. */
-  readonly parts?: readonly Part[] | undefined;
 }
 
 /** A reference to an event in the history. `seq` counts within one incarnation of the node. */
@@ -81,10 +79,8 @@ export interface VerdictFacts extends Judgement {
   readonly lastUs?: number | undefined;
   /** What was checked, if `finding` is a violation. */
   readonly summary?: string | undefined;
-  readonly summaryParts?: SentenceData['parts'];
   /** A sentence that every summary shows, even if the invariant holds: which clock is still far, and for how long. */
   readonly outlook?: string | undefined;
-  readonly outlookParts?: SentenceData['parts'];
   /** The verdict was taken during an election that still had time to finish. */
   readonly isCutShort?: true;
   /** The algorithm that was judged, if a switch has replaced it. */
@@ -94,28 +90,14 @@ export interface VerdictFacts extends Judgement {
 }
 
 export interface Verdict extends VerdictFacts {
-  /** The facts as sentences, in the released units. Code reads the facts, and people read `describeVerdict`. */
+  /** The facts as sentences, for people. */
   readonly detail: string;
 }
 
 export function dataOf(text: Text): SentenceData {
-  if (typeof text === 'string') return { nodes: undefined, amountsUs: undefined, parts: undefined };
-  const { parts } = text;
-  const nodes = nodesOf(parts);
-  const amountsUs = amountsOf(parts);
-  return {
-    nodes: nodes.length > 0 ? nodes : undefined,
-    amountsUs: amountsUs.length > 0 ? amountsUs : undefined,
-    parts: parts.some((part) => typeof part !== 'string' && !('node' in part)) ? parts : undefined,
-  };
+  const [nodes, amountsUs] = typeof text === 'string' ? [[], []] : [nodesOf(text), amountsOf(text)];
+  return { nodes: nodes.length > 0 ? nodes : undefined, amountsUs: amountsUs.length > 0 ? amountsUs : undefined };
 }
-
-/** Rebuilds a sentence of a verdict from its released text and its parts. */
-export const clauseOf = (text: string, parts: SentenceData['parts']): Clause => new Clause(parts ?? [text]);
-
-/** A verdict's finding and its cause, for people. */
-export const describeFinding = ({ finding, parts }: Judgement): string => clauseOf(finding, parts).describe();
-export const describeCause = ({ description, parts }: VerdictCause): string => clauseOf(description, parts).describe();
 
 /** What a view shows as the causes: the probable one, and then the others, newest first. */
 export function causesOf({ cause, possibleCauses = [] }: Judgement): readonly VerdictCause[] {
@@ -126,11 +108,8 @@ export function causesOf({ cause, possibleCauses = [] }: Judgement): readonly Ve
 }
 
 /** Names the causes of an expected violation, without the last full stop. `when` follows the word "cause". */
-export function nameCauses(
-  judgement: Judgement,
-  write: (cause: VerdictCause) => string,
-  { when = '', namesOthers = true } = {},
-): string {
+export function nameCauses(judgement: Judgement, { when = '', namesOthers = true } = {}): string {
+  const write = ({ description }: VerdictCause): string => description;
   const { possibleCauses = [] } = judgement;
   if (possibleCauses.length > 0 && !possibleCauses.some(({ isProbable }) => isProbable))
     return `Possible causes${when}: ${possibleCauses.toReversed().map(write).join('; ')}`;
@@ -139,22 +118,12 @@ export function nameCauses(
   return `Probable cause${when}: ${first}${namesOthers ? `. Also possible: ${others.join('; ')}` : ''}`;
 }
 
-export const verdictOf = (facts: VerdictFacts): Verdict => ({ ...facts, detail: writeDetail(facts, (text) => text) });
-
-/** The `detail` of a verdict, for people. */
-export const describeVerdict = (facts: Explained): string =>
-  writeDetail(facts, (text, parts) => clauseOf(text, parts).describe());
-
-type Explained = Judgement & Pick<VerdictFacts, 'summary' | 'summaryParts' | 'under'>;
+export const verdictOf = (facts: VerdictFacts): Verdict => ({ ...facts, detail: describeVerdict(facts) });
 
 /** The text follows the name of the invariant, so it starts in lower case. */
-function writeDetail(facts: Explained, write: (text: string, parts: SentenceData['parts']) => string): string {
-  const { finding, parts, summary, summaryParts, under } = facts;
-  const sentences = [
-    write(finding, parts),
-    ...explainCause(facts, (cause) => write(cause.description, cause.parts)),
-    summary && `In all, ${write(summary, summaryParts)}`,
-  ].filter(Boolean);
+export function describeVerdict(facts: Judgement & Pick<VerdictFacts, 'summary' | 'under'>): string {
+  const { finding, summary, under } = facts;
+  const sentences = [finding, ...explainCause(facts), summary && `In all, ${summary}`].filter(Boolean);
   const detail = sentences.length > 1 ? `${sentences.join('. ')}.` : sentences.join('');
   return under === undefined ? detail : `under ${under}: ${detail}`;
 }
@@ -192,17 +161,17 @@ export const pastViolations = (verdicts: readonly Verdict[], under: string): rea
   verdicts.filter(({ isViolated }) => isViolated).map((found) => verdictOf({ ...found, under, ongoing: undefined }));
 
 /** The sentences that follow the first one of a verdict, and give its cause. */
-function explainCause(judgement: Judgement, write: (cause: VerdictCause) => string): readonly string[] {
+function explainCause(judgement: Judgement): readonly string[] {
   const { verdict } = judgement;
   const causes = causesOf(judgement);
   const [cause] = causes;
   if (cause === undefined) return verdict === 'bug' ? ['Every assumption held'] : [];
-  const description = write(cause);
+  const { description } = cause;
   if (observerAssumptions.includes(cause.assumption)) return [`This cannot be decided, because ${description}`];
   if (verdict === 'inconclusive') return [`This may be a bug, or an effect of another fault: ${description}`];
   const assumed = new Set(causes.map((one) => statements[one.assumption]));
   return [
-    verdict === 'at-risk' ? `But ${description}` : nameCauses(judgement, write),
+    verdict === 'at-risk' ? `But ${description}` : nameCauses(judgement),
     `The algorithm assumes that ${[...assumed].join(', and that ')}`,
   ];
 }

@@ -38,6 +38,10 @@ export function parseProgramName(
 /** The name to show for a full name: `ok` for `program.election.ok`. Any other name stays as it is. */
 export const displayNameOf = (name: string): string => parseProgramName(name)?.type ?? name;
 
+/** The name as a textbook prints it: `REQUEST` for `ricart-agrawala.request`. A user's program keeps its own spelling. */
+export const messageNameOf = (name: string): string =>
+  programName.test(name) ? displayNameOf(name) : name.slice(name.indexOf('.') + 1).toUpperCase();
+
 /** The family of algorithms that a program's message belongs to, or `undefined` for a built-in message. */
 export function programFamilyOf(name: string): 'clock' | 'election' | 'lock' | undefined {
   const part = parseProgramName(name)?.part;

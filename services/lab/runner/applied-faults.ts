@@ -81,11 +81,11 @@ export class AppliedFaults {
     if (!isLinkFault<string>(action) && action.verb !== 'pause' && action.verb !== 'stall' && action.verb !== 'slow')
       return undefined;
     const hasEnd = endsAsStated(interval, this.#intervals, this.#run.scenario.links);
-    return explainFault(action, hasEnd).describe();
+    return explainFault(action, hasEnd).toString();
   }
 
   #describeHeal(): string {
-    const remaining = listConfiguredFaults(this.#run.scenario).map((one) => explainLinkFault(one, '').describe());
+    const remaining = listConfiguredFaults(this.#run.scenario).map((one) => explainLinkFault(one, '').toString());
     return remaining.length === 0
       ? 'the network is repaired'
       : `heal ends only the link faults of the timeline; as configured, ${remaining.join('; ')}`;

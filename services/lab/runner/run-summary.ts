@@ -3,9 +3,7 @@
  * invariants that hold. `shared/simulation/report/report.ts` has the full report.
  */
 
-import { clauseOf } from '../../../shared/checkers/verdict.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import type { Part } from '../../../shared/core/text/clause.ts';
 import { describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
@@ -45,13 +43,10 @@ export function formatRunSummary(
   const { scenario, jitter } = run;
   const { columns, rows, paint } = layout;
   const wrap = (text: string, indent?: string): readonly string[] => wrapLine(printable(text), columns, indent);
-  const expectations = listExpectations(scenario, result).flatMap(
-    (one: { met: boolean; text: string; parts?: readonly Part[] | undefined }) => {
-      const text = clauseOf(one.text, one.parts).describe();
-      return one.met
-        ? wrap(`  met  ${text}`, ' '.repeat(7))
-        : wrap(`  NOT MET  ${text}`, ' '.repeat(11)).map((line) => paint('red', line));
-    },
+  const expectations = listExpectations(scenario, result).flatMap(({ met, text }) =>
+    met
+      ? wrap(`  met  ${text}`, ' '.repeat(7))
+      : wrap(`  NOT MET  ${text}`, ' '.repeat(11)).map((line) => paint('red', line)),
   );
   const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
   const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];

@@ -1,6 +1,6 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
-import { causesOf, describeCause, describeFinding, describeVerdict } from '../../../shared/checkers/verdict.ts';
+import { causesOf } from '../../../shared/checkers/verdict.ts';
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { describeSplitBrain } from '../../../shared/monitor/frames/leaders.ts';
@@ -9,12 +9,12 @@ import { judgeClocks, keyOfObstacle } from '../../../shared/runtime/clock-agreem
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { areSynchronised, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 
-/** If there is no earlier state, the leader and every verdict other than `holds` count as changes. `details` keeps a verdict's released text. */
-export function changesOf(before: StateView | undefined, after: StateView, details = false): readonly string[] {
+/** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
+export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {
   return [
     ...leaderChange(before, after),
     ...nodeChanges(before, after),
-    ...verdictChanges(before, after, details),
+    ...verdictChanges(before, after),
     ...violationChanges(before, after),
     ...synchronisationChange(before, after),
   ];
@@ -47,7 +47,7 @@ function nodeChanges(before: StateView | undefined, after: StateView): readonly 
 }
 
 /** When many verdicts change together, they have one cause, which is printed only once. */
-function verdictChanges(before: StateView | undefined, after: StateView, details: boolean): readonly string[] {
+function verdictChanges(before: StateView | undefined, after: StateView): readonly string[] {
   const changed = after.verdicts.filter(
     ({ rule: invariant, verdict }) =>
       verdict !== (before?.verdicts.find((v) => v.rule === invariant)?.verdict ?? 'holds'),
@@ -55,12 +55,18 @@ function verdictChanges(before: StateView | undefined, after: StateView, details
   const groups = Map.groupBy(changed, (one) =>
     one.verdict === 'holds'
       ? 'hold again'
-      : `${one.verdict}: ${one.cause ? causesOf(one).map(describeCause).join('; or ') : describeFinding(one)}`,
+      : `${one.verdict}: ${
+          one.cause
+            ? causesOf(one)
+                .map(({ description }) => description)
+                .join('; or ')
+            : one.finding
+        }`,
   );
   return [...groups].flatMap(([summary, verdicts]) =>
     verdicts.length >= minGroupSize
       ? [`${verdicts.length} invariants ${summary}`]
-      : verdicts.map((one) => `${one.rule}: ${one.verdict} (${details ? one.detail : describeVerdict(one)})`),
+      : verdicts.map((one) => `${one.rule}: ${one.verdict} (${one.detail})`),
   );
 }
 
@@ -71,7 +77,7 @@ function violationChanges(before: StateView | undefined, after: StateView): read
   return after.verdicts.flatMap(({ rule, verdict, ongoing }) => {
     const previous = before?.verdicts.find((other) => other.rule === rule);
     if (previous?.verdict !== verdict || (previous.ongoing === undefined) === (ongoing === undefined)) return [];
-    return [ongoing === undefined ? `${rule} holds now` : `${rule} does not hold now: ${describeFinding(ongoing)}`];
+    return [ongoing === undefined ? `${rule} holds now` : `${rule} does not hold now: ${ongoing.finding}`];
   });
 }
 

@@ -5,7 +5,7 @@ import { describeAge, describeBound, describeDuration, describeSigned } from '..
 import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
-import { formatBound, formatOffset, parseDuration } from '../../../shared/core/time.ts';
+import { parseDuration } from '../../../shared/core/time.ts';
 import { caveatsOf, describeCheckDelay } from '../../../shared/monitor/frames/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../../shared/monitor/frames/live-frames.ts';
@@ -18,18 +18,9 @@ import { formatProblems, styleOfVerdict, summariseHeld } from './verdicts.ts';
 
 export const plain: Paint = (_, text) => text;
 
-/** The summary is for people. The detailed table keeps the released formats, because scripts read it. */
-type Formats = Readonly<Record<'offset' | 'bound' | 'spread', (us: Duration) => string>>;
-const readable: Formats = {
-  offset: describeSigned,
-  bound: describeBound,
-  spread: (us) => `${describeDuration(us)} (members only)`,
-};
-const released: Formats = { offset: formatOffset, bound: formatBound, spread: (us) => formatOffset(us).slice(1) };
-
 interface Column {
   readonly title: string;
-  readonly cell: (node: NodeView, state: StateView, formats: Formats) => string;
+  readonly cell: (node: NodeView, state: StateView) => string;
 }
 
 const formatOptional = (us: number | null, formatter: (d: Duration) => string): string =>
@@ -50,9 +41,9 @@ const columns: readonly Column[] = [
             : syncStatusWords[shownStatusOf(node, state)],
   },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
-  { title: 'error', cell: ({ clock }, _, { offset }) => formatOptional(clock.errorUs, offset) },
-  { title: 'offset', cell: ({ clock }, _, { offset }) => formatOptional(clock.offsetFromLeaderUs, offset) },
-  { title: 'bound', cell: ({ clock }, _, { bound }) => formatOptional(clock.boundUs, bound) },
+  { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, describeSigned) },
+  { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetFromLeaderUs, describeSigned) },
+  { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, describeBound) },
   {
     title: 'drift',
     cell: ({ clock }) =>
@@ -79,7 +70,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const { rows, paint } = layout;
   const width = layout.columns - 2;
   const wrap = (text: string): readonly string[] => indent(wrapLine(text, width));
-  const head = formatHead(state, width, paint, readable);
+  const head = formatHead(state, width, paint);
   const recent = [...explainLeaders(state), ...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap);
   const agreement = judgeClocks(state);
   const held = [
@@ -89,7 +80,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
     .filter((line) => line !== '')
     .map(wrap);
   const key = tableKey.length <= width ? paint('dim', `  ${tableKey}`) : '';
-  const top = [...head, '', ...nodeLines(state, state.nodes, paint, readable), key];
+  const top = [...head, '', ...nodeLines(state, state.nodes, paint), key];
   const problems = problemLines(state, { ...layout, rows: rows - top.length - recent.length - held.flat().length });
   const verdicts = [...problems, ...held.flat()];
   if (top.length + recent.length + verdicts.length <= rows) return [...top, ...recent, ...verdicts];
@@ -104,7 +95,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
 
 /** The rows that `formatStatus` needs for the leader, the members, and the names of the invariants that do not hold. */
 export const countEssentialRows = (state: StateView, windowColumns: number): number =>
-  formatHead(state, windowColumns - 2, plain, readable).length +
+  formatHead(state, windowColumns - 2, plain).length +
   countEssentialTableRows(state) +
   problemLines(state, { rows: 0, columns: windowColumns, paint: plain }).length;
 
@@ -130,8 +121,11 @@ export function formatStatusTable(state: StateView, paint: Paint): readonly stri
   ];
 }
 
-function formatHead(state: StateView, width: number, paint: Paint, formats = released): readonly string[] {
-  const leaders = wrapLine(`${formatLeaders(state)}   spread ${formatOptional(state.spreadUs, formats.spread)}`, width);
+function formatHead(state: StateView, width: number, paint: Paint): readonly string[] {
+  const leaders = wrapLine(
+    `${formatLeaders(state)}   spread ${formatOptional(state.spreadUs, (us) => `${describeDuration(us)} (members only)`)}`,
+    width,
+  );
   return [
     ...leaders.map((line) => (leadersOf(state).length > 1 ? paint('red', line) : line)),
     ...caveatsOf(state).flatMap((text) => wrapLine(text, width).map((line) => paint('yellow', line))),
@@ -157,13 +151,13 @@ const countEssentialTableRows = ({ nodes }: StateView): number =>
 /** The most important nodes, in their usual order. The nodes that do not run are named even if they get no row. */
 function formatShortTable(state: StateView, layout: Layout): readonly string[] {
   const { rows, paint } = layout;
-  if (state.nodes.length < rows) return nodeLines(state, state.nodes, paint, readable);
+  if (state.nodes.length < rows) return nodeLines(state, state.nodes, paint);
   const hiddenAt = (room: number): readonly NodeView[] =>
     sortByImportance(state).slice(Math.max(0, room - otherTableRows));
   const stopped = hiddenAt(rows).every(({ up }) => up) ? [] : wrapLine(`  ${nameStoppedNodes(state)}`, layout.columns);
   const hidden = hiddenAt(rows - stopped.length);
   const shown = state.nodes.filter((node) => !hidden.includes(node));
-  const table = [...nodeLines(state, shown, paint, readable), `  ... and ${hidden.length} more nodes`];
+  const table = [...nodeLines(state, shown, paint), `  ... and ${hidden.length} more nodes`];
   return [...stopped.map((line) => paint('red', line)), ...(shown.length > 0 ? table : [])];
 }
 
@@ -184,10 +178,10 @@ function sortByImportance(state: StateView): readonly NodeView[] {
 }
 
 /** Returns the column titles and one line per node. */
-function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint, formats = released): readonly string[] {
+function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): readonly string[] {
   const rows = [
     columns.map(({ title }) => title),
-    ...nodes.map((node) => columns.map((column) => column.cell(node, state, formats))),
+    ...nodes.map((node) => columns.map((column) => column.cell(node, state))),
   ];
   const style = (cell: string, row: number, column: number): string => {
     const node = nodes[row - 1];

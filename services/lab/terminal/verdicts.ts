@@ -1,15 +1,7 @@
 /** The verdicts in a few lines: what does not hold now, what was violated earlier, and one line for all the others. */
 
 import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
-import {
-  clauseOf,
-  describeCause,
-  describeFinding,
-  describeVerdict,
-  nameCauses,
-  type Verdict,
-  type VerdictKind,
-} from '../../../shared/checkers/verdict.ts';
+import { describeVerdict, nameCauses, type Verdict, type VerdictKind } from '../../../shared/checkers/verdict.ts';
 import { describeAge } from '../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
@@ -85,12 +77,11 @@ function* listDepths(count: number): Generator<readonly Depth[]> {
 
 function describeProblem(problem: ListedProblem, depth: Depth | undefined): string {
   if (depth === 'everything') return describeVerdict(problem);
-  const { verdict, cause, when } = problem;
-  const finding = describeFinding(problem);
-  if (when === 'undecided') return cause ? describeCause(cause) : finding;
+  const { verdict, finding, cause, when } = problem;
+  if (when === 'undecided') return cause?.description ?? finding;
   const isWhole = depth === 'all-causes';
   if (verdict !== 'expected-violation' || cause === undefined) return isWhole ? describeVerdict(problem) : finding;
-  const causes = nameCauses(problem, describeCause, { namesOthers: isWhole });
+  const causes = nameCauses(problem, { namesOthers: isWhole });
   return depth === 'no-finding' ? `${causes}.` : `${finding}. ${causes}.`;
 }
 
@@ -129,6 +120,4 @@ export function summariseHeld(verdicts: readonly Verdict[]): string {
 
 /** For example `kmc is still 480 ms from the clock of master, and needs 9.6 s more.` */
 export const listOutlooks = (verdicts: readonly Verdict[]): readonly string[] =>
-  verdicts.flatMap(({ outlook, outlookParts }) =>
-    outlook === undefined ? [] : [printable(`${clauseOf(outlook, outlookParts).describe()}.`)],
-  );
+  verdicts.flatMap(({ outlook }) => (outlook === undefined ? [] : [printable(`${outlook}.`)]));

@@ -1,4 +1,5 @@
 /** The output of `lockstep up` where lines cannot be redrawn: one line for each change. */
+import { formatElapsed } from '../../../shared/core/text/duration.ts';
 import { changesOf } from '../terminal/changes.ts';
 import { TerminalOutput } from '../terminal/output.ts';
 import { describeCluster, formatStartReport } from './start-report.ts';
@@ -12,7 +13,7 @@ export function createLogView(json: boolean, details: boolean): View {
     if (lines.length > 0) output.write(`${lines.join('\n')}\n`);
   };
   const log = (line: string): void =>
-    print([json ? line : `${((performance.now() - began) / 1_000).toFixed(1).padStart(6)} s  ${line}`]);
+    print([json ? line : `${formatElapsed(1_000 * (performance.now() - began), 1).padStart(8)}  ${line}`]);
   return {
     async showStart(launcher, totalMs) {
       if (json) console.log(JSON.stringify(describeCluster(launcher, totalMs)));
@@ -20,7 +21,7 @@ export function createLogView(json: boolean, details: boolean): View {
     },
     bindKeys: () => undefined,
     show(state, before) {
-      if (!json) for (const change of changesOf(before, state, details)) log(change);
+      if (!json) for (const change of changesOf(before, state)) log(change);
     },
     log,
     explain(sentences) {

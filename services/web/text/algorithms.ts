@@ -1,10 +1,4 @@
-/**
- * The catalogue of algorithms, which the console sends when the web UI connects. The web UI has no other knowledge of
- * the algorithms.
- */
-import { clauseOf, type Judgement, type VerdictCause } from '../../../shared/checkers/verdict.ts';
 import type { Purpose } from '../../../shared/core/descriptor.ts';
-import { parseProgramName } from '../../../shared/core/message-names.ts';
 import type { SetupView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Catalogue, Entry } from '../../../shared/runtime/node/catalogue.ts';
 
@@ -23,19 +17,6 @@ export const findAlgorithm = (name: string | null | undefined): Entry | undefine
 export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose =>
   senderOf(kind)?.purposes[kind] ?? (kind === 'ledger.write' ? 'request' : 'reply');
-
-/**
- * The name of a message as a textbook prints it: `REQUEST` for `ricart-agrawala.request`. A user's program keeps its
- * own spelling.
- */
-export const messageNameOf = (kind: string): string =>
-  parseProgramName(kind)?.type ?? kind.slice(kind.indexOf('.') + 1).toUpperCase();
-
-/** A verdict's finding or cause, with the textbook names of its messages. */
-export function rewordFinding(said: Pick<Judgement, 'finding' | 'parts'> | VerdictCause): string {
-  const text = clauseOf('finding' in said ? said.finding : said.description, said.parts);
-  return text.describe((kind) => (senders.has(kind) ? messageNameOf(kind) : kind));
-}
 
 /** The name of an algorithm for people. */
 export const titleOf = (name: string): string =>
@@ -58,8 +39,7 @@ export function describeSetup(
 /** The name and the idea of an algorithm. */
 export function describeRule(name: string | undefined, mode?: string): string {
   if (name === 'program') return 'Your own program does this.';
-  const entry = findAlgorithm(name);
-  const rule = entry?.idea ?? entry?.rule;
+  const rule = findAlgorithm(name)?.rule;
   return name === undefined || rule === undefined
     ? ''
     : `${titleOf(name)}${mode === 'safe' ? ' with majority voting' : ''}: ${rule}`;

@@ -3,7 +3,6 @@
 import type { Problem } from '../../../shared/checkers/standing.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
-import { rewordFinding } from './algorithms.ts';
 import { violationTitleOf } from './violation-titles.ts';
 
 const subjectOf = (problems: readonly Problem[], singular: string, plural: string): string =>
@@ -32,7 +31,7 @@ export function describePast(problems: readonly Problem[]): string {
 /** A sentence on the worst violation that is over and that no fault explains, or else on the undecided invariants. It is empty if there is none. */
 export function describeUnexplained(problems: readonly Problem[]): string {
   const past = problems.find(({ when, severity }) => when === 'earlier' && severity !== 'good');
-  if (past !== undefined) return `${describePast([past])}: ${rewordFinding(past)}.`;
+  if (past !== undefined) return `${describePast([past])}: ${past.finding}.`;
   const undecided = problems.filter(({ when }) => when === 'undecided');
   return undecided.length === 0 ? '' : `But ${subjectOf(undecided, 'cannot', 'cannot')} be decided.`;
 }

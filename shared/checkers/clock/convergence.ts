@@ -28,7 +28,7 @@ import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { handlingTime, lagLimits, promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
-import { dataOf, type Verdict } from '../verdict.ts';
+import type { Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';
 import { compareSizes } from './fault-sizes.ts';
@@ -200,7 +200,7 @@ export function convergenceCheckers(
       .filter(({ isViolated }) => isViolated || corrections > 0)
       .map((verdict) => ({
         ...verdict,
-        ...(outlook && { outlook: String(outlook), outlookParts: dataOf(outlook).parts }),
+        ...(outlook && { outlook: String(outlook) }),
       }));
   }
 

@@ -5,8 +5,9 @@
 
 import type { ClockWaits } from '../../algorithms/clocks/descriptor.ts';
 import { type ClockSettings, type clockAlgorithms, clockWaitsOf, isClockKind } from '../../algorithms/clocks/index.ts';
+import { messageNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { amount, clause, messageName, type Text } from '../../core/text/clause.ts';
+import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { NodeConfig } from '../../runtime/node/node.ts';
@@ -88,7 +89,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
         event,
         'no-loss',
         [node, to],
-        clause`${messageName(message.kind)} from ${name(node)} did not reach ${name(to)}`,
+        clause`${messageNameOf(message.kind)} from ${name(node)} did not reach ${name(to)}`,
       );
   }
 
@@ -101,7 +102,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
       event,
       'bounded-delay',
       [from, node],
-      clause`${messageName(message.kind)} from ${name(from)} to ${name(node)} ${took}`,
+      clause`${messageNameOf(message.kind)} from ${name(from)} to ${name(node)} ${took}`,
     );
   }
 

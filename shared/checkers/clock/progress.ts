@@ -47,7 +47,7 @@ export function progressChecker(observer: Observer, waits: CorrectionWaits): Inv
       canDependOn,
       assumptions: clockAssumptions.progress,
       or: { since, at, of: premises.of ?? [], assumptions: clockFaults, canDependOn },
-      description: clause`${observer.cluster.name(node)} was not corrected for ${amount(at - last.trueUs, 's', 1)}`,
+      description: clause`${observer.cluster.name(node)} was not corrected for ${amount(at - last.trueUs)}`,
       proof: [last],
     };
   }

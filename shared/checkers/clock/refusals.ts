@@ -131,7 +131,7 @@ export function trackRefusals(
     const offset = Math.abs(leader === node ? (averages.get(node) ?? 0) : trueOffset(node, leader, at));
     const isFarOff = why === beyondPanicLimit && offset + longestPeriod > panicLimit;
     const refusal = isFarOff
-      ? clause`to move its clock by ${amount(offset, 'min', 0)}, because its limit is ${amount(panicLimit, 's')}`
+      ? clause`to move its clock by ${amount(offset)}, because its limit is ${amount(panicLimit)}`
       : clause`a correction: ${why}`;
     if (isSupported || isFarOff || hasFaultyClock([node, ...servers], at))
       observer.recordBroken(event, 'agreeing-clocks', [node], clause`${name(node)} refused ${refusal}`);

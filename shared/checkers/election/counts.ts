@@ -11,14 +11,15 @@ import {
 import { electionDescriptorOf } from '../../algorithms/elections/index.ts';
 import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
 import type { Assumption } from '../../core/assumptions.ts';
-import { clause, joinClauses, messageName, type Text } from '../../core/text/clause.ts';
+import { messageNameOf } from '../../core/message-names.ts';
+import { clause, joinClauses, type Text } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { MessageCount } from '../../runtime/history.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { Findings } from '../findings.ts';
-import { clauseOf, dataOf, moreSevere, type Verdict, verdictOf } from '../verdict.ts';
+import { dataOf, moreSevere, type Verdict, verdictOf } from '../verdict.ts';
 
 export type { ExpectedCounts, Limits } from '../../algorithms/elections/cost.ts';
 
@@ -75,7 +76,7 @@ export function checkElectionCounts(
   const wrong = (Object.entries(expected ?? {}) as [string, ExpectedCount][]).flatMap(([kind, limits]) =>
     (['attempted', 'delivered'] as const).flatMap((outcome) =>
       describeMismatch(
-        clause`${messageName(kind)} ${outcome}`,
+        clause`${messageNameOf(kind)} ${outcome}`,
         measured[kind]?.[outcome] ?? 0,
         { ...limits[outcome], ...(isCutShort && { least: 0 }) },
         runs,
@@ -135,9 +136,9 @@ export function verdictOnSeries({ elections, delivered, worst, worstIndex, isCut
   if (elections === 1) return { ...worst, ...ending };
   const summary = `${elections} elections delivered ${delivered.join(' + ')}${elections > maxListed ? ' + …' : ''} messages`;
   const finding = worst.isViolated
-    ? clause`in election ${worstIndex}, ${clauseOf(worst.finding, worst.parts)}`
+    ? `in election ${worstIndex}, ${worst.finding}`
     : `${summary}, ${isCutShort ? 'but not every election finished before its run ended' : 'as the formula predicts for each'}`;
-  const facts = { finding: String(finding), ...dataOf(finding), ...(worst.isViolated && { summary }) };
+  const facts = { finding, ...(worst.isViolated ? { summary } : dataOf(finding)) };
   return { ...verdictOf({ ...worst, ...facts }), ...ending, elections };
 }
 

@@ -6,8 +6,9 @@
 
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import { safeBully } from '../../algorithms/elections/safe-bully/descriptor.ts';
+import { messageNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { clause, messageName } from '../../core/text/clause.ts';
+import { clause } from '../../core/text/clause.ts';
 import { formatTimes } from '../../core/text/plural.ts';
 import { later, microseconds, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
@@ -55,7 +56,7 @@ export function oneLease(observer: Observer, configured: ElectionConfig): Invari
           findings.recordEvent(
             event,
             'no-permission',
-            clause`${cluster.formatLeader({ node: event.node, term })} sent ${messageName(event.message.kind)} without a lease`,
+            clause`${cluster.formatLeader({ node: event.node, term })} sent ${messageNameOf(event.message.kind)} without a lease`,
             {
               after: lease,
             },

@@ -7,8 +7,9 @@ import type { RingIdentity } from '../../algorithms/elections/descriptor.ts';
 import { electionOfKind, isElectionKind } from '../../algorithms/elections/index.ts';
 import type { RingMessage } from '../../algorithms/elections/on-ring.ts';
 import { kindFor, type Purpose } from '../../core/descriptor.ts';
+import { messageNameOf } from '../../core/message-names.ts';
 import type { NodeId, Term } from '../../core/protocol.ts';
-import { clause, messageName } from '../../core/text/clause.ts';
+import { clause } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
@@ -146,7 +147,7 @@ export function ringInvariants(observer: Observer): InvariantChecker {
           hopLimit.recordEvent(
             event,
             'wrong-count',
-            clause`${messageName(event.message.kind)} travelled more than ${maxHops()} hops`,
+            clause`${messageNameOf(event.message.kind)} travelled more than ${maxHops()} hops`,
           );
       },
     },

@@ -5,7 +5,7 @@
 
 import { maxSteadyWander, steadyWindow } from '../../algorithms/clocks/estimation/steady-rates.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { amount, clause, rawClock } from '../../core/text/clause.ts';
+import { amount, clause } from '../../core/text/clause.ts';
 import { elapsed, later, type Ppm, type TrueTime } from '../../core/time.ts';
 import { frozenPpm } from '../../runtime/clock-agreement.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
@@ -54,7 +54,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       if (rho === undefined) return;
       const { driftPpm: rate } = segment;
       if (rate === rates.get(node) && Math.abs(rate) <= rho) return;
-      const clock = clause`the ${rawClock} of ${cluster.name(node)}`;
+      const clock = clause`the clock of ${cluster.name(node)}`;
       const wasFrozen = rates.get(node) === frozenPpm;
       const fault = rateFaults.get(node) ?? `bounded-drift ${node}`;
       const by = detectRateJump(node, rate, at);
@@ -90,7 +90,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       brokenAssumptions.end('continuous-clocks', [node], at);
       if (event.fault !== 'step' && event.fault !== 'strobe' && event.fault !== 'flip') return;
       const by = event.fault === 'flip' ? 2 ** event.bit : event.by;
-      const description = clause`the ${rawClock} of ${cluster.name(node)} jumped by ${amount(by)}`;
+      const description = clause`the clock of ${cluster.name(node)} jumped by ${amount(by)}`;
       tracker.recordBroken(event, 'continuous-clocks', [node], description, {
         until: event.fault === 'strobe' ? forever : at,
         fault: keyOf(event),

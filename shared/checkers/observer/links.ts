@@ -2,20 +2,16 @@
 
 import { isElectionKind } from '../../algorithms/elections/index.ts';
 import type { Assumption } from '../../core/assumptions.ts';
-import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
+import { fullNameOf, messageNameOf } from '../../core/message-names.ts';
 import { linkKey } from '../../core/protocol.ts';
-import { amount, clause, messageName, type Text } from '../../core/text/clause.ts';
-import { formatSpan, none } from '../../core/time.ts';
+import { amount, clause, type Text } from '../../core/text/clause.ts';
+import { none } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import { forever } from '../broken-assumptions.ts';
 import { Copies } from '../copies.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { deadLinkLosses } from '../limits.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
-
-/** Rounding must not make the delay look equal to its limit. */
-const took = (delayUs: number, limit: number): Text =>
-  clause`took ${formatSpan(delayUs) === formatSpan(limit) ? amount(delayUs, 'ms', 3) : amount(delayUs)}`;
 
 export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers[] {
   const { cluster, limits } = tracker;
@@ -39,7 +35,7 @@ export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers
     if (event.kind === 'message.dropped')
       inTransit.get(link)?.delete([...(inTransit.get(link) ?? [])].reduce((a, b) => Math.max(a, b), 0));
     const isCut = event.kind === 'message.dropped' && event.why === 'cut';
-    const description = clause`${messageName(displayNameOf(fullNameOf(message)))} from ${cluster.name(node)} ${outcome}`;
+    const description = clause`${messageNameOf(fullNameOf(message))} from ${cluster.name(node)} ${outcome}`;
     if (isFairLoss?.(message.kind)) tracker.beginBroken(event, 'no-loss', [node, to], description);
     else if (isCut || isElectionKind(message.kind) || losses >= deadLinkLosses)
       tracker.recordBroken(event, 'no-loss', [node, to], description);
@@ -58,7 +54,7 @@ export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers
       event,
       assumption,
       [from, node],
-      clause`${messageName(displayNameOf(fullNameOf(message)))} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`,
+      clause`${messageNameOf(fullNameOf(message))} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`,
     );
   }
 
@@ -79,14 +75,10 @@ export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers
         recordBroken(
           event,
           'bounded-delay',
-          clause`${took(delayUs, maxDelay)}, more than the allowed ${amount(maxDelay)}`,
+          clause`took ${amount(delayUs)}, more than the allowed ${amount(maxDelay)}`,
         );
       if (delayUs < minDelay && delayUs + (timeUncertainty?.(event.from, event.node) ?? 0) < minDelay)
-        recordBroken(
-          event,
-          'least-delay',
-          clause`${took(delayUs, minDelay)}, less than the assumed ${amount(minDelay)}`,
-        );
+        recordBroken(event, 'least-delay', clause`took ${amount(delayUs)}, less than the assumed ${amount(minDelay)}`);
     },
   };
   if (isFairLoss === undefined) return [onAnyLink];

@@ -1,4 +1,4 @@
-/** Durations as people read them. Texts that programs read have the fixed formats of `time.ts`. */
+/** The formats of a duration: `describeDuration` is the rounded one, and `describeExactly` the exact one. */
 
 /** Three digits, but no microseconds unless that is all there is. From one minute on, two units. */
 function usualStepOf(length: number): number {
@@ -8,7 +8,7 @@ function usualStepOf(length: number): number {
 
 /**
  * The magnitude of `us` microseconds: `0.35 ms`, `980 ms`, `12.5 s`, `1 min 30 s`, `3 h 20 min`. It is rounded to a
- * multiple of `stepUs`, so a step of 1 gives the exact value.
+ * multiple of `stepUs`.
  */
 export function describeDuration(us: number, stepUs = usualStepOf(Math.abs(us))): string {
   if (!Number.isFinite(us)) return 'an unknown time';
@@ -19,6 +19,16 @@ export function describeDuration(us: number, stepUs = usualStepOf(Math.abs(us)))
   return shown.map(([unit, count]) => `${count} ${unit}`).join(' ') || '0 s';
 }
 
+/** The same to the microsecond: `12.345 ms`, `1 min 30.25 s`. */
+export const describeExactly = (us: number): string => describeDuration(us, 1);
+
+/** A duration that is compared with a limit. Rounding must not make the two look equal. */
+export const describeAgainst = (us: number, limitUs: number): string =>
+  describeDuration(us) === describeDuration(limitUs) ? describeExactly(us) : describeDuration(us);
+
+/** The time since the start of a run, for a column or an axis: `1.250 s`. */
+export const formatElapsed = (us: number, decimals = 3): string => `${(us / 1e6).toFixed(decimals)} s`;
+
 /** An age or an estimate, in whole seconds, and from two minutes on in whole minutes: `12 s`, `3 min`. */
 export const describeAge = (us: number): string => describeDuration(Math.max(0, us), us < 120e6 ? 1e6 : 60e6);
 
@@ -28,7 +38,7 @@ export const describeAge = (us: number): string => describeDuration(Math.max(0, 
  */
 function describeMeasured(us: number, isExact: boolean): string {
   const ms = Math.abs(us) / 1e3;
-  if (ms === 0 || !(ms < 9_999.95)) return describeDuration(us, isExact ? 1 : undefined);
+  if (ms === 0 || !(ms < 9_999.95)) return isExact ? describeExactly(us) : describeDuration(us);
   return `${ms.toFixed(isExact ? 3 : ms < 99.95 ? 2 : 1)} ms`;
 }
 

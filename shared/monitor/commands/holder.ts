@@ -48,6 +48,6 @@ export function explainNoHolder(state: Cluster): string {
   if (state.nodes.every(({ role, up }) => role !== 'member' || !up)) return 'no member answers';
   const found =
     listCandidates(state).length === 0 ? 'nobody can enter' : `nobody has entered within ${entryWithinUs / 1e6} s`;
-  const why = explainWaits(state.mutex, 'api').join(' ');
+  const why = explainWaits(state.mutex).join(' ');
   return why === '' ? found : `${found}. ${why}`;
 }

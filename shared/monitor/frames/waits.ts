@@ -51,12 +51,8 @@ const formatNames = (names: readonly string[]): string =>
 export const describeAwaited = ({ message, from }: Pick<WaitView, 'message' | 'from'>): string =>
   from.length === 0 ? `the ${message}` : `${message} from ${formatNames(from)}`;
 
-/** Where a sentence is shown. The API's errors keep their released words, because programs may read them. */
-type Medium = 'terminal' | 'page' | 'api';
-
 const verbs = {
-  present: ['waits', 'wait'],
-  progressive: ['is waiting', 'are waiting'],
+  present: ['is waiting', 'are waiting'],
   past: ['waited', 'waited'],
 } as const;
 type Tense = keyof typeof verbs;
@@ -119,19 +115,12 @@ export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitVie
   }
 }
 
-function describeEndlessWait(node: string, state: NodeState, medium: Medium): string {
-  if (medium === 'page')
-    return `There is no timeout. The wait will end only when ${node} ${canReturn(state) ? 'can answer again' : 'restarts'}.`;
-  const end = canReturn(state) ? `It ends when ${node} can answer again` : `A restart of ${node} does`;
-  return `No ${medium === 'api' ? 'time-out' : 'timeout'} ends this wait. ${end}.`;
-}
-
 /** What ends the wait, as a sentence; empty if the obstacle's clause says it. */
-function describeEnding(obstacle: ObstacleView, absent: Waits['absent'], medium: Medium): string {
+function describeEnding(obstacle: ObstacleView, absent: Waits['absent']): string {
   // Only one member is absent, or the end would not be certain.
   const [{ node = '', state = 'down' } = {}] = absent;
   if (obstacle.until === 'restart' || obstacle.until === 'return' || 'fixedLeader' in obstacle)
-    return describeEndlessWait(node, state, medium);
+    return `There is no timeout. The wait will end only when ${node} ${canReturn(state) ? 'can answer again' : 'restarts'}.`;
   switch (obstacle.until) {
     case 'lease':
       return `The wait ends when the lease of ${node} expires.`;
@@ -171,24 +160,18 @@ export function describeFaults(
 }
 
 /** The whole answer in a few parts, each of whole sentences; none if nothing holds the lock up. */
-export function explainWaits(lock: Partial<Waits>, medium: Medium = 'terminal'): readonly string[] {
+export function explainWaits(lock: Partial<Waits>): readonly string[] {
   const { waits = [], obstacle } = lock;
   if (obstacle == null) return [];
   const needed = absentNodesOf(obstacle);
   const state = 'state' in obstacle && obstacle.state !== 'running' ? obstacle.state : undefined;
   const which = state === undefined ? '' : `, which ${needed.length === 1 ? 'is' : 'are'} ${state}`;
-  const tense = medium === 'page' ? 'progressive' : 'present';
-  const clause = describeObstacle(obstacle, waits, tense);
-  const rest = describeWaiting(
-    { ...lock, waits: waits.filter((wait) => waitsFor([wait], needed).length === 0) },
-    tense,
-  );
+  const clause = describeObstacle(obstacle, waits);
+  const rest = describeWaiting({ ...lock, waits: waits.filter((wait) => waitsFor([wait], needed).length === 0) });
   return [
     obstacle.until === 'message' && rest !== '' ? '' : `${clause}${which}.`,
     rest,
     'fixedLeader' in obstacle ? `There is no election, so no node replaces the leader, ${obstacle.fixedLeader}.` : '',
-    obstacle.isCertain
-      ? describeEnding(obstacle, lock.absent ?? [], medium)
-      : describeFaults(lock, which === '' ? [] : needed),
+    obstacle.isCertain ? describeEnding(obstacle, lock.absent ?? []) : describeFaults(lock, which === '' ? [] : needed),
   ].filter((part) => part !== '');
 }

@@ -40,7 +40,7 @@ function describeLinkFault(fault: LinkFault<string>, untimed: string): Text {
     case 'break':
       return `the connections ${describeLinks(fault.links)} broke: messages in flight are lost`;
     case 'hold':
-      return clause`${describeTraffic(fault)} is held back for ${amount(fault.lasts, 's')}, and then delivered at once`;
+      return clause`${describeTraffic(fault)} is held back for ${amount(fault.lasts)}, and then delivered at once`;
     default:
       return clause`${describeShaping(fault)}${fault.nth === undefined ? describeEnd(fault.lasts, untimed) : ''}`;
   }
@@ -105,7 +105,7 @@ function describeLinks({ from, to, both = false }: LinkEnds<string>): string {
 }
 
 const describeEnd = (lasts: Duration | undefined, untimed: string): Text =>
-  lasts === undefined ? untimed : clause`, for ${amount(lasts, 's')}`;
+  lasts === undefined ? untimed : clause`, for ${amount(lasts)}`;
 const formatPercent = (fraction: number): string => `${Math.round(fraction * 1e4) / 100} %`;
 /** `50` for a probability of 0.02. */
 const formatReciprocal = (probability: number): string =>
@@ -121,9 +121,7 @@ export const explainNodeFault = (fault: NodeFault<string>, untimed = liveLimit):
 
 function describeNodeFault(fault: NodeFault<string>, untimed: string): Text {
   const duration =
-    'lasts' in fault && fault.lasts !== undefined && fault.verb !== 'stall'
-      ? clause`, for ${amount(fault.lasts, 's')}`
-      : '';
+    'lasts' in fault && fault.lasts !== undefined && fault.verb !== 'stall' ? clause`, for ${amount(fault.lasts)}` : '';
   switch (fault.verb) {
     case 'kill':
       return clause`is down${duration}`;
@@ -140,7 +138,7 @@ function describeNodeFault(fault: NodeFault<string>, untimed: string): Text {
     case 'stop':
       return 'stopped gracefully';
     case 'stall':
-      return clause`stalls for ${amount(fault.lasts, 's')}`;
+      return clause`stalls for ${amount(fault.lasts)}`;
     case 'slow':
       return fault.factor === 1
         ? 'runs at normal speed'
@@ -167,9 +165,9 @@ function describeClockFault(fault: ClockFault): Text {
     case 'wander':
       return `the rate of its raw clock wanders by ${fault.deviation} ppm per second`;
     case 'sine':
-      return clause`the rate of its raw clock oscillates by ${fault.amplitude} ppm, with a period of ${amount(fault.period, 's')}`;
+      return clause`the rate of its raw clock oscillates by ${fault.amplitude} ppm, with a period of ${amount(fault.period)}`;
     case 'flip':
-      return clause`bit ${fault.bit} of its raw clock was flipped, a jump of ${amount(2 ** fault.bit, 'unsigned')}`;
+      return clause`bit ${fault.bit} of its raw clock was flipped, a jump of ${amount(2 ** fault.bit)}`;
     case 'freeze':
       return 'its raw clock is frozen';
     case 'thaw':

@@ -10,15 +10,11 @@ import type { LockDescriptor as Lock } from '../../algorithms/locks/descriptor.t
 import { locks } from '../../algorithms/locks/index.ts';
 import { programFamilyOf } from '../../core/message-names.ts';
 import { maxMembers } from '../../core/protocol.ts';
-import { releasedRules } from './released-rules.ts';
 
 export interface Entry {
   readonly family: 'clock' | 'election' | 'lock';
-  /** The display name. A console of an earlier release sends none. */
-  readonly title?: string;
-  /** How the algorithm works, as the web UI words it. A console of an earlier release sends only `rule`. */
-  readonly idea?: string | undefined;
-  /** The same in the released words, which a client of `/live` may rely on. */
+  readonly title: string;
+  /** How the algorithm works. */
   readonly rule?: string | undefined;
   /** The first citation, as surnames and year: `Ricart and Agrawala 1981`. */
   readonly paper: string;
@@ -39,18 +35,16 @@ export type Catalogue = Readonly<Record<string, Entry>>;
 const entryOf = (
   family: Entry['family'],
   {
-    name,
     title,
     rule,
     source,
     purposes,
     topology,
-  }: Pick<Lock, 'name' | 'title' | 'source' | 'purposes' | 'topology'> & Pick<Entry, 'rule'>,
+  }: Pick<Lock, 'title' | 'source' | 'purposes' | 'topology'> & Pick<Entry, 'rule'>,
 ): Entry => ({
   family,
   title,
-  idea: rule,
-  rule: releasedRules[name] ?? rule,
+  rule,
   paper: source[0],
   purposes,
   topology,
@@ -70,7 +64,7 @@ function countWorstCases({ worst, cost }: Election): readonly number[] {
 }
 
 function electionOf(election: Election): Entry {
-  const { name, title, rule, source, purposes, forwards, anyLeads, picture, safe } = election;
+  const { title, rule, source, purposes, forwards, anyLeads, picture, safe } = election;
   let messages: readonly number[] | undefined;
   const worst = {
     ...election.worst,
@@ -80,7 +74,7 @@ function electionOf(election: Election): Entry {
       return messages;
     },
   };
-  const entry = entryOf('election', { name, title, rule, source, purposes: safe?.purposes ?? purposes });
+  const entry = entryOf('election', { title, rule, source, purposes: safe?.purposes ?? purposes });
   return { ...entry, topology: forwards && 'ring', anyLeads, picture, safe: safe !== undefined, worst };
 }
 

@@ -12,7 +12,7 @@ export function describeAgreement(agreement: Agreement, format: (us: number) => 
     case 'agree':
       return `The clocks agree within ${spread}`;
     case 'converging':
-      return `The clocks are coming together: ${spread} apart`;
+      return `The clocks are converging: ${spread} apart`;
     case 'apart':
       return `The clocks are ${spread} apart`;
     case 'stuck':
@@ -29,7 +29,7 @@ export function outlookOf(agreement: Agreement): Clause | undefined {
   const node = nodeName(agreement.node);
   switch (agreement.kind) {
     case 'converging':
-      return clause`${node} is still ${distanceOf(agreement)}, and needs ${amount(Math.ceil(agreement.neededUs / 1e5) * 1e5)} more`;
+      return clause`${node} is still ${distanceOf(agreement)}. The correction will take another ${amount(Math.ceil(agreement.neededUs / 1e5) * 1e5)}`;
     case 'apart':
       return agreement.reason === 'awaits-correction'
         ? clause`${node} is still ${distanceOf(agreement)}, and waits for a correction`
@@ -52,7 +52,7 @@ export function describeInFull(
   format?: (us: number) => string,
   membersUs?: number | null,
 ): string {
-  const outlook = outlookOf(agreement)?.describe();
+  const outlook = outlookOf(agreement)?.toString();
   const hasSpread = agreement.kind !== 'stuck' || (agreement.reason !== 'alone' && agreement.reason !== 'jumping');
   const whose = hasSpread && agreement.spreadUs > (membersUs ?? agreement.spreadUs) ? ' (members and devices)' : '';
   return `${describeAgreement(agreement, format)}${whose}.${outlook === undefined ? '' : ` ${outlook}.`}`;

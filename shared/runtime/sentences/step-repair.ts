@@ -19,9 +19,9 @@ export function describeRepair(cluster: ClusterClocks, name: string, byUs: numbe
       ? undefined
       : 'Now no majority of the clocks agrees, so this jump may move the other clocks too.';
   if (next?.kind === 'stuck') {
-    if (next.reason !== 'refuses' && next.reason !== 'refused') return `${outlookOf(next)?.describe()}.`;
+    if (next.reason !== 'refuses' && next.reason !== 'refused') return `${outlookOf(next)?.toString()}.`;
     const refusing = next.reason === 'refused' ? 'The other nodes' : next.node;
-    return `${refusing} will refuse a correction of more than ${formatDuration(panicLimit, 's')}. To repair it, ${describeRemedy(next).describe()}.`;
+    return `${refusing} will refuse a correction of more than ${formatDuration(panicLimit, 's')}. To repair it, ${describeRemedy(next)}.`;
   }
   if (next?.kind !== 'converging' || next.neededUs < longRepairUs) return undefined;
   const time = describeAge(next.neededUs);
@@ -29,5 +29,5 @@ export function describeRepair(cluster: ClusterClocks, name: string, byUs: numbe
     return `${name} will need about ${time} to correct this. It is quicker to kill ${name}, and then restart it.`;
   // The slowest clock may still be busy with an earlier jump of its own.
   const isFollowed = next.from === name && 2 * Math.abs(byUs) > next.distanceUs;
-  return isFollowed ? `The other nodes will need about ${time} to follow.` : `${outlookOf(next)?.describe()}.`;
+  return isFollowed ? `The other nodes will need about ${time} to follow.` : `${outlookOf(next)?.toString()}.`;
 }

@@ -12,7 +12,7 @@ import { type Delay, formatDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from '../../runtime/node/node.ts';
 import { acceptedVerdictsOf } from '../scenario/expected-verdicts.ts';
-import { type CheckResult, configOf, type Run, type Scenario, withoutParts } from '../scenario/scenario.ts';
+import { type CheckResult, configOf, type Run, type Scenario } from '../scenario/scenario.ts';
 import { formatTimelineLine } from '../scenario/text.ts';
 
 /** The record needs no `firstRound`, because the event of each round names the rule that it used. */
@@ -156,7 +156,7 @@ export function scenarioRunRecord(
       links: links.map(formatTimelineLine),
       timeline: timeline.map(formatTimelineLine),
       verdicts: acceptedVerdictsOf(scenario, verdicts),
-      expectations: withoutParts(expectations),
+      expectations: expectations,
     },
   };
 }

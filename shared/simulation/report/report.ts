@@ -4,12 +4,11 @@
  */
 
 import type { NodeId } from '../../core/protocol.ts';
-import type { Part } from '../../core/text/clause.ts';
 import { printable } from '../../core/text/printable.ts';
 import { formatTable } from '../../core/text/table.ts';
 import { type Duration, formatOffset as format, formatBound, formatDuration } from '../../core/time.ts';
 import type { ClockAt } from '../../runtime/oracle.ts';
-import { type CheckResult, joinExpectation, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
+import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
 import { type Names, nameOf, nameWidth } from './transcript.ts';
 
 export interface ReportOptions {
@@ -68,13 +67,9 @@ function formatFindings(
 export function listExpectations(
   { expectedVerdicts = {} }: Scenario,
   { verdicts, expectations, unexpected }: CheckResult,
-): readonly { readonly met: boolean; readonly text: string; readonly parts?: readonly Part[] | undefined }[] {
+): readonly { readonly met: boolean; readonly text: string }[] {
   return [
-    ...expectations.map(({ met, says, instead, parts }) => ({
-      met,
-      text: String(joinExpectation(says, instead)),
-      parts,
-    })),
+    ...expectations.map(({ met, says, instead }) => ({ met, text: instead ? `${says}; instead, ${instead}` : says })),
     ...verdicts
       .filter(({ rule, verdict }) => expectedVerdicts[rule] === verdict)
       .map(({ rule, verdict }) => ({ met: true, text: `the verdict on ${rule} is ${verdict}` })),

@@ -9,9 +9,9 @@ import type { ElectionSettings } from '../../algorithms/elections/config.ts';
 import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../../checkers/clock.ts';
 import { type CheckedCluster, RunChecker } from '../../checkers/run-checker.ts';
-import { dataOf, type Verdict } from '../../checkers/verdict.ts';
+import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import { clause, type Part, type Text } from '../../core/text/clause.ts';
+import type { Text } from '../../core/text/clause.ts';
 import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import type { LinkRule } from '../../runtime/faults/link-rules.ts';
@@ -185,8 +185,6 @@ export interface CheckResult {
     readonly says: string;
     readonly met: boolean;
     readonly instead?: string | undefined;
-    /** Both as one sentence, if it has an amount. No file and no JSON output has it. */
-    readonly parts?: readonly Part[];
   }[];
   /**
    * One message for each verdict that differs from the expected one. For an invariant that `expectedVerdicts` does not name,
@@ -320,12 +318,6 @@ export function clocksOf(
   return new Map(clocks.filter((entry): entry is readonly [NodeId, ClockAt] => entry[1] !== undefined));
 }
 
-export const withoutParts = (expectations: CheckResult['expectations']): CheckResult['expectations'] =>
-  expectations.map(({ parts: _, ...stored }) => stored);
-
-export const joinExpectation = (says: Text, instead: Text | undefined): Text =>
-  instead ? clause`${says}; instead, ${instead}` : says;
-
 /** Compares the verdicts and the run with what the scenario expects. */
 export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]): CheckResult {
   const { scenario } = run;
@@ -347,13 +339,7 @@ export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]):
     const { says } = expectation;
     const met = expectation.met(run);
     const instead = met ? undefined : expectation.instead?.(run);
-    const { parts } = dataOf(joinExpectation(says, instead));
-    return {
-      says: String(says),
-      met,
-      ...(instead !== undefined && { instead: String(instead) }),
-      ...(parts && { parts }),
-    };
+    return { says: String(says), met, ...(instead !== undefined && { instead: String(instead) }) };
   });
   return { verdicts, expectations, unexpected, held: unexpected.length === 0 && expectations.every(({ met }) => met) };
 }

@@ -3,6 +3,7 @@
  * arrowhead, so that it can be read in black and white. Lengths are in pixels.
  */
 
+import { messageNameOf } from '../../core/message-names.ts';
 import { namesWidthOf } from '../../simulation/diagram/draw.ts';
 import { drawFigure, type LegendEntry, type Tick } from '../../simulation/diagram/figure.ts';
 import { layOutInGroups, stepsFor } from '../../simulation/diagram/in-groups.ts';
@@ -11,7 +12,6 @@ import { textWidth } from '../../simulation/diagram/labels.ts';
 import type { Palette } from '../../simulation/diagram/shapes.ts';
 import { type Span, timeAxisOf } from '../../simulation/diagram/time-axis.ts';
 import type { Bar, Lane, Layout, Mark, StepDiagram } from '../../simulation/diagram/types.ts';
-import { messageName } from './format.ts';
 import { drawSkewChart } from './skew-chart.ts';
 import type { AnyDiagram, Diagram } from './types.ts';
 
@@ -61,7 +61,7 @@ function toStepDiagram(diagram: Diagram, lanes: readonly Lane[]): StepDiagram {
       to,
       sentUs: fromUs,
       endUs: untilUs,
-      label: messageName(message.kind),
+      label: messageNameOf(message.kind),
       outcome: isLost ? 'lost' : 'received',
     })),
     marks: [
@@ -144,7 +144,7 @@ export function drawDiagram(diagram: AnyDiagram, colour?: Palette): string {
       ...extentOf(span),
       outcome: isLost ? 'lost' : 'received',
       head: kinds.indexOf(message.kind),
-      label: isLost ? '' : (labelOf?.(message, from, to) ?? messageName(message.kind)),
+      label: isLost ? '' : (labelOf?.(message, from, to) ?? messageNameOf(message.kind)),
     })),
     marks: marks.flatMap(({ node, text, fromUs, untilUs }) =>
       untilUs === undefined ? [{ node, text, kind: 'step' as const, x: xOf(fromUs) }] : [],
@@ -166,7 +166,7 @@ export function drawDiagram(diagram: AnyDiagram, colour?: Palette): string {
     ],
   };
   const legend: LegendEntry[] = kinds.map((kind, head) => ({
-    text: `${messageName(kind)} (${delivered.filter((other) => other === kind).length})`,
+    text: `${messageNameOf(kind)} (${delivered.filter((other) => other === kind).length})`,
     sample: { outcome: 'received', head },
   }));
   const lost = arrows.length - delivered.length;

@@ -2,6 +2,7 @@
  * What the two election exercises share: some processes have crashed, and one or more of the others start an election.
  */
 
+import { messageNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../core/time.ts';
@@ -17,7 +18,7 @@ import {
   processName,
   processNode,
 } from './cluster.ts';
-import { formatLength, formatTotal, messageName } from './format.ts';
+import { formatLength, formatTotal } from './format.ts';
 import { idToJson, processNamer } from './processes.ts';
 import type { ElectionQuestion } from './reader/election.ts';
 import type { Answer, Diagram, Task } from './types.ts';
@@ -107,7 +108,7 @@ export function outcomeOf(run: Run, kinds: readonly string[]): Outcome | undefin
 /** The total of the delivered messages, and of those that went to a crashed process. */
 export function formatTotals({ history, counts, total }: Outcome): readonly string[] {
   const undelivered = eventsOf(messageEventsOf(history, Object.keys(counts)), 'message.unanswered').map(({ message }) =>
-    messageName(message.kind),
+    messageNameOf(message.kind),
   );
   const parts = [...Map.groupBy(undelivered, (name) => name)].map(([name, { length }]) => `${length} ${name}`);
   const more = `${pluralise(undelivered.length, 'more goes', 'more go')} to a crashed process (${parts.join(', ')})`;

@@ -115,6 +115,3 @@ export function formatTotal(terms: readonly number[]): string {
   );
   return terms.length > 1 ? `${terms.join(' + ')} = ${total}` : total;
 }
-
-/** The textbook name of a kind of message: `bully.ok` is `OK`. */
-export const messageName = (kind: string): string => kind.slice(kind.indexOf('.') + 1).toUpperCase();

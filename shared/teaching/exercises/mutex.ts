@@ -3,6 +3,7 @@
 import { type BuiltInLock, kindsOf, lockNames, locks } from '../../algorithms/locks/index.ts';
 import { quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
 import { pathBetween, type TreeShape } from '../../algorithms/locks/raymond/trees.ts';
+import { messageNameOf } from '../../core/message-names.ts';
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
 import { milliseconds, seconds, sum } from '../../core/time.ts';
@@ -11,7 +12,7 @@ import type { Node } from '../../runtime/node/node.ts';
 import { formatMutexSheet } from '../../simulation/scenario/catalog/mutex/sheet.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
 import { baseScenario, deliveriesOf, eventsOf, messageEventsOf, processName, processNode } from './cluster.ts';
-import { formatLength, formatTotal, messageName, toTable, toWorking } from './format.ts';
+import { formatLength, formatTotal, toTable, toWorking } from './format.ts';
 import { describeIds, idToJson, type Namer, processNamer } from './processes.ts';
 import { readQuestion } from './reader/index.ts';
 import { type MutexQuestion, readMutex } from './reader/mutex.ts';
@@ -278,7 +279,7 @@ function answerOf(question: MutexQuestion, run: Run): Answer | undefined {
       ...quorums,
       ...token,
       `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${cost}.`,
-      ...toTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
+      ...toTable(counts.map(([kind, count]) => [messageNameOf(kind), `${count}`])),
       `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,
     ]),
     result: {

@@ -1,7 +1,7 @@
 /** Checks the steps of a story against the history of its run. */
+
 import { expect } from 'vitest';
-import { messageNameOf } from '../../../services/web/text/algorithms.ts';
-import { fullNameOf } from '../../../shared/core/message-names.ts';
+import { fullNameOf, messageNameOf } from '../../../shared/core/message-names.ts';
 
 export const plain = (text) => text.replaceAll('\u00a0', ' ');
 

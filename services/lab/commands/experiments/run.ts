@@ -3,7 +3,7 @@
 import { Argument, type Command, Option } from 'commander';
 import { elapsed } from '../../../../shared/core/time.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { type Scenario, withoutParts } from '../../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { withSmallHeap } from '../../../common/engine.ts';
 import { listProgramFiles } from '../../check/inputs.ts';
 import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../failure.ts';
@@ -143,7 +143,7 @@ async function runAndReport(scenario: Scenario, output: Output | undefined, flag
           seed,
           events,
           ...result,
-          expectations: withoutParts(result.expectations),
+          expectations: result.expectations,
           ...(declinedSwitches.length > 0 && {
             declinedSwitches: declinedSwitches.map(({ at, why }) => ({ atUs: at, why })),
           }),

@@ -178,5 +178,5 @@ async function injectLinkFault(
   const fault = parsed.command as LinkFault<string>;
   const args = formatLinkFaultArguments(fault);
   await executeCommand(console, fault.verb, args);
-  return { fields: { verb: fault.verb, args }, text: explainLinkFault(fault).describe() };
+  return { fields: { verb: fault.verb, args }, text: explainLinkFault(fault).toString() };
 }

@@ -106,5 +106,5 @@ async function runPlan(
 function describeEntry(entry: TimelineEntry): string {
   const when = `${(entry.at / 1e6).toFixed(1).padStart(6)} s  `;
   if (isClusterRequest(entry)) return `${when}${entry.node}: ${entry.verb}`;
-  return `${when}${isLinkFault(entry) ? explainLinkFault(entry).describe() : `${entry.node}: ${explainNodeFault(entry).describe()}`}`;
+  return `${when}${isLinkFault(entry) ? explainLinkFault(entry).toString() : `${entry.node}: ${explainNodeFault(entry)}`}`;
 }

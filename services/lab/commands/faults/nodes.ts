@@ -145,7 +145,7 @@ async function injectNodeFault(
   if (!parsed.ok) throw usageFailure(parsed.error);
   await executeCommand(console, commandName, [name, ...args]);
   const fault = parsed.command as NodeFault<string>;
-  const summary = `${name}: ${commandName === 'crash' ? 'crashes' : explainNodeFault(fault).describe()}`;
+  const summary = `${name}: ${commandName === 'crash' ? 'crashes' : explainNodeFault(fault)}`;
   // The limits come from the clock algorithms, which must not delay the fault.
   const { describeRepair } = await import('../../../../shared/runtime/sentences/step-repair.ts');
   const repair = fault.verb === 'clock' && fault.fault.fault === 'step' && describeRepair(state, name, fault.fault.by);

@@ -60,14 +60,14 @@ export function registerProcessCommands(program: Command): void {
         await controlNode(cluster, commandName, node, duration);
         const undo = undoActionOf(fault);
         if (undo === undefined || duration === undefined || cluster.undoTimedFaults === undefined)
-          return { fields: { verb: commandName, node }, text: `${node} ${explainNodeFault(fault).describe()}` };
-        logProgress(`${node} ${explainNodeFault(fault).describe()}`);
+          return { fields: { verb: commandName, node }, text: `${node} ${explainNodeFault(fault)}` };
+        logProgress(`${node} ${explainNodeFault(fault)}`);
         await sleepUntilInterrupted(duration);
         const [expiry] = await cluster.undoTimedFaults();
         if (expiry?.ok === false) throw new Failure(expiry.error ?? `${undo.verb} ${node} failed`);
         const outcome = expiry?.remains
           ? `stays ${commandName === 'pause' ? 'paused' : 'down'}: another fault lasts longer`
-          : explainNodeFault(undo).describe();
+          : explainNodeFault(undo).toString();
         return { fields: { verb: commandName, node, lastedUs: duration }, text: `${node} ${outcome}` };
       });
     });

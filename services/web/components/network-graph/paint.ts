@@ -3,10 +3,10 @@
  * are visible, and where.
  */
 
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { colour } from '../../styles/colours.ts';
 import { lineOf, type Shape, shapeOf } from '../../styles/message-style.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
 import type { Flight } from './flight.ts';
 import { type Layout, type Point, pointAlong, segmentBetween } from './layout.ts';
 

@@ -7,6 +7,7 @@
 
 import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { Cone } from '../../data/analysis/cone.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { recording } from '../../data/playback/run-progress.ts';
@@ -35,7 +36,6 @@ import {
   view,
 } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { zoomToLastElection } from '../input/actions.ts';
 import { useFocus } from '../input/focus.ts';

@@ -3,9 +3,9 @@
  * labels are laid out for the whole view at once, in order of importance. A label without a free position is omitted.
  */
 
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { BarKind } from '../../data/history/lanes.ts';
 import { type TimeSpan, type Viewport, xOf } from '../../data/playback/viewport.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
 import { Placement, type Position } from './placement.ts';
 import type { Arrow, Row, Scene, Span } from './scene.ts';
 

@@ -5,11 +5,11 @@
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { everyFrame, isThrottled } from '../../data/state/animation.ts';
 import { fittedSpan } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';
 import { prefersReducedMotion, store } from '../../data/state/model.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { flightAt } from '../network-graph/flight.ts';
 import type { Layout } from '../network-graph/layout.ts';

@@ -9,7 +9,8 @@ import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { describeClocks } from '../../text/clock-agreement.ts';
+import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
+import { formatTimeSpan } from '../../text/format.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
 export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>
@@ -24,7 +25,7 @@ export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly st
 
 export function findClockProblem(state: StateView): string | undefined {
   const agreement = judgeClocks(state);
-  return agreement.kind === 'agree' ? undefined : describeClocks(agreement);
+  return agreement.kind === 'agree' ? undefined : describeAgreement(agreement, formatTimeSpan);
 }
 
 export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {

@@ -7,9 +7,10 @@
  * means that the kind needs no explanation.
  */
 
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { findAlgorithm, messageNameOf } from '../../text/algorithms.ts';
+import { findAlgorithm } from '../../text/algorithms.ts';
 import { averageNameOf } from '../../text/arithmetic.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';

@@ -13,9 +13,9 @@ import {
 } from '../../../../shared/checkers/standing.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { rewordFinding } from '../../text/algorithms.ts';
-import { describeClocks, describeClocksInFull } from '../../text/clock-agreement.ts';
+import { describeAgreement, describeInFull } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { describeFault } from '../../text/faults.ts';
+import { formatTimeSpan } from '../../text/format.ts';
 import { describeOngoing, describeUnexplained } from '../../text/problems.ts';
 import {
   describeAbsent,
@@ -49,7 +49,7 @@ function describePresent(
 ): StatusLine {
   if (wrong?.verdict === 'bug')
     return {
-      text: `The invariant ${wrong.of.rule} is violated by a bug: ${rewordFinding(wrong)}.`,
+      text: `The invariant ${wrong.of.rule} is violated by a bug: ${wrong.finding}.`,
       tone: wrong.severity,
     };
   const overlap = findOverlap(state);
@@ -58,12 +58,12 @@ function describePresent(
   const agreement = showsClocks ? judgeClocks(state) : undefined;
   const leads = `${state.leader} is the leader.`;
   if (agreement?.kind === 'stuck')
-    return { text: `${condition ?? leads} ${describeClocksInFull(agreement)}`, tone: 'warn' };
+    return { text: `${condition ?? leads} ${describeInFull(agreement, formatTimeSpan)}`, tone: 'warn' };
   if (condition !== undefined) return { text: condition, tone: 'warn' };
   // The finding is left out: it may be a second older than the rest of the state, and could contradict it.
   if (wrong !== undefined) return { text: `${leads} ${describeOngoing([wrong], state)}`, tone: wrong.severity };
   if (agreement === undefined) return { text: leads, tone: 'good' };
-  const text = `${leads} ${describeClocks(agreement)}.`;
+  const text = `${leads} ${describeAgreement(agreement, formatTimeSpan)}.`;
   if (agreement.kind !== 'agree') return { text, tone: 'plain' };
   const { atRisk, undecided } = splitByStanding(state.verdicts);
   return { text: `${atRisk.length + undecided.length === 0 ? 'All is well: ' : ''}${text}`, tone: 'good' };

@@ -41,6 +41,6 @@ export function findRepair(state: StateView, needsHost: (node: NodeView) => bool
   if (agreement.kind !== 'stuck') return undefined;
   const absent = state.nodes.find((node) => node.role === 'member' && !node.up && !needsHost(node));
   const command = findCommand(agreement, absent);
-  const remedy = describeRemedy(agreement).describe();
+  const remedy = describeRemedy(agreement).toString();
   return command && { label: `${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}`, command };
 }

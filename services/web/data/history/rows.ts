@@ -1,7 +1,7 @@
 /** The history as table rows, newest first: events and individual messages together. */
 
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
 import type { Message } from './messages.ts';
 import type { Series } from './series.ts';
 

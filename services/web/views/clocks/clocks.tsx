@@ -5,10 +5,10 @@ import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
+import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
-import { describeOutlook } from '../../text/clock-agreement.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { useRest } from '../overview/use-last-minute.ts';
@@ -25,7 +25,7 @@ import './clocks.css';
 
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;
-  const apart = describeOutlook(judgeClocks(state));
+  const apart = outlookOf(judgeClocks(state))?.toString();
   if (apart !== undefined) return apart;
   const { length } = leadersOf(state);
   if (length === 1) return undefined;

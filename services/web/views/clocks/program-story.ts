@@ -1,6 +1,6 @@
 /** The story of an adjustment by a user's program: the messages that its node sent and received, and then the adjustment. */
 
-import { programFamilyOf } from '../../../../shared/core/message-names.ts';
+import { messageNameOf, programFamilyOf } from '../../../../shared/core/message-names.ts';
 import type { ConsoleEventOf } from '../../../../shared/monitor/frames/live-frames.ts';
 import { stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
@@ -9,7 +9,6 @@ import type { Store } from '../../data/state/store.ts';
 import { pageOf } from '../../lessons/pages.ts';
 import { arrivalOf } from '../../lessons/pictures.ts';
 import type { Story } from '../../lessons/story.ts';
-import { messageNameOf } from '../../text/algorithms.ts';
 import { formatterFor } from '../../text/arithmetic.ts';
 import { describeStep, outcomeOf } from '../overview/election-diagram.ts';
 import { recentUs } from './corrections.ts';

@@ -1,4 +1,5 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -10,7 +11,6 @@ import { describeLastRejoin } from '../../data/analysis/rejoins.ts';
 import { killCommand } from '../../data/control/commands.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
-import { messageNameOf, rewordFinding } from '../../text/algorithms.ts';
 import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
@@ -83,7 +83,7 @@ function Counts({ state }: { readonly state: StateView }) {
   const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
   const starters = last.initiators.length > 4 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
   const sentence =
-    isViolated && cause ? `The formula does not apply because ${rewordFinding(cause)}.` : `Started by ${starters}.`;
+    isViolated && cause ? `The formula does not apply because ${cause.description}.` : `Started by ${starters}.`;
   // The textbook's formula is the upper limit. The lower limit matters only if the count is below it.
   const { least, most } = last.expected;
   const theory =

@@ -31,7 +31,7 @@ export function CrashPicture({ state, crash, nowUs }: Props) {
   const obstacle = state.mutex?.obstacle;
   const absent = absentNodesOf(obstacle);
   if (crash === undefined && absent.length === 0) return null;
-  const present = explainWaits(state.mutex ?? {}, 'page');
+  const present = explainWaits(state.mutex ?? {});
   const steps = crash?.steps.filter(({ kind }) => kind !== 'waited' || obstacle?.until !== 'restart') ?? [];
   return (
     <Picture

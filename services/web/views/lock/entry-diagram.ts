@@ -3,7 +3,7 @@
  * Times are in microseconds.
  */
 
-import { programFamilyOf } from '../../../../shared/core/message-names.ts';
+import { messageNameOf, programFamilyOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
@@ -12,7 +12,7 @@ import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
 import { arrivalOf, arrowsOf } from '../../lessons/pictures.ts';
 import { familyOf } from '../../styles/message-style.ts';
-import { hasToken, messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
+import { hasToken, purposeOf, senderOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { formatTimeSpan } from '../../text/format.ts';
 import { type Entry, hasEnded, hasEntered, knowsRequest, type Scene } from './scene.ts';

@@ -86,7 +86,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
   }
 
   function tell(): Story {
-    const waits = (kept?.isOver ?? hasEnded(subject)) ? [] : explainWaits(store.shown.peek()?.mutex ?? {}, 'page');
+    const waits = (kept?.isOver ?? hasEnded(subject)) ? [] : explainWaits(store.shown.peek()?.mutex ?? {});
     const ending = [`${kept ? describeEnding(kept) : title}.`, ...waits].join(' ');
     const kind = kept?.kind ?? 'entry';
     return tellLock(store, { kind, algorithm, span, entries: scene.entries, crash, ending, diagram }, lanes, nameOf);

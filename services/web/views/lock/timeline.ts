@@ -2,13 +2,14 @@
  * What happened at the lock in a span of time, as groups of messages and marks. It knows only the purposes of a lock's
  * messages, so it works for every lock.
  */
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import type { CrashView } from '../../../../shared/monitor/frames/highlights.ts';
 import { type Step, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
 import type { Message } from '../../data/history/messages.ts';
 import type { Store } from '../../data/state/store.ts';
-import { messageNameOf, purposeOf } from '../../text/algorithms.ts';
+import { purposeOf } from '../../text/algorithms.ts';
 import { toWebSentence } from '../../text/event-sentences.ts';
 import { outcomeOf } from '../overview/election-diagram.ts';
 import { describeCrashStep } from './crash-sentences.ts';

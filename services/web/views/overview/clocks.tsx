@@ -11,6 +11,7 @@ import {
   maxInSyncUs,
   spreadOf,
 } from '../../../../shared/runtime/clock-agreement.ts';
+import { describeAgreement, outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { findShownRepair } from '../../components/operate/shown-repair.ts';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { haveCommonRate, isUndisturbed, type LastMinute } from '../../data/analysis/clocks-at-rest.ts';
@@ -18,7 +19,6 @@ import { scrambleCommand } from '../../data/control/commands.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
 import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { describeRule, titleOf } from '../../text/algorithms.ts';
-import { describeClocks, describeOutlook } from '../../text/clock-agreement.ts';
 import { formatSigned, formatTimeSpan } from '../../text/format.ts';
 import { nameClocks } from '../../text/nodes.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples } from './clock-curves.ts';
@@ -135,7 +135,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
 
   function describeChart(): string {
     if (rest) return 'The thin lines show how they would drift apart in one minute.';
-    if (agreement.kind === 'stuck' && isInOverview) return `${describeOutlook(agreement)}.`;
+    if (agreement.kind === 'stuck' && isInOverview) return `${outlookOf(agreement)}.`;
     if (!isKnown && convergence === undefined) return 'A new page has only the last minute of clock data.';
     if (convergence === undefined || curves === undefined) return '';
     const past = describePast(convergence, curves, atUs);
@@ -148,7 +148,7 @@ export function ClockPicture({ isInOverview = false, rest, showsMinute = false, 
   return (
     <Picture
       name="clocks"
-      title={isKnown ? describeClocks(agreement) : 'The offsets at this time are unknown'}
+      title={isKnown ? describeAgreement(agreement, formatTimeSpan) : 'The offsets at this time are unknown'}
       sentence={describeChart()}
       button={
         choice ? (

@@ -3,6 +3,7 @@
  * user's program too.
  */
 
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
@@ -10,7 +11,7 @@ import { describeWinners } from '../../../../shared/monitor/frames/leaders.ts';
 import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { sameStepUs } from '../../../../shared/simulation/diagram/in-order.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
-import { findAlgorithm, messageNameOf, purposeOf } from '../../text/algorithms.ts';
+import { findAlgorithm, purposeOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 
 type NameOf = (id: number) => string;

@@ -1,8 +1,9 @@
 /** The story of an election: the groups of its diagram, or the way of one list round the ring, and then its cost. */
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
 import type { Picture } from '../../lessons/pictures.ts';
 import { type Story, type StoryStep, sumMessages } from '../../lessons/story.ts';
-import { findAlgorithm, messageNameOf, titleOf } from '../../text/algorithms.ts';
+import { findAlgorithm, titleOf } from '../../text/algorithms.ts';
 import type { DrawnElection } from './drawn-election.ts';
 import { describeOutcome, describeStep, electionUpTo, isRunning } from './election-diagram.ts';
 import { maxRingSize, ringStepsOf } from './ring-steps.ts';

@@ -1,9 +1,10 @@
 /** The steps of one list of the ring election, on a large ring. */
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { ElectionMessage, ElectionSteps } from '../../../../shared/monitor/frames/highlights.ts';
 import { type GroupPicture, maxLabelledSize, type RingPicture } from '../../lessons/pictures.ts';
 import type { StoryStep } from '../../lessons/story.ts';
-import { messageNameOf, purposeOf } from '../../text/algorithms.ts';
+import { purposeOf } from '../../text/algorithms.ts';
 import { describeStep, outcomeOf, winsOf } from './election-diagram.ts';
 
 /** The nodes of a larger ring would touch each other. */

@@ -1,8 +1,8 @@
 /** The counts of one view's messages since the start, by kind and outcome. The running algorithm comes first. */
-import { parseProgramName } from '../../../../shared/core/message-names.ts';
+import { messageNameOf, parseProgramName } from '../../../../shared/core/message-names.ts';
 import { store } from '../../data/state/model.ts';
 import { type Family, familyOf } from '../../styles/message-style.ts';
-import { messageNameOf, senderOf, titleOf } from '../../text/algorithms.ts';
+import { senderOf, titleOf } from '../../text/algorithms.ts';
 import { formatCount } from '../../text/format.ts';
 
 const outcomes = ['attempted', 'delivered', 'dropped', 'unanswered'] as const;

@@ -19,9 +19,8 @@ import {
 import { chooseRun, compareWith, comparison, experiment, runResult } from '../../data/simulation/source.ts';
 import { currentUrlState, runText } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
-import { rewordFinding } from '../../text/algorithms.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
-import { Cause, toSentence } from '../verdicts/verdict-item.tsx';
+import { Cause } from '../verdicts/verdict-item.tsx';
 import { CompareMenu } from './compare.tsx';
 
 export function RunResultPanel() {
@@ -33,10 +32,10 @@ export function RunResultPanel() {
     <section aria-label="Result">
       <h3>Result of the whole run</h3>
       <ul class="findings">
-        {result.expectations.map(({ says, met, instead, parts }) => (
+        {result.expectations.map(({ says, met, instead }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
             {met ? <statusIcons.good /> : <statusIcons.bad />}
-            {rewordFinding({ finding: instead === undefined ? says : `${says}; instead, ${instead}`, parts })}
+            {instead === undefined ? says : `${says}; instead, ${instead}`}
           </li>
         ))}
         {violations.map(({ rule, ...found }) => (
@@ -44,7 +43,7 @@ export function RunResultPanel() {
             {found.verdict === 'bug' ? <statusIcons.bad /> : <statusIcons.warn />}
             <span>
               <strong>{violationTitleOf(rule)}</strong> <code class="soft">{rule}</code>{' '}
-              {verdictStyles[found.verdict].text}: {toSentence(found)} <Cause {...found} />
+              {verdictStyles[found.verdict].text}: {found.finding}. <Cause {...found} />
             </span>
           </li>
         ))}

@@ -2,7 +2,6 @@
 import type { Problem } from '../../../../shared/checkers/standing.ts';
 import { causesOf, type Evidence } from '../../../../shared/checkers/verdict.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
-import { rewordFinding } from '../../text/algorithms.ts';
 import type { Incident, NameOf } from './incidents.ts';
 
 export interface Effects {
@@ -52,7 +51,7 @@ export function groupByCause(
     const fault =
       faults.find((one) => one.events.some((event) => isEvidenceFor(event, problem))) ??
       findFaultBehind(problem, faults, nameOf);
-    return fault ?? (problem.cause === undefined ? 'A fault' : rewordFinding(problem.cause));
+    return fault ?? (problem.cause === undefined ? 'A fault' : problem.cause.description);
   });
   return [...groups]
     .map(([cause, group]) =>

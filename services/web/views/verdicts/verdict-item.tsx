@@ -12,7 +12,7 @@ import { type Assumption, assumptions } from '../../../../shared/core/assumption
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
-import { rewordFinding, titleOf } from '../../text/algorithms.ts';
+import { titleOf } from '../../text/algorithms.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
@@ -20,7 +20,6 @@ import { violationTitleOf } from '../../text/violation-titles.ts';
 import { formatAge } from '../overview/picture.tsx';
 
 /** A checker's clause as a sentence. It gets no capital letter, because it often starts with the name of a node. */
-export const toSentence = (...said: Parameters<typeof rewordFinding>): string => `${rewordFinding(...said)}.`;
 
 export const ageOf = (atUs: number): string => formatAge(store.shownUs() - atUs);
 
@@ -57,14 +56,14 @@ export function Violation({ problem }: { readonly problem: Problem }) {
           </span>{' '}
           <span>
             {isPast && atUs !== undefined && `${(of.lastUs ?? atUs) > atUs ? 'For example, ' : ''}${ageOf(atUs)}: `}
-            {toSentence(problem)}
+            {problem.finding}.
           </span>{' '}
           <Cause {...problem} isPast={isPast} />
         </>
       }
     >
       <p>{statementOf(rule)}</p>
-      {summary && <p>In total, {toSentence({ finding: summary, parts: of.summaryParts })}</p>}
+      {summary && <p>In total, {summary}.</p>}
     </Item>
   );
 }
@@ -87,7 +86,7 @@ export function Invariant({ verdict }: { readonly verdict: Verdict }) {
       }
     >
       <p>
-        {verdict.finding !== '' && `So far, ${toSentence(verdict)}`} <Cause {...verdict} />
+        {verdict.finding !== '' && `So far, ${verdict.finding}.`} <Cause {...verdict} />
       </p>
     </Item>
   );
@@ -100,11 +99,11 @@ export function Cause({ isPast, ...judgement }: Judgement & { readonly isPast?: 
   if (cause === undefined)
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
   if (verdict !== 'inconclusive' && verdict !== 'at-risk')
-    return <span class="soft">{nameCauses(judgement, rewordFinding, { when: isPast ? ' at that time' : '' })}.</span>;
+    return <span class="soft">{nameCauses(judgement, { when: isPast ? ' at that time' : '' })}.</span>;
   const label = verdict === 'inconclusive' ? 'It is unclear whether this is a bug, because' : 'But';
   return (
     <span class="soft">
-      {label} {toSentence(cause)}
+      {label} {cause.description}.
     </span>
   );
 }

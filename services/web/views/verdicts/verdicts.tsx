@@ -7,7 +7,6 @@ import { currentStatusSentence } from '../../components/panels/status-panel.tsx'
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import { nameOf, store } from '../../data/state/model.ts';
-import { rewordFinding } from '../../text/algorithms.ts';
 import type { Tone } from '../../text/event-sentences.ts';
 import { partlyKnownText } from '../../text/states.ts';
 import { useCoarseInstant } from '../overview/picture.tsx';
@@ -65,7 +64,7 @@ export function Verdicts() {
   );
 }
 
-const describeCauseOf = ({ cause }: Verdict): string => (cause ? rewordFinding(cause) : 'an assumption is broken');
+const describeCauseOf = ({ cause }: Verdict): string => (cause ? cause.description : 'an assumption is broken');
 
 const Violations = ({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) =>
   problems.length === 0 ? null : (

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { describeSetup, messageNameOf, rewordFinding, setCatalogue } from '../../../../services/web/text/algorithms.ts';
+import { describeSetup, rewordFinding, setCatalogue } from '../../../../services/web/text/algorithms.ts';
 import { nameWithId } from '../../../../services/web/text/nodes.ts';
 import { stateWords } from '../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../services/web/text/terms.ts';
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { clause, messageName } from '../../../../shared/core/text/clause.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 
