@@ -4,8 +4,6 @@
  */
 
 import pino, { type Logger } from 'pino';
-import { describeDuration } from '../../shared/core/text/duration.ts';
-import { formatDuration } from '../../shared/core/time.ts';
 import { formatLogLine } from './log-text.ts';
 import { Printer } from './printer.ts';
 
@@ -31,14 +29,6 @@ export function createLog(name: string, level: string, format: LogFormat, wallMs
  */
 export const routineLevel = <Level extends 'info' | 'warn'>(format: LogFormat, level: Level): Level | 'debug' =>
   format === 'json' ? level : 'debug';
-
-/** The magnitude of a duration. A JSON entry keeps its released milliseconds: `0.31 ms`, `42.5 ms`, `90000 ms`. */
-export function formatForLog(format: LogFormat, us: number): string {
-  const length = Math.abs(us);
-  return format === 'text'
-    ? describeDuration(us)
-    : formatDuration(length, 'ms', length < 1e4 ? 2 : length < 1e5 ? 1 : 0);
-}
 
 const throttleMs = 10_000;
 

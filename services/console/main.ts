@@ -153,7 +153,7 @@ async function run(config: Config): Promise<void> {
   // A container that is restarted before its next process has read the kill marker would stay down.
   const restartCommandOf = (node: string): string | undefined =>
     runtime === 'docker' && !relay?.isBeingKilled(node) ? containerCommand(orchestrator, 'restart', node) : undefined;
-  const logProgress = progressLogger(log, url, undefined, config.logFormat, restartCommandOf);
+  const logProgress = progressLogger(log, url, undefined, restartCommandOf);
   let lastTickUs = nowUs();
   ticker.onTick(() => {
     const now = nowUs();

@@ -4,16 +4,16 @@
  * becomes `bug`.
  */
 
-import { describeVerdict } from '../../shared/checkers/verdict.ts';
 import type { NodeState } from '../../shared/core/node-state.ts';
 import { termNumberOf } from '../../shared/core/protocol.ts';
+import { describeDuration } from '../../shared/core/text/duration.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
 import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../shared/runtime/sentences/clock-agreement.ts';
 import { switchedParts } from '../../shared/runtime/sentences/events.ts';
-import { formatForLog, type LogFormat, type Logger } from '../common/log.ts';
+import type { Logger } from '../common/log.ts';
 
 const statusEveryMs = 10_000;
 /** The URL of the web UI is logged this often, so that it is always on the last screen of a quiet cluster's log. */
@@ -35,7 +35,6 @@ export function progressLogger(
   log: Logger,
   url: string | undefined,
   nowMs: () => number = () => performance.now(),
-  format: LogFormat = 'json',
   restartCommandOf: (node: string) => string | undefined = () => undefined,
 ): (state: StateView) => void {
   /** The last state of each node that has run. */
@@ -62,7 +61,6 @@ export function progressLogger(
 
   /** Such a node's container still runs, so `docker compose start` would do nothing. */
   function logKilledNodes({ nodes, faults }: StateView): void {
-    if (format !== 'text') return;
     const isKilled = (name: string): boolean => faults.some(({ verb, args }) => verb === 'kill' && args[0] === name);
     const killed = nodes
       .filter(({ name, state }) => state === 'down' && isKilled(name) && restartCommandOf(name) !== undefined)
@@ -84,10 +82,7 @@ export function progressLogger(
   function logBugs({ verdicts }: StateView): void {
     const bugs = verdicts.filter(({ verdict }) => verdict === 'bug');
     for (const bug of bugs.filter(({ rule }) => !rulesWithBug.includes(rule)))
-      log.warn(
-        { rule: bug.rule },
-        `the verdict of ${bug.rule} is bug: ${format === 'text' ? describeVerdict(bug) : bug.detail}`,
-      );
+      log.warn({ rule: bug.rule }, `the verdict of ${bug.rule} is bug: ${bug.detail}`);
     rulesWithBug = bugs.map(({ rule }) => rule);
   }
 
@@ -100,7 +95,7 @@ export function progressLogger(
     const isNews = answer !== saidOfClocks && (answer !== 'apart' || saidOfClocks !== 'agree');
     if (!isNews && (!hasStatusLine || answer === 'agree')) return;
     saidOfClocks = answer;
-    const text = describeInFull(agreement, undefined, format === 'text' ? state.spreadUs : null);
+    const text = describeInFull(agreement, undefined, state.spreadUs);
     log[isNews && kind === 'stuck' ? 'warn' : 'info']({ clocks: agreement }, text);
   }
 
@@ -114,7 +109,7 @@ export function progressLogger(
     const election = state.elections.last;
     // A candidate that was paused can win an election that had seemed to be over.
     if (election !== null && (election.beganUs !== logged?.beganUs || election.leader !== logged.leader)) {
-      logElection(log, election, format);
+      logElection(log, election);
       logged = election;
     }
 
@@ -122,7 +117,7 @@ export function progressLogger(
     const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
     const isStatusDue = now >= statusDueMs || (!hasStatus && isComplete);
     if (isStatusDue) {
-      logStatus(log, state, format);
+      logStatus(log, state);
       hasStatus = true;
       statusDueMs = now + statusEveryMs;
     }
@@ -135,7 +130,7 @@ export function progressLogger(
   };
 }
 
-function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, format: LogFormat): void {
+function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
   const absent = nodes.filter(({ up }) => !up);
   const down = absent.map(({ name }) => name);
   const absences = [...new Set(absent.map(({ state }) => state))].map((state) => {
@@ -143,25 +138,19 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, format: 
     return `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} ${state}`;
   });
   const splitBrain = describeSplitBrain({ nodes });
-  // JSON logs keep the released sentence.
-  const clocks = format === 'text' ? "the members' clocks" : 'the clocks';
   const parts = [
     splitBrain !== undefined
       ? `there are ${splitBrain}`
       : leader === null
         ? 'there is no leader'
         : `the leader is ${leader}`,
-    ...(spreadUs === null ? [] : [`${clocks} are ${formatForLog(format, spreadUs)} apart (spread)`]),
+    ...(spreadUs === null ? [] : [`the members' clocks are ${describeDuration(spreadUs)} apart (spread)`]),
     ...absences,
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
 }
 
-function logElection(
-  log: Logger,
-  { algorithm, leader, term, durationUs, messages, delivered }: ElectionView,
-  format: LogFormat,
-): void {
+function logElection(log: Logger, { algorithm, leader, term, durationUs, messages, delivered }: ElectionView): void {
   const sent = Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0);
   const outcome =
     leader === null
@@ -169,9 +158,9 @@ function logElection(
       : `${leader} won the ${algorithm} election (term ${termNumberOf(term)})`;
   log.info(
     { algorithm, leader, term, durationUs, sent },
-    `${outcome}; it took ${formatForLog(format, durationUs)} and ${pluralise(sent, 'message')}`,
+    `${outcome}; it took ${describeDuration(durationUs)} and ${pluralise(sent, 'message')}`,
   );
-  // The entry above is a released one. The views and the formulas count the delivered messages.
+  // The views and the formulas count the delivered messages.
   if (delivered !== sent)
     log.info({ delivered }, `${delivered} of these messages ${delivered === 1 ? 'was' : 'were'} delivered`);
 }

@@ -81,7 +81,7 @@ export function startNode(
 
   // The state and the clock, which survive a restart.
   const restored = restoreOrExit(config, log, exit);
-  const disk = new DiskWatch(log, config.logFormat);
+  const disk = new DiskWatch(log);
   const background = new BackgroundWrites(restored, log);
   const stopPersisting = keepPersistingFrequency(restored, background, () =>
     isStarted ? runtime.snapshot().reading.frequency : undefined,

@@ -46,7 +46,7 @@ export function eventLogger(
   const conditions = new LastingConditions();
   const suspects = new Set<number>();
   const reclaims = new Reclaims();
-  const explainFirstRound = firstRoundExplainer(nameOf, { showsAdjustments: format === 'text' });
+  const explainFirstRound = firstRoundExplainer(nameOf, { showsAdjustments: true });
   let pending: Broadcast | undefined;
 
   function flush(): void {
@@ -66,7 +66,6 @@ export function eventLogger(
     pending.to.push(nameOf(to));
   }
 
-  /** People read the text format, so it tells a story. The JSON format has one released entry for each event. */
   function retell(event: HistoryEvent, line: LogLine): LogLine {
     for (const ending of conditions.end(event)) log.info({ event: event.kind }, ending);
     return conditions.retell(event, clockStory.retell(event, line));
@@ -79,11 +78,10 @@ export function eventLogger(
     // With AVERAGE=mean or median, every round would be explained.
     if (!wasCorrected || !('rule' in event && event.rule === average))
       for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
-    // JSON logs keep the released sentence.
-    const explained = format === 'text' ? reclaims.explain(event) : event;
-    const line = lineOf(explained, { nameOf, average, format, wasCorrected, suspects, isAbsent });
-    const told = format === 'text' ? retell(event, line) : line;
-    const { level } = told;
+    const line = lineOf(reclaims.explain(event), { nameOf, average, format, wasCorrected, suspects, isAbsent });
+    const told = retell(event, line);
+    // Only the text format leaves out routine entries and repeated warnings.
+    const level = told.level === 'debug' && format === 'json' ? line.level : told.level;
     wasCorrected ||= isCorrection(event);
     if (event.kind === 'heartbeat.suspected' && level !== 'debug') suspects.add(event.peer);
     if (event.kind === 'heartbeat.trusted') suspects.delete(event.peer);

@@ -8,14 +8,13 @@
 
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/core/message-names.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import { describeSigned } from '../../../shared/core/text/duration.ts';
-import { formatOffset } from '../../../shared/core/time.ts';
+import { describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { type EventSentence, type SaidKind, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { readingFailures } from '../../../shared/runtime/sentences/reasons.ts';
-import { formatForLog, type LogFormat, routineLevel } from '../log.ts';
+import { type LogFormat, routineLevel } from '../log.ts';
 import { sanitise } from '../log-text.ts';
 
 export type NameOf = (id: number) => string;
@@ -66,13 +65,13 @@ const kindsInPastTense: ReadonlySet<string> = new Set<SaidKind>([
   'mutex.fenced',
 ]);
 
-function toSentence(event: HistoryEvent, { nameOf, format }: LineContext): EventSentence | undefined {
+function toSentence(event: HistoryEvent, { nameOf }: LineContext): EventSentence | undefined {
   const style: Style = {
     tense: kindsInPastTense.has(event.kind) ? 'past' : 'present',
     nameOf,
     listNodes: (ids) => ids.map(nameOf).join(', '),
-    formatSpan: (us) => formatForLog(format, us),
-    formatSigned: format === 'text' ? describeSigned : formatOffset,
+    formatSpan: describeDuration,
+    formatSigned: describeSigned,
   };
   return sentenceOf(event, style, { subjects: [] });
 }
@@ -93,6 +92,7 @@ function levelOf(event: HistoryEvent, { format, isAbsent }: LineContext): LogLin
     case 'berkeley.readmitted':
     case 'mutex.reclaimed':
     case 'mutex.regenerated':
+    case 'clock.fault':
       return 'info';
     case 'berkeley.round-refused':
     case 'berkeley.excluded':
@@ -106,11 +106,8 @@ function levelOf(event: HistoryEvent, { format, isAbsent }: LineContext): LogLin
       return 'warn';
     case 'heartbeat.suspected':
       return isAbsent(event.peer) ? routineLevel(format, 'warn') : 'warn';
-    case 'clock.fault':
-      return format === 'text' ? 'info' : undefined;
     case 'mutex.blocked':
-      if (event.on.length > 0) return 'warn';
-      return format === 'text' ? 'info' : undefined;
+      return event.on.length > 0 ? 'warn' : 'info';
     case 'ledger.accepted':
       return event.stale ? 'warn' : undefined;
     default:
@@ -168,9 +165,6 @@ function lineWithContext(event: HistoryEvent, context: LineContext): LogLine | u
     case 'message.dropped':
       if (!isElectionMessage(event.message)) return undefined;
       return info(`${describeMessage(event.message, nameOf)} to ${nameOf(event.to)} ${dropCauses[event.why]}`);
-    // JSON logs keep the released sentence.
-    case 'mutex.blocked':
-      return info('is no longer waiting for a suspected node');
     case 'clock.status':
       return statusLine(event, context);
     case 'berkeley.round-finished':
@@ -180,21 +174,17 @@ function lineWithContext(event: HistoryEvent, context: LineContext): LogLine | u
       );
     case 'berkeley.ignored':
       if (event.reason !== 'panic') return undefined;
-      // A node cannot know whether its own clock is the wrong one. JSON logs keep the released sentence.
-      return warn(
-        `refuses to move its clock, because ${readingFailures.panic}${context.format === 'text' ? '' : `; to repair it, restart ${nameOf(event.node)}`}`,
-      );
+      // A node cannot know whether its own clock is the wrong one, so it names no remedy.
+      return warn(`refuses to move its clock, because ${readingFailures.panic}`);
     default:
       return undefined;
   }
 }
 
 function statusLine(event: EventOf<'clock.status'>, context: LineContext): LogLine {
-  const { status, why } = event;
+  const { status } = event;
   if (status === 'synchronized') return info('clock is synchronised');
-  // A JSON entry has the sign of the history.
-  const reason = context.format === 'text' ? toSentence(event, context)?.reason : why;
-  return info(`clock is ${status === 'unknown' ? 'not synchronised' : status}: ${reason}`);
+  return info(`clock is ${status === 'unknown' ? 'not synchronised' : status}: ${toSentence(event, context)?.reason}`);
 }
 
 const algorithmOf = {
@@ -204,12 +194,12 @@ const algorithmOf = {
   'program.adjusted': 'your program',
 } as const;
 
-function correctionLine({ kind, by, how }: Correction, { wasCorrected, format }: LineContext): LogLine {
+function correctionLine({ kind, by, how }: Correction, { wasCorrected }: LineContext): LogLine {
   const manner = how === 'step' ? 'in one step' : 'gradually';
   const change =
     by === 0
       ? 'no change is needed'
-      : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${formatForLog(format, by)}, ${manner}`;
+      : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${describeDuration(by)}, ${manner}`;
   const text = `${wasCorrected ? '' : 'first '}clock correction (${algorithmOf[kind]}): ${change}`;
   return wasCorrected && how === 'slew' ? debug(text) : info(text);
 }

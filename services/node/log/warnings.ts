@@ -1,11 +1,12 @@
 /** The warnings of a node that come from no event of its history. */
+import { describeDuration } from '../../../shared/core/text/duration.ts';
 import {
   abandonedMembers,
   detectorDefaults,
   detectorTimeout,
   isWaitingForMembers,
 } from '../../../shared/runtime/node/node.ts';
-import { createLogThrottle, formatForLog, routineLevel, sanitise } from '../../common/log.ts';
+import { createLogThrottle, routineLevel, sanitise } from '../../common/log.ts';
 import type { HandshakeFailure } from '../../common/net/handshake.ts';
 import type { Ticker } from '../../common/ticker.ts';
 import type { NodeContext } from '../context.ts';
@@ -29,7 +30,7 @@ export function reportStall({ config, log, metrics, runtime }: NodeContext, forU
   const isNoticed =
     forUs > detectorTimeout(config.node.election?.detector ?? detectorDefaults) &&
     !isWaitingForMembers(runtime().state);
-  const text = `was paused or too busy to run for ${formatForLog(config.logFormat, forUs)}`;
+  const text = `was paused or too busy to run for ${describeDuration(forUs)}`;
   log[isNoticed && !isExplained ? 'warn' : routineLevel(config.logFormat, 'warn')]({ forUs }, text);
   metrics.meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
 }
