@@ -3,9 +3,10 @@
  * web UI can use it too.
  */
 
+import { describeExactly } from '../../shared/core/text/duration.ts';
 import { builtInFolderOf, builtInWorkloadOf, readBuiltIn } from '../../shared/teaching/assignments/catalogue.ts';
 import { describeSpecialCases } from '../../shared/teaching/assignments/stages/special-cases.ts';
-import { formatLength, hasPoints } from '../../shared/teaching/assignments/text.ts';
+import { hasPoints } from '../../shared/teaching/assignments/text.ts';
 import type { Assignment, AssignmentName, MessageLimit, Stage } from '../../shared/teaching/assignments/types.ts';
 import { type Language, languages, programNameOf, settings } from './languages.ts';
 
@@ -113,7 +114,7 @@ function listSpecialCases(stages: readonly Stage[]): readonly string[] {
 function describeLimit(messages: MessageLimit | undefined): string {
   if (messages === undefined) return 'no limit';
   const { limit, per, after } = messages;
-  return `\`${limit}\` for each ${per}${after > 0 ? `, after the first ${formatLength(after)}` : ''}`;
+  return `\`${limit}\` for each ${per}${after > 0 ? `, after the first ${describeExactly(after)}` : ''}`;
 }
 
 /** The tasks are written with the names of the Python library. This function translates one piece of inline code. */

@@ -6,7 +6,7 @@
  * `shared/runtime/sentences/reasons.ts`.
  */
 import type { NodeId } from './protocol.ts';
-import { type Duration, formatBound, formatOffset, milliseconds } from './time.ts';
+import { type Duration, milliseconds } from './time.ts';
 
 /** The stored text of each kind, which must never change. Any further texts are those of releases before 0.2.0. */
 const plainTexts = {
@@ -54,11 +54,13 @@ export type Reason =
   /** A text that no code needs to recognise, or one of a later release. */
   | { readonly kind: 'other'; readonly text: string };
 
+const toStoredMs = (us: Duration): string => `${(Math.abs(us) / 1_000).toFixed(3)}ms`;
+
 /** Returns the `why` of an event. */
 export function encodeReason(reason: Reason): string {
   if (reason.kind === 'other') return reason.text;
   if (reason.kind === 'contradiction')
-    return `a clock jumped, froze or drifts too fast: the offset to the leader changed by ${formatOffset(reason.change)}, but only ${formatBound(reason.limit)} is possible`;
+    return `a clock jumped, froze or drifts too fast: the offset to the leader changed by ${reason.change < 0 ? '-' : '+'}${toStoredMs(reason.change)}, but only ±${toStoredMs(reason.limit)} is possible`;
   const [text] = texts[reason.kind];
   const withPeer = 'peer' in reason ? text.replace('#', `${reason.peer}`) : text;
   return 'candidate' in reason ? withPeer.replace('#', `${reason.candidate}`) : withPeer;

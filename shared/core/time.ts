@@ -63,28 +63,6 @@ export const driftOver = (span: Duration, rate: Ppm): Duration => microseconds((
 export const maxDriftOver = (span: Duration, rate: Ppm): Duration =>
   Math.ceil((Math.abs(span) * rate) / 1e6) as Duration;
 
-const unitLengths = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 } as const;
-
-// The formats of released text, such as JSON and transcripts. People read those of `text/duration.ts`.
-
-/** Formats `us` microseconds as `1.5 s` or `250 ms`. Without `decimals`, the number is not rounded. */
-export function formatDuration(us: number, unit: keyof typeof unitLengths, decimals?: number): string {
-  const count = us / unitLengths[unit];
-  return `${decimals === undefined ? count : count.toFixed(decimals)} ${unit}`;
-}
-
-/** A measured length of time for a sentence, in a suitable unit: `856.0 ms`, `12.5 s`, `29 min`, `33 h`. */
-export function formatSpan(us: number): string {
-  const length = Math.abs(us);
-  if (length < 100e6) return formatDuration(us, length < 999_950 ? 'ms' : 's', 1);
-  return formatDuration(us, length < 7_200e6 ? 'min' : 'h', 0);
-}
-
-/** Formats as `+1.250ms`: always signed and in milliseconds, so that columns of offsets line up. */
-export const formatOffset = (d: Duration): string => `${d < 0 ? '-' : '+'}${(Math.abs(d) / 1_000).toFixed(3)}ms`;
-/** Formats as `±0.850ms`. */
-export const formatBound = (d: Duration): string => `±${(d / 1_000).toFixed(3)}ms`;
-
 const unitNames: readonly (readonly [factor: number, names: RegExp])[] = [
   [1, /^(?:[uµμ]s|usecs?|microseconds?)$/],
   [1e3, /^(?:ms|msecs?|milliseconds?)$/],

@@ -15,6 +15,7 @@ import type { Verdict } from '../checkers/verdict.ts';
 import type { Assumption } from '../core/assumptions.ts';
 import { isSilent, type NodeState, type SilentState } from '../core/node-state.ts';
 import type { NodeId } from '../core/protocol.ts';
+import { describeDuration } from '../core/text/duration.ts';
 import { type Duration, later, type TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
 import { ElectionRecorder } from './election-steps.ts';
@@ -129,7 +130,7 @@ export class LiveChecker {
     this.#reportBrokenAssumption(
       'awake-observer',
       [],
-      `the console stalled for ${(gapUs / 1e6).toFixed(1)} s`,
+      `the console stalled for ${describeDuration(gapUs)}`,
       at,
       forever,
     );

@@ -9,9 +9,11 @@
  *
  * An inferred event has `seq` 0.
  */
+
 import { isDeferrable } from '../checkers/deferrable.ts';
 import type { MaybeLate } from '../checkers/silences.ts';
 import { parseTerm } from '../core/protocol.ts';
+import { describeDuration } from '../core/text/duration.ts';
 import type { TrueTime } from '../core/time.ts';
 import { type EventBody, type EventOf, type HistoryEvent, isClockEvent } from '../runtime/history.ts';
 import { clockAt, pendingAt, storedOffsetAt } from '../runtime/oracle.ts';
@@ -179,7 +181,7 @@ export class NodeStream {
     // No other node depends on a device, so only a fault of its clock matters if its checks begin late.
     const isNewDevice = role === 'device' && (needed.incarnation !== this.#incarnation || !this.#told.isRunning);
     if (isNewDevice && !late.some(({ kind }) => kind === 'clock.fault')) return;
-    const why = `events of ${name} arrived ${((from - needed.trueUs) / 1e3).toFixed(1)} ms too late`;
+    const why = `events of ${name} arrived ${describeDuration(from - needed.trueUs)} too late`;
     this.#listener.onMissed(this.node, 'awake-observer', why, (late[0] ?? needed).trueUs, from);
   }
 

@@ -4,10 +4,10 @@
  */
 
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import { describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
+import { describeDuration, describeSigned, formatElapsed } from '../../../shared/core/text/duration.ts';
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import { type Duration, formatDuration, minus, sum } from '../../../shared/core/time.ts';
+import { type Duration, minus, sum } from '../../../shared/core/time.ts';
 import { waitsFor } from '../../../shared/monitor/frames/waits.ts';
 import { purposeOf } from '../../../shared/monitor/lock/facts.ts';
 import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
@@ -152,10 +152,10 @@ export class Story {
   /** The run up to `span`, in at most `rows` lines. */
   lines(span: Duration, rows: number, columns: number): readonly string[] {
     const steps = this.#listSteps(span);
-    const timeWidth = formatDuration(steps.at(-1)?.atUs ?? 0, 's', 3).length + 2;
+    const timeWidth = formatElapsed(steps.at(-1)?.atUs ?? 0).length + 2;
     const format = (time: string, text: string): readonly string[] =>
       wrapLine(`${time.padStart(timeWidth)}  ${printable(text)}`, columns, ' '.repeat(timeWidth + 4));
-    const formatLine = ({ atUs, text }: Line): readonly string[] => format(formatDuration(atUs, 's', 3), text);
+    const formatLine = ({ atUs, text }: Line): readonly string[] => format(formatElapsed(atUs), text);
     const join = (told: readonly Topic[], spreadMs: number): readonly Line[] =>
       joinSteps(
         steps.filter(({ topic }) => told.includes(topic)),

@@ -1,5 +1,5 @@
 /** The text and the JSON of a run. They give facts, and leave the verdict to the reader. */
-import { describeDuration } from '../../../shared/core/text/duration.ts';
+import { describeDuration, describeExactly } from '../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import { mean } from '../../../shared/core/time.ts';
@@ -14,7 +14,7 @@ const firstNameOf = ({ programs }: Setup): string => programs[0]?.name ?? '';
 
 function formatFaults({ faults, programs }: Setup): readonly string[] {
   const steps = faults.map(
-    ({ verb, process, atUs }) => `${verb} ${programs[process]?.name} at ${describeDuration(atUs, 1)}`,
+    ({ verb, process, atUs }) => `${verb} ${programs[process]?.name} at ${describeExactly(atUs)}`,
   );
   return steps.length === 0 ? [] : [`Faults, counted from the start of the last process: ${steps.join(', ')}.`];
 }
@@ -32,7 +32,7 @@ export function formatStart(setup: Setup): readonly string[] {
       ...setup.programs.map(({ name, clockErrorUs }) => row(name, clockErrorUs)),
       row('the mean', mean(offsets)),
     ]),
-    `A message takes ${describeDuration(setup.delayUs, 1)} in each direction. Python is ${setup.python.version}.`,
+    `A message takes ${describeExactly(setup.delayUs)} in each direction. Python is ${setup.python.version}.`,
     '[Brackets] compare a printed time with these uncorrected clocks at that moment.',
     ...formatFaults(setup),
     '',

@@ -27,7 +27,7 @@ export const formatTrueOffset = (clock: { readonly trueOffsetFromLeaderUs: numbe
 export const formatPpm = (rate: number | null | undefined): string =>
   rate === null || rate === undefined ? dash : `${rate < 0 ? '−' : '+'}${Math.abs(rate).toFixed(0)}${gap}ppm`;
 /** What a rate adds in one minute, without its sign: `4.8 ms` for 80 ppm. */
-export const formatPerMinute = (ppm: number): string => `${(Math.abs(ppm) * 0.06).toFixed(1)}${gap}ms`;
+export const formatPerMinute = (ppm: number): string => formatTimeSpan(ppm * 60);
 /** `12,345`. Small numbers skip `toLocaleString`, whose first call takes about half an animation frame. */
 export const formatCount = (n: number): string => (n < 1_000 ? `${n}` : n.toLocaleString('en-US'));
 

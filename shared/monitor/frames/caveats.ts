@@ -1,5 +1,6 @@
 /** One-sentence warnings that apply to everything the console shows. The web UI and the CLI both display them. */
 import type { HostView, NodeView, StateView } from './live-frames.ts';
+import { describeDuration } from '../../core/text/duration.ts';
 
 export const caveatsOf = ({ nodes, hosts }: Pick<StateView, 'nodes' | 'hosts'>): readonly string[] => [
   ...describeOtherVersions(nodes),
@@ -32,5 +33,5 @@ function describeHosts(hosts: readonly HostView[]): string {
     return `${hosts.length} hosts without a shared true time: set TRUE_TIME=hosts for every node and the console`;
   if (!Number.isFinite(skewUs))
     return `${hosts.length} hosts, some without a clock error bound: true time is unknown, so checks that need it are inconclusive`;
-  return `${hosts.length} hosts: true time comes from their own clocks, which may be ${(skewUs / 1e3).toFixed(1)} ms apart; smaller differences are inconclusive`;
+  return `${hosts.length} hosts: true time comes from their own clocks, which may be ${describeDuration(skewUs)} apart; smaller differences are inconclusive`;
 }

@@ -2,7 +2,7 @@
 
 import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
 import { amount, Clause, clause, type Text } from '../../core/text/clause.ts';
-import { describeDuration } from '../../core/text/duration.ts';
+import { describeExactly } from '../../core/text/duration.ts';
 import type { Duration } from '../../core/time.ts';
 import type { Delay } from './delay.ts';
 import {
@@ -66,22 +66,21 @@ function describeShaping(fault: Exclude<ShapingFault<string>, { verb: 'hold' }>)
 }
 
 function describeDelay(delay: Delay): string {
-  const exact = (us: number): string => describeDuration(us, 1);
   switch (delay.distribution) {
     case 'constant':
-      return exact(delay.value);
+      return describeExactly(delay.value);
     case 'uniform':
-      return `${exact(delay.least)} to ${exact(delay.most)}`;
+      return `${describeExactly(delay.least)} to ${describeExactly(delay.most)}`;
     case 'normal':
-      return `${exact(delay.mean)} on average (standard deviation ${exact(delay.deviation)})`;
+      return `${describeExactly(delay.mean)} on average (standard deviation ${describeExactly(delay.deviation)})`;
     case 'exponential':
-      return `${exact(delay.mean)} on average (exponential)`;
+      return `${describeExactly(delay.mean)} on average (exponential)`;
     case 'shifted':
-      return `${exact(delay.least)} plus ${exact(delay.mean)} on average (exponential)`;
+      return `${describeExactly(delay.least)} plus ${describeExactly(delay.mean)} on average (exponential)`;
     case 'pareto':
-      return `at least ${exact(delay.least)} (Pareto, shape ${delay.shape})`;
+      return `at least ${describeExactly(delay.least)} (Pareto, shape ${delay.shape})`;
     case 'trace':
-      return `${delay.delays.map(exact).join(', ')} in turn`;
+      return `${delay.delays.map(describeExactly).join(', ')} in turn`;
   }
 }
 

@@ -1,7 +1,7 @@
 /** Tells a user who steps a clock whether its repair will take minutes, or will be refused. Times are in microseconds. */
+
 import { defaultPolicy, panicLimit } from '../../core/correction-policy.ts';
-import { describeAge } from '../../core/text/duration.ts';
-import { formatDuration } from '../../core/time.ts';
+import { describeAge, describeDuration } from '../../core/text/duration.ts';
 import type { ClusterClocks } from '../clock-agreement.ts';
 import { foreseeStep } from '../step-forecast.ts';
 import { describeRemedy, outlookOf } from './clock-agreement.ts';
@@ -21,7 +21,7 @@ export function describeRepair(cluster: ClusterClocks, name: string, byUs: numbe
   if (next?.kind === 'stuck') {
     if (next.reason !== 'refuses' && next.reason !== 'refused') return `${outlookOf(next)?.toString()}.`;
     const refusing = next.reason === 'refused' ? 'The other nodes' : next.node;
-    return `${refusing} will refuse a correction of more than ${formatDuration(panicLimit, 's')}. To repair it, ${describeRemedy(next)}.`;
+    return `${refusing} will refuse a correction of more than ${describeDuration(panicLimit)}. To repair it, ${describeRemedy(next)}.`;
   }
   if (next?.kind !== 'converging' || next.neededUs < longRepairUs) return undefined;
   const time = describeAge(next.neededUs);

@@ -5,8 +5,8 @@
 
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { isSilent } from '../../core/node-state.ts';
+import { formatElapsed } from '../../core/text/duration.ts';
 import { printable } from '../../core/text/printable.ts';
-import { formatDuration } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { familyOfMessage, messageFamilies } from '../../runtime/node/catalogue.ts';
 import { type BarKind, Bars } from '../diagram/bars.ts';
@@ -205,7 +205,7 @@ function ticksAfterGaps({ events, fromUs }: Excerpt, { xOf, gaps }: TimeAxis): r
   const ticks: Tick[] = [];
   for (const atUs of [fromUs, ...gaps.map(({ untilUs }) => untilUs)])
     if (xOf(atUs) - (ticks.at(-1)?.x ?? -plotWidth) > minTickDistance * 0.6)
-      ticks.push({ x: xOf(atUs), text: formatDuration(atUs - (events[0]?.trueUs ?? fromUs), 's', 3) });
+      ticks.push({ x: xOf(atUs), text: formatElapsed(atUs - (events[0]?.trueUs ?? fromUs)) });
   return ticks;
 }
 
@@ -217,7 +217,7 @@ function secondTicks({ events, fromUs, untilUs }: Excerpt): readonly Tick[] {
   for (let i = 0; stepUs < minTickDistance * usPerPixel; i++) stepUs *= i % 3 === 1 ? 2.5 : 2;
   const ticks: Tick[] = [];
   for (let us = Math.ceil((fromUs - originUs) / stepUs) * stepUs; originUs + us <= untilUs; us += stepUs)
-    ticks.push({ x: (originUs + us - fromUs) / usPerPixel, text: formatDuration(us, 's') });
+    ticks.push({ x: (originUs + us - fromUs) / usPerPixel, text: `${us / 1e6} s` });
   return ticks;
 }
 

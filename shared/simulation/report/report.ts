@@ -4,9 +4,10 @@
  */
 
 import type { NodeId } from '../../core/protocol.ts';
+import { describeBound, describeExactly, describeSigned } from '../../core/text/duration.ts';
 import { printable } from '../../core/text/printable.ts';
 import { formatTable } from '../../core/text/table.ts';
-import { type Duration, formatOffset as format, formatBound, formatDuration } from '../../core/time.ts';
+import type { Duration } from '../../core/time.ts';
 import type { ClockAt } from '../../runtime/oracle.ts';
 import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
 import { type Names, nameOf, nameWidth } from './transcript.ts';
@@ -78,10 +79,10 @@ export function listExpectations(
 }
 
 export const describeDeclinedSwitch = ({ at, why }: NonNullable<ReportParts['declinedSwitches']>[number]): string =>
-  `At ${formatDuration(at, 's')} nothing was switched: ${why}.`;
+  `At ${describeExactly(at)} nothing was switched: ${why}.`;
 
 export const describeJitter = (jitter: Duration): string =>
-  `Messages took up to ${format(jitter).slice(1)} longer than their link delay, so results may differ from calculated values by that much.`;
+  `Messages took up to ${describeExactly(jitter)} longer than their link delay, so results may differ from calculated values by that much.`;
 
 const formatSection = (heading: string, lines: readonly string[]): readonly string[] => [
   '',
@@ -98,10 +99,10 @@ function formatClocks(clocks: ReportParts['clocks'], names: Names): readonly str
     const estimate =
       boundUs === null
         ? 'no error bound'
-        : `offset ${formatOffset(offsetFromLeaderUs)} ${formatBound(boundUs)}, true offset ${formatOffset(trueOffsetFromLeaderUs)}`;
-    return [printable(nameOf(names, id)), `error ${format(errorUs)}, ${estimate}`];
+        : `offset ${formatOffset(offsetFromLeaderUs)} ${describeBound(boundUs, true)}, true offset ${formatOffset(trueOffsetFromLeaderUs)}`;
+    return [printable(nameOf(names, id)), `error ${formatOffset(errorUs)}, ${estimate}`];
   });
   return formatLabelled(rows, nameWidth(names));
 }
 
-const formatOffset = (us: Duration | null): string => (us === null ? 'unknown' : format(us));
+const formatOffset = (us: Duration | null): string => (us === null ? 'unknown' : describeSigned(us, true));

@@ -9,8 +9,9 @@
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { describeClockReason, toOffset } from '../../core/offset.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { describeBound, describeExactly, describeSigned } from '../../core/text/duration.ts';
 import { printable } from '../../core/text/printable.ts';
-import { type Duration, elapsed, formatBound, formatOffset, type TrueTime } from '../../core/time.ts';
+import { elapsed, type TrueTime } from '../../core/time.ts';
 import type { EventHeader, HistoryEvent } from '../../runtime/history.ts';
 
 export type Names = ReadonlyMap<NodeId, string>;
@@ -54,7 +55,7 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
     case 'message.sent':
       return `-> ${nameOf(names, event.to)} ${formatMessage(event.message, names)}`;
     case 'message.received':
-      return `<- ${nameOf(names, event.from)} ${displayNameOf(fullNameOf(event.message))} after ${(event.delayUs / 1e3).toFixed(3)}ms`;
+      return `<- ${nameOf(names, event.from)} ${displayNameOf(fullNameOf(event.message))} after ${describeExactly(event.delayUs)}`;
     case 'message.dropped':
       return `-x ${nameOf(names, event.to)} ${displayNameOf(fullNameOf(event.message))} (${event.why})`;
     case 'message.unanswered':
@@ -62,7 +63,7 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
     case 'link.shaped': {
       const { verb, to, how, lasts } = event;
       const receivers = to.length === 0 ? 'all' : to.map((id) => nameOf(names, id)).join('.');
-      return [' *', event.kind, verb, receivers, how, lasts === null ? '' : `for ${lasts / 1e6}s`]
+      return [' *', event.kind, verb, receivers, how, lasts === null ? '' : `for ${describeExactly(lasts)}`]
         .filter((part) => part !== '')
         .join(' ');
     }
@@ -70,11 +71,6 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
       return ` ~ ${formatSegment(event)}`;
     case 'clock.status':
       return ` * ${formatFields(protocolFields({ ...event, why: describeClockReason(event.why, formatOffset) }), names)}`;
-    case 'berkeley.round-finished': {
-      // Scripts read this line, so it keeps its released fields.
-      const { counted, ...released } = event;
-      return ` * ${formatFields(protocolFields(released), names)}`;
-    }
     default:
       return ` * ${formatFields(protocolFields(event), names)}`;
   }
@@ -97,11 +93,12 @@ function formatSegment({
   const estimate =
     offsetUs === null || boundUs === null
       ? 'no error bound'
-      : `offset ${formatOffset(toOffset(offsetUs))} ${formatBound(boundUs)}`;
+      : `offset ${formatOffset(toOffset(offsetUs))} ${describeBound(boundUs, true)}`;
   return `error ${formatOffset(errorUs)} rate ${formatRate(ratePpm)} ${estimate}, ${status}`;
 }
 
-const formatRate = (ppm: number): string => `${ppm < 0 ? '-' : '+'}${Math.abs(ppm).toFixed(1)}ppm`;
+const formatRate = (ppm: number): string => `${ppm < 0 ? '-' : '+'}${Math.abs(ppm).toFixed(1)} ppm`;
+const formatOffset = (us: number): string => describeSigned(us, true);
 
 /** An event without the common header fields. */
 function protocolFields(event: HistoryEvent): { readonly kind: string } {
@@ -131,8 +128,8 @@ function formatObject(value: object, names: Names): string {
 }
 
 function formatField(name: string, value: unknown, names: Names): string {
-  if (typeof value === 'number' && signedDurationFields.has(name)) return formatOffset(value as Duration);
-  if (typeof value === 'number' && durationFields.has(name)) return `${(value / 1e3).toFixed(3)}ms`;
+  if (typeof value === 'number' && signedDurationFields.has(name)) return formatOffset(value);
+  if (typeof value === 'number' && durationFields.has(name)) return describeExactly(value);
   if (typeof value === 'number' && nodeFields.has(name)) return nameOf(names, value as NodeId);
   if (Array.isArray(value)) return formatList(name, value, names);
   if (typeof value === 'object' && value !== null) return formatObject(value, names);

@@ -1,6 +1,7 @@
 /** Puts the steps of a failing run into the columns of a step diagram. */
 
-import { formatOffset, microseconds } from '../../core/time.ts';
+import { describeSigned } from '../../core/text/duration.ts';
+import { microseconds } from '../../core/time.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../../runtime/program/protocol.ts';
 import { formatTimestamp } from './text.ts';
 import type { Failure, TimedExchange } from './types.ts';
@@ -143,6 +144,6 @@ function effectOf(action: ProgramAction): readonly string[] {
   if (action.type === 'leader')
     return [`follow ${nameOf(action.id)}${typeof action.term === 'number' ? `, term ${action.term}` : ''}`];
   if (action.type === 'report') return [formatTimestamp(action.timestamp)];
-  if (action.type === 'adjust') return [formatOffset(microseconds(action.by))];
+  if (action.type === 'adjust') return [describeSigned(microseconds(action.by), true)];
   return action.type === 'enter' ? ['enter'] : [];
 }

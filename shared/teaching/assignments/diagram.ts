@@ -3,6 +3,7 @@
  * pixels.
  */
 
+import { formatElapsed } from '../../core/text/duration.ts';
 import { printable } from '../../core/text/printable.ts';
 import { drawFigure } from '../../simulation/diagram/figure.ts';
 import { textWidth } from '../../simulation/diagram/labels.ts';
@@ -41,7 +42,6 @@ export function layOutFailure(failure: ShownRun, width: number, maxColumns: numb
   );
   const xOf = (column: number): number => (Math.min(column, columns.length) - first + 0.5) * columnWidth;
   const endX = xOf(columns.length);
-  const timeOf = (atUs: number): string => `${(atUs / 1e6).toFixed(3)} s`;
   return {
     lanes: lanesOf(failure),
     width: Math.floor(endX + columnWidth / 2),
@@ -75,8 +75,8 @@ export function layOutFailure(failure: ShownRun, width: number, maxColumns: numb
         text: barTexts[kind],
       })),
     times: [
-      ...columns.slice(first).map((atUs, i) => ({ x: xOf(first + i), text: timeOf(atUs) })),
-      { x: endX, text: timeOf(failure.at), isViolation: true },
+      ...columns.slice(first).map((atUs, i) => ({ x: xOf(first + i), text: formatElapsed(atUs) })),
+      { x: endX, text: formatElapsed(failure.at), isViolation: true },
     ],
   };
 }

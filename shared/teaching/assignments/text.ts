@@ -1,15 +1,9 @@
-/** Node names, lengths of time, timestamps and points, as tasks and failures write them. */
+/** Node names, timestamps and points, as tasks and failures write them. */
 import { printable } from '../../core/text/printable.ts';
 import type { Timestamp } from '../../runtime/program/protocol.ts';
 
 /** In an assignment, the node with id 3 is named `n3`. */
 export const nameOf = (id: number): string => `n${id}`;
-
-/** `15 s`, `1.25 s`, `312.4 ms`, `0.35 ms`. */
-export function formatLength(us: number): string {
-  const ms = Math.abs(us) / 1e3;
-  return ms >= 1_000 ? `${Number((ms / 1e3).toFixed(2))} s` : `${Number(ms.toFixed(ms < 20 ? 2 : 1))} ms`;
-}
 
 /** `4`, `[2,0,1]`, `{1:2,3:1}`. */
 export function formatTimestamp(timestamp: Timestamp): string {

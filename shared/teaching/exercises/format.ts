@@ -1,9 +1,10 @@
 /**
  * Formats numbers as a student would write them in a calculation. Times are in microseconds, and nothing is rounded.
  */
+import { describeExactly } from '../../core/text/duration.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { formatTable } from '../../core/text/table.ts';
-import { formatDuration, seconds } from '../../core/time.ts';
+import { seconds } from '../../core/time.ts';
 
 export const dayUs = 86_400e6;
 export const halfDay = seconds(12 * 3_600);
@@ -42,22 +43,8 @@ export function toWorking(lines: readonly WorkingLine[]): {
   return { working, blocks };
 }
 
-/** `25 min`, `1 h 5 min 3.25 s`, `350 ms` or `0`, without a sign. */
-export function formatLength(us: number): string {
-  const total = Math.abs(us);
-  const hours = Math.floor(total / 3_600e6);
-  const minutes = Math.floor(total / 60e6) % 60;
-  const rest = total % 60e6;
-  const parts = [
-    hours > 0 && `${hours} h`,
-    minutes > 0 && `${minutes} min`,
-    rest > 0 && (rest < 1e6 ? formatDuration(rest, 'ms') : formatDuration(rest, 's')),
-  ];
-  return parts.filter(Boolean).join(' ') || '0';
-}
-
-/** The time since the start of a run: `1.250 s`. */
-export const formatElapsed = (us: number): string => `${(us / 1e6).toFixed(3)} s`;
+/** Exact, and without a sign. Zero needs no unit. */
+export const formatLength = (us: number): string => (us === 0 ? '0' : describeExactly(us));
 
 /** `+25 min`, `-350 ms` or `0`. */
 export const formatSigned = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${formatLength(us)}`;

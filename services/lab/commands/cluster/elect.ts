@@ -2,8 +2,8 @@
 
 import type { Command } from 'commander';
 import { termNumberOf } from '../../../../shared/core/protocol.ts';
+import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { type Duration, formatOffset } from '../../../../shared/core/time.ts';
 import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
@@ -73,7 +73,7 @@ async function elect(console: ConsoleEndpoint, from: string | undefined): Promis
 }
 
 const formatWinner = ({ leader, term, durationUs, delivered }: ElectionView): string =>
-  `${leader} leads (term ${termNumberOf(term)}), after ${formatOffset(durationUs as Duration).slice(1)} and ${pluralise(delivered, 'message')}`;
+  `${leader} leads (term ${termNumberOf(term)}), after ${describeDuration(durationUs)} and ${pluralise(delivered, 'message')}`;
 
 /** Returns the member named by `from`, or else the running member with the lowest id. */
 export function chooseInitiator({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {

@@ -3,8 +3,8 @@
 import { type Command, Option } from 'commander';
 import type { Algorithm } from '../../../../shared/algorithms/elections/config.ts';
 import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
+import { describeExactly } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { formatDuration } from '../../../../shared/core/time.ts';
 import { nemesisKinds } from '../../../../shared/runtime/faults/nemesis.ts';
 import { familyOfMessage } from '../../../../shared/runtime/node/catalogue.ts';
 import { choices } from '../../../../shared/runtime/wire/wire.ts';
@@ -87,7 +87,7 @@ export function registerCompare(program: Command): void {
         ...(isPartial
           ? [`Partial result: interrupted after ${runs.length} of ${pluralise(names.length, 'algorithm')}.`]
           : []),
-        `${pluralise(base.timeline.length, 'fault')} in ${formatDuration(flags.for, 's')}, seed ${flags.seed}, the same for every algorithm`,
+        `${pluralise(base.timeline.length, 'fault')} in ${describeExactly(flags.for)}, seed ${flags.seed}, the same for every algorithm`,
         ...(runs.length === 0 ? [] : ['', ...formatComparison(runs, { family, hasMessage })]),
       ];
       console.log(

@@ -4,6 +4,7 @@
  */
 
 import type { MutexAlgorithm, MutexConfig } from '../../../../shared/algorithms/locks/config.ts';
+import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { type Duration, milliseconds } from '../../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
@@ -81,7 +82,7 @@ function formatResult(
     saturated === undefined ? [] : [`${formatRounded(saturated)} at heavy load`],
   ].flat();
   const formatTimes = ({ meanMs, p50Ms, p95Ms }: TimeSummary): string =>
-    `mean ${meanMs.toFixed(1)} ms, median ${p50Ms.toFixed(1)} ms, 95 % within ${p95Ms.toFixed(1)} ms`;
+    `mean ${describeDuration(1_000 * meanMs)}, median ${describeDuration(1_000 * p50Ms)}, 95 % within ${describeDuration(1_000 * p95Ms)}`;
   return [
     `seed ${seed}, ${algorithm}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
     ...Object.entries(messages).map(

@@ -3,7 +3,8 @@
 import { type Command, Option } from 'commander';
 import type { Average } from '../../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import type { Estimator } from '../../../../shared/algorithms/clocks/cristian/estimators.ts';
-import { type Duration, formatDuration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
+import { describeExactly } from '../../../../shared/core/text/duration.ts';
+import { type Duration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import type { ClockAlgorithmName } from '../../../../shared/runtime/node/node.ts';
@@ -277,7 +278,6 @@ function formatResult({
   commits,
   verdicts,
 }: MeasuredClocks): readonly string[] {
-  const ms = (us: number): string => formatDuration(us, 'ms', 3);
   return [
     `seed ${runSeed}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
     ...Object.entries(messages).map(
@@ -285,13 +285,13 @@ function formatResult({
         `  ${kind.padEnd(18)} ${m.attempted} attempted, ${m.delivered} delivered, ${m.dropped} dropped, ${m.unanswered} unanswered`,
     ),
     `readings  ${clock.contained} of ${clock.samples} contained the true offset`,
-    `bound     mean ${ms(clock.boundMeanUs)}`,
-    `error     rms ${ms(clock.errorRmsUs)}, largest ${ms(clock.errorMaxUs)}`,
-    `spread    at most ${ms(clock.spreadUs)} at the end of a run`,
+    `bound     mean ${describeExactly(clock.boundMeanUs)}`,
+    `error     rms ${describeExactly(clock.errorRmsUs)}, largest ${describeExactly(clock.errorMaxUs)}`,
+    `spread    at most ${describeExactly(clock.spreadUs)} at the end of a run`,
     ...(commits === undefined
       ? []
       : [
-          `commits   ${commits.inversions} of ${commits.transactions} out of order; waited ${ms(commits.waitedUs)}, twice the bound is ${ms(commits.twiceBoundUs)}`,
+          `commits   ${commits.inversions} of ${commits.transactions} out of order; waited ${describeExactly(commits.waitedUs)}, twice the bound is ${describeExactly(commits.twiceBoundUs)}`,
         ]),
     ...verdicts.map((v) => `${v.verdict.padEnd(9)} ${v.rule}: ${v.detail}`),
   ];

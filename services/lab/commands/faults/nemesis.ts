@@ -4,6 +4,7 @@
  */
 
 import { Argument, type Command, Option } from 'commander';
+import { formatElapsed } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { explainLinkFault, explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { nemesisKinds } from '../../../../shared/runtime/faults/nemesis.ts';
@@ -104,7 +105,7 @@ async function runPlan(
 }
 
 function describeEntry(entry: TimelineEntry): string {
-  const when = `${(entry.at / 1e6).toFixed(1).padStart(6)} s  `;
+  const when = `${formatElapsed(entry.at, 1).padStart(8)}  `;
   if (isClusterRequest(entry)) return `${when}${entry.node}: ${entry.verb}`;
   return `${when}${isLinkFault(entry) ? explainLinkFault(entry).toString() : `${entry.node}: ${explainNodeFault(entry)}`}`;
 }

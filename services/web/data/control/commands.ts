@@ -5,7 +5,7 @@
  * This file has no view code and sends nothing.
  */
 
-import { describeDuration } from '../../../../shared/core/text/duration.ts';
+import { describeExactly } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -117,7 +117,7 @@ export const stepCommand = (node: string, ms: number, state?: StateView): Operat
   verb: 'step',
   args: [node, `${ms}ms`],
   summary: [
-    `${node}’s clock jumped by ${ms < 0 ? '-' : ''}${describeDuration(1_000 * ms, 1)}`,
+    `${node}’s clock jumped by ${ms < 0 ? '-' : ''}${describeExactly(1_000 * ms)}`,
     state && describeRepair(state, node, 1_000 * ms),
   ]
     .filter(Boolean)

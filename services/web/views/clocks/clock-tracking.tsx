@@ -9,6 +9,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { describeAge } from '../../../../shared/core/text/duration.ts';
 import type { CurvePoints } from '../../../../shared/monitor/frames/curves.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -209,7 +210,7 @@ function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined
   const marks = (dots: readonly Dot[]): string =>
     dots.map(([agoS, us]) => `M${x(agoS).toFixed(1)} ${y(us).toFixed(1)}h0`).join('');
   // A page that has just opened can lack the first exchanges, and so does not know their span.
-  const span = above.length < used ? '' : ` over ${usedS.toFixed(0)} s`;
+  const span = above.length < used ? '' : ` over ${describeAge(1e6 * usedS)}`;
   const caption = `A line fitted to ${used} exchanges${span}, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator ${describeGain(ratePpm)} relative to this one.`;
   return (
     <Figure

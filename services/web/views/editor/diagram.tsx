@@ -1,5 +1,7 @@
 /** The diagram of a run in the Code view. */
+
 import { useMemo } from 'preact/hooks';
+import { formatElapsed } from '../../../../shared/core/text/duration.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
 import type { Lane } from '../../../../shared/simulation/diagram/types.ts';
 import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
@@ -53,8 +55,7 @@ function planDiagram(whole: ShownRun, focusUs: number) {
   const count = Math.min(maxColumns, columnsOf(shown).columns.length - first);
   return {
     firstTime: focus - first,
-    extent:
-      count < columns.length ? `from ${(fromUs / 1e6).toFixed(1)} s to ${(shown.at / 1e6).toFixed(1)} s` : undefined,
+    extent: count < columns.length ? `from ${formatElapsed(fromUs, 1)} to ${formatElapsed(shown.at, 1)}` : undefined,
     layOut(width: number) {
       const layout = layOutFailure(shown, width, count);
       return { ...layout, times: (layout.times ?? []).filter(({ isViolation }) => isViolation !== true) };

@@ -1,7 +1,7 @@
 /** Expectations and helpers that the clock scenarios share. */
 
 import { amount, clause, joinClauses, type Text } from '../../../core/text/clause.ts';
-import { formatBound, milliseconds } from '../../../core/time.ts';
+import { milliseconds } from '../../../core/time.ts';
 import type { HistoryEvent } from '../../../runtime/history.ts';
 import { type ClockAt, errorAt, pendingAt } from '../../../runtime/oracle.ts';
 import { type Expectation, finalClocks, type Run } from '../scenario.ts';
@@ -40,7 +40,7 @@ function describeClock(clock: ClockAt | undefined): Text {
 
 /** Checks that the clocks differed at the start. Otherwise `endsSynchronised` would prove nothing. */
 export const startsUnsynchronised: Expectation = {
-  says: `the clocks begin more than ${formatBound(milliseconds(100)).slice(1)} apart`,
+  says: `the clocks begin more than 100 ms apart`,
   met: ({ history }) => {
     const initialErrors = new Map(
       history

@@ -1,8 +1,9 @@
 /** Compares the amounts of a program's adjustments with what its clocks needed. */
+import { describeDuration } from '../../../core/text/duration.ts';
 import { milliseconds, seconds } from '../../../core/time.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { cite, phrase } from '../phrase.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import type { CausalStep } from './causality.ts';
 import type { Hint } from './check.ts';
@@ -20,7 +21,7 @@ export const amountOf = ({ actions }: TimedExchange): number =>
 const offsetOf = ({ input, at }: TimedExchange): number => input.clock - at;
 const spreadOf = (values: readonly number[]): number => Math.max(...values) - Math.min(...values);
 const isAbout = (a: number, b: number): boolean => Math.abs(a - b) <= readingError;
-const describeMove = (us: number): string => `${us < 0 ? 'back' : 'forwards'} by ${formatLength(Math.abs(us))}`;
+const describeMove = (us: number): string => `${us < 0 ? 'back' : 'forwards'} by ${describeDuration(us)}`;
 
 /** No sum of the differences between the clocks gives such an amount. Later adjustments may look harmless. */
 export function explainHugeAdjustment(steps: readonly CausalStep[]): Hint | undefined {
@@ -38,7 +39,7 @@ export function explainHugeAdjustment(steps: readonly CausalStep[]): Hint | unde
   return joinHints(
     (quote) =>
       quote(
-        phrase`The clocks started only ${formatLength(spread)} apart, but the first adjustment of ${name}${cite(huge)} moved its clock ${describeMove(amountOf(huge))}.`,
+        phrase`The clocks started only ${describeDuration(spread)} apart, but the first adjustment of ${name}${cite(huge)} moved its clock ${describeMove(amountOf(huge))}.`,
         phrase`The first adjustment of ${name} was much larger than the differences between the clocks.`,
       ),
     isTime ? listUsualCauses(notDifference, mixed) : listUsualCauses(mixed, notDifference, 'it is not in seconds'),

@@ -1,8 +1,9 @@
 /** Checks the error bounds that a program gives to `adjust`. */
+import { describeAgainst } from '../../../core/text/duration.ts';
 import { milliseconds, type TrueTime } from '../../../core/time.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
 import { advise, joinHints } from '../hint.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf } from './causality.ts';
 import type { Check, Observed } from './check.ts';
 import { quietPeriodsOf } from './periods.ts';
@@ -79,7 +80,7 @@ export const checkBound: Check = (observed) => {
     return {
       invariant: 'clock.bound',
       message: (quote) =>
-        `${nameOf(node)} claims that its clock is within ${quote(formatLength(bound), 'a bound')} of the leader’s clock, but it is ${quote(formatLength(distanceTo(source)), 'further')} away.`,
+        `${nameOf(node)} claims that its clock is within ${quote(describeAgainst(bound, distanceTo(source)), 'a bound')} of the leader’s clock, but it is ${quote(describeAgainst(distanceTo(source), bound), 'further')} away.`,
       hint: joinHints(
         'The leader read its clock at some moment of the round trip. So the reading plus half of the round trip is wrong by at most that half.',
         advise('Add that half to the reading, and give it as the bound.'),

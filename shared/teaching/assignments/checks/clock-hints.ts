@@ -1,8 +1,9 @@
 /** Says what the steps show about two clocks that differ, and what usually causes it. */
+import { describeDuration } from '../../../core/text/duration.ts';
 import { milliseconds, seconds } from '../../../core/time.ts';
 import { advise, joinHints, listUsualCauses } from '../hint.ts';
 import { cite, phrase } from '../phrase.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import {
   adjusts,
   amountOf,
@@ -94,7 +95,7 @@ function explainNoAdjustment(situation: Situation): Hint {
   const timer = explainRunningTimer(observed, { at, since: period.from, nodes: [...period.running.keys()] });
   return joinHints(
     steps.some(adjusts)
-      ? `Neither node has adjusted its clock in the last ${formatLength(at - from)}.`
+      ? `Neither node has adjusted its clock in the last ${describeDuration(at - from)}.`
       : 'No node has called adjust.',
     timer && advise('If the next synchronisation waits for this timer, choose a shorter time.'),
     explainMessages(situation) ?? explainSilence(situation, timer !== undefined),
@@ -142,7 +143,7 @@ function explainMessages({ recent, period }: Situation): Hint | undefined {
 
 function explainSilence(situation: Situation, isTimerRunning: boolean): Hint {
   const { steps, recent, from, at } = situation;
-  const silence = `In the last ${formatLength(at - from)}, no node has sent a message to another`;
+  const silence = `In the last ${describeDuration(at - from)}, no node has sent a message to another`;
   const timer = recent.findLast(({ input }) => input.type === 'timer');
   if (timer !== undefined)
     return joinHints(
@@ -184,7 +185,7 @@ function explainUnmovedClock(situation: Situation): Hint | undefined {
     (node) => node !== leader && !recent.some((step) => step.node === node && adjusts(step)),
   );
   if (unmoved === undefined) return undefined;
-  const fact = `${nameOf(unmoved)} has not adjusted its clock in the last ${formatLength(at - from)}.`;
+  const fact = `${nameOf(unmoved)} has not adjusted its clock in the last ${describeDuration(at - from)}.`;
   const last = recent.findLast((step) => step.node === unmoved && senderOf(step) !== undefined);
   if (last === undefined) {
     const unanswered = findUnanswered(recent, unmoved);
@@ -228,7 +229,7 @@ function explainSmallAdjustments({ steps, leader, ahead, behind, isAveraged }: S
     )
     ?.at(-1);
   if (last === undefined) return undefined;
-  const example = ` The last was ${formatLength(Math.abs(last.by))}, when the clock was ${formatLength(Math.round(Math.abs(last.distance)))} from ${isAveraged ? 'the average' : 'the leader’s'}.`;
+  const example = ` The last was ${describeDuration(last.by)}, when the clock was ${describeDuration(last.distance)} from ${isAveraged ? 'the average' : 'the leader’s'}.`;
   return (quote) =>
     `Every adjustment of ${nameOf(last.node)} has the right sign, but is too small.${quote(example, '')}`;
 }
@@ -248,7 +249,7 @@ function explainOldReading({ steps, leader, ahead, behind, size }: Situation): H
   if (!(Math.abs(size - age) <= readingError)) return undefined;
   return joinHints(
     (quote) =>
-      `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${formatLength(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much.`,
+      `When the leader sent the corrections, its reading of ${nameOf(ahead)} was ${quote(`${describeDuration(age)} older`, 'older')} than ${behind === leader ? 'its own time' : `that of ${nameOf(behind)}`}. The clocks differ by about as much.`,
     advise(
       'Times from different moments cannot be averaged. When an answer arrives, keep its offset from the leader’s clock.',
     ),
@@ -264,7 +265,7 @@ function explainDelay({ observed, steps, size, leader, ahead, behind, isAveraged
     senderOf(step) !== undefined && step.trigger ? step.at - step.trigger.at : [],
   );
   if (delays.length === 0) return undefined;
-  const mean = formatLength(Math.round(delays.reduce((a, b) => a + b) / delays.length));
+  const mean = describeDuration(Math.round(delays.reduce((a, b) => a + b) / delays.length));
   return joinHints(
     (quote) =>
       `${quote(`A message took ${mean} on average. `, '')}A clock reading is about half a round trip old when it arrives.`,

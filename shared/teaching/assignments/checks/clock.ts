@@ -1,12 +1,13 @@
 /** Checks the clocks of a run against true time. */
 
+import { describeAgainst, describeExactly } from '../../../core/text/duration.ts';
 import { milliseconds, seconds, type TrueTime } from '../../../core/time.ts';
 import type { EventOf } from '../../../runtime/history.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { advise, joinHints, listCitedSteps } from '../hint.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { adjusts, explainWholeSeconds } from './adjustment-hints.ts';
 import type { Check, Hint, Observed, Violation } from './check.ts';
@@ -88,7 +89,7 @@ export const checkPrecisionFor =
       return {
         invariant: 'clock.precision',
         message: (quote) =>
-          `${describeTime(sample.at, sample.period, convergenceTime, quote)}, the clock of ${nameOf(ahead.node)} is ${quote(formatLength(gap), 'too far')} ahead of the clock of ${nameOf(behind.node)}, but the limit is ${formatLength(precision)}.`,
+          `${describeTime(sample.at, sample.period, convergenceTime, quote)}, the clock of ${nameOf(ahead.node)} is ${quote(describeAgainst(gap, precision), 'too far')} ahead of the clock of ${nameOf(behind.node)}, but the limit is ${describeExactly(precision)}.`,
         hint,
         at: sample.at,
         evidence: hasProof ? adjustments : nodes.map(lastStepOf),
@@ -198,7 +199,7 @@ export const checkValidity =
       const move = findWrongMove(observed, (error, at) => isOutside(error, rangeAt(at)));
       const [distance, side] = wrong.error < low ? [low - wrong.error, 'behind'] : [wrong.error - high, 'ahead of'];
       const message: Wording = (quote) =>
-        `The clocks agree on a wrong time: ${nameOf(wrong.node)} is ${quote(formatLength(distance), 'too far')} ${side} ${text}, but the limit is ${formatLength(tolerance)}.`;
+        `The clocks agree on a wrong time: ${nameOf(wrong.node)} is ${quote(describeAgainst(distance, tolerance), 'too far')} ${side} ${text}, but the limit is ${describeAgainst(tolerance, distance)}.`;
       return {
         invariant,
         message,

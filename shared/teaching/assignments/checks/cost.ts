@@ -1,9 +1,9 @@
 /** Checks a lecturer's limit on messages. */
+import { describeExactly } from '../../../core/text/duration.ts';
 import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
 import { evaluateFormula } from '../formula.ts';
 import { listUsualCauses } from '../hint.ts';
-import { formatLength } from '../text.ts';
 import type { MessageLimit } from '../types.ts';
 import { type Check, type Observed, type Send, sendsOf } from './check.ts';
 import { requestsOf } from './mutex.ts';
@@ -48,7 +48,7 @@ export const checkMessageLimit =
       while ((sends[first]?.at ?? since) < since) first += 1;
       // The margin keeps a limit such as 3 × (1/3) from being rounded down.
       if (i - first + 1 <= limit * multiple + 1e-6) continue;
-      const period = rule.after > 0 ? `, counted from ${formatLength(rule.after)} after the start` : '';
+      const period = rule.after > 0 ? `, counted from ${describeExactly(rule.after)} after the start` : '';
       const formula = rule.limit.includes('n') ? ` The limit is ${rule.limit}, and n is ${ids.length}.` : '';
       const count =
         rule.per === 'request' ? ` They had sent ${i - first + 1} for ${pluralise(multiple, 'request')}.` : '';

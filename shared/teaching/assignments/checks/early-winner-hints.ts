@@ -1,9 +1,10 @@
 /** Explains on what a node based its victory, although a stronger node was running. */
+import { describeDuration } from '../../../core/text/duration.ts';
 import { milliseconds } from '../../../core/time.ts';
 import { maxDelayOf } from '../../../runtime/faults/delay.ts';
 import { advise, joinHints } from '../hint.ts';
 import { cite, phrase } from '../phrase.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, originOf, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, type Send, sendsOf } from './check.ts';
 import { describeOccasion, quoteType } from './step-wording.ts';
@@ -75,7 +76,7 @@ function explainWait(observed: Observed, { victory, rivals, since }: EarlyVictor
   const roundTrip = longestRoundTripOf(observed);
   if (waited <= roundTrip)
     return (quote) =>
-      phrase`${name} waited ${quote(`only ${formatLength(waited)}`, 'too short a time')} for an answer from ${nameOf(question.to)}${cite(question.step)}. A message and its answer take up to ${formatLength(roundTrip)} together.`;
+      phrase`${name} waited ${quote(`only ${describeDuration(waited)}`, 'too short a time')} for an answer from ${nameOf(question.to)}${cite(question.step)}. A message and its answer take up to ${describeDuration(roundTrip)} together.`;
   const afterQuestion = during.filter(({ at }) => at >= question.at);
   const sends = sendsOf(afterQuestion);
   const unanswered = afterQuestion.find(

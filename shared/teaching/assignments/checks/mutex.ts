@@ -1,10 +1,11 @@
 /** Checks the entries into the critical section. */
+import { describeDuration } from '../../../core/text/duration.ts';
 import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { joinHints, listUsualCauses } from '../hint.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import { causalStepsOf } from './causality.ts';
 import { type Check, sendsOf } from './check.ts';
 import { enters, explainEntry, explainLostRequest, explainWait, stepsOfRequest } from './mutex-hints.ts';
@@ -95,7 +96,7 @@ export const checkProgress: Check = ({ run, steps }) => {
     return {
       invariant: 'mutex.progress',
       message: (quote) =>
-        `${nameOf(node)} wanted to enter the critical section, but it was still waiting ${quote(formatLength(at - requested), `${formatLength(waitLimit)} or more`)} later.`,
+        `${nameOf(node)} wanted to enter the critical section, but it was still waiting ${quote(describeDuration(at - requested), `${describeDuration(waitLimit)} or more`)} later.`,
       hint: lostRequest ?? (isStarved ? starved : joinHints(explainWait(past, own, waiting), timer)),
       at,
       evidence: [own[0], ...rivals.map((id) => stepsOfRequest(past, id, at)[0])],

@@ -1,7 +1,7 @@
 /** Divides a run into quiet periods, in which no fault starts or ends, the links work, and no node is paused. */
+import { describeDuration } from '../../../core/text/duration.ts';
 import type { Quote } from '../../../runtime/program/wording.ts';
 import { isLateStart, type Run, type TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import { formatLength } from '../text.ts';
 
 export interface QuietPeriod {
   readonly from: number;
@@ -21,8 +21,8 @@ export const endOf = (entry: TimelineEntry): number => entry.at + (('lasts' in e
  * that.
  */
 export function describeTime(at: number, { from, cause }: QuietPeriod, limit: number, quote: Quote): string {
-  const length = formatLength(at - from);
-  return `${at === from + limit ? length : quote(length, `${formatLength(limit)} or more`)} after ${cause}`;
+  const length = describeDuration(at - from);
+  return `${at === from + limit ? length : quote(length, `${describeDuration(limit)} or more`)} after ${cause}`;
 }
 
 const isStartOrStop = ({ kind }: Run['history'][number]): boolean => kind === 'node.started' || kind === 'node.stopped';

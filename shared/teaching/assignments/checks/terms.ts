@@ -1,7 +1,8 @@
 /** Checks an election with terms and majorities, in the manner of Raft (Ongaro and Ousterhout 2014). */
+import { describeDuration } from '../../../core/text/duration.ts';
 import { joinHints } from '../hint.ts';
 import { cite, phrase } from '../phrase.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf } from './causality.ts';
 import type { Check, Hint, Violation } from './check.ts';
@@ -120,7 +121,7 @@ export const checkMajoritySide: Check = ({ run, steps }) => {
     return [
       {
         invariant: 'election.majority',
-        message: `${formatLength(electionTime)} after the partition began, ${side.map(nameOf).join(', ')} are a majority, but they do not all follow one of them.`,
+        message: `${describeDuration(electionTime)} after the partition began, ${side.map(nameOf).join(', ')} are a majority, but they do not all follow one of them.`,
         hint: 'A node that no longer hears from its leader starts an election. A winner needs a majority, and not every node.',
         at,
         evidence: latest.map((choice) => choice && steps[choice.index]),

@@ -1,6 +1,7 @@
 /** Finds a long timer that was still running when the time ran out. */
+import { describeDuration } from '../../../core/text/duration.ts';
 import { cite, phrase } from '../phrase.ts';
-import { formatLength, nameOf } from '../text.ts';
+import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import type { Hint, Observed, Violation } from './check.ts';
 
@@ -48,6 +49,6 @@ export function explainRunningTimer(observed: Observed, { at, since, nodes }: De
   const [first] = timers.toSorted((a, b) => a.due - b.due);
   if (first === undefined) return undefined;
   const running = `of ${nameOf(first.node)} was still running.`;
-  const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${formatLength(first.after)}`;
+  const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${describeDuration(first.after)}`;
   return (quote) => quote(phrase`${inFull}${cite(first.setIn)}.`, phrase`A timer ${running}`);
 }

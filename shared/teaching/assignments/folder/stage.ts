@@ -1,4 +1,5 @@
 /** Reads one stage of an assignment file, and checks its fields against each other. */
+import { describeExactly } from '../../../core/text/duration.ts';
 import { listChoices } from '../../../core/text/names.ts';
 import type { Workload } from '../../../runtime/program/protocol.ts';
 import {
@@ -21,7 +22,6 @@ import { builtInStages } from '../stages/built-in.ts';
 import { checksByInvariant } from '../stages/checks.ts';
 import { idsUpTo, type Setup } from '../stages/stage.ts';
 import { findTemplateMistakes, usesOf } from '../stages/template.ts';
-import { formatLength } from '../text.ts';
 import type { MessageLimit, ScenarioTemplate, Stage, Variable, Winner } from '../types.ts';
 import { type AssignmentFields, type StageFields, versionKey } from './fields.ts';
 
@@ -212,14 +212,14 @@ function findUncheckedEnd(
 ): readonly Mistake[] {
   const { span, timeline, election } = setup;
   const tooShort = (need: string): readonly Mistake[] => [
-    { path: ['span'], message: `the run ends after ${formatLength(span)}, but ${need}: remove span, or raise it` },
+    { path: ['span'], message: `the run ends after ${describeExactly(span)}, but ${need}: remove span, or raise it` },
   ];
   if (messages !== undefined && messages.after >= span)
-    return tooShort(`messages count only after ${formatLength(messages.after)}`);
+    return tooShort(`messages count only after ${describeExactly(messages.after)}`);
   if (invariants.includes('mutex.progress')) {
     const requested = Math.max(0, ...timeline.flatMap(({ at, verb }) => (verb === 'enter' ? [at] : [])));
     if (requested + waitLimit > span)
-      return tooShort(`mutex.progress allows ${formatLength(waitLimit)} for the last request`);
+      return tooShort(`mutex.progress allows ${describeExactly(waitLimit)} for the last request`);
   }
   const slow = invariants.find((name) =>
     /^(?:clock\.(?:precision|validity|leader|mean|median)|election\.(?:agreement|highest|lowest|termination))$/.test(
@@ -238,7 +238,7 @@ function findUncheckedEnd(
             message: `a fault lasts to the end of the run, but ${slow} is checked only after it: end it with --for`,
           },
         ];
-  if (last.from + time > span) return tooShort(`${slow} is checked from ${formatLength(time)} after ${last.cause}`);
+  if (last.from + time > span) return tooShort(`${slow} is checked from ${describeExactly(time)} after ${last.cause}`);
   const isCommanded = last.isStartOrElect || findInterruptedElect(setup, last) !== undefined;
   return slow.startsWith('election') && election?.begins === 'manual' && !isCommanded
     ? [

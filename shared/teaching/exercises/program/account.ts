@@ -4,6 +4,7 @@
  */
 
 import type { NodeId } from '../../../core/protocol.ts';
+import { formatElapsed } from '../../../core/text/duration.ts';
 import { pluralise } from '../../../core/text/plural.ts';
 import { printable, printableLines } from '../../../core/text/printable.ts';
 import { formatTable } from '../../../core/text/table.ts';
@@ -14,7 +15,7 @@ import type { ProgramAction } from '../../../runtime/program/protocol.ts';
 import type { ProgramRun, ProgramStep } from '../../../simulation/simulator/run-program.ts';
 import { endSentence } from '../../assignments/failure.ts';
 import { describeMessage, shorten } from '../../assignments/trace.ts';
-import { formatElapsed, formatLength, formatSigned } from '../format.ts';
+import { formatLength, formatSigned } from '../format.ts';
 import type { OutputRemark } from '../record.ts';
 import type { Diagram, Mark, Message } from '../types.ts';
 import { type ProgramSetting, remarkOnOldClock } from './old-clock.ts';

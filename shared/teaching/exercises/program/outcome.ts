@@ -1,7 +1,8 @@
 /** Judges what a student's program did with an exercise's input. Every figure comes from the program's own steps. */
+import { formatElapsed } from '../../../core/text/duration.ts';
 import { formatTable } from '../../../core/text/table.ts';
 import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
-import { formatClock, formatElapsed, formatLength, formatSigned } from '../format.ts';
+import { formatClock, formatLength, formatSigned } from '../format.ts';
 import type { ClockGoal, ProgramTask } from './task.ts';
 
 export interface Outcome {

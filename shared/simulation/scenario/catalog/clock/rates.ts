@@ -3,10 +3,10 @@
  * readings.
  */
 
+import { describeExactly } from '../../../../core/text/duration.ts';
 import {
   type Duration,
   elapsed,
-  formatOffset,
   later,
   milliseconds,
   minus,
@@ -43,7 +43,7 @@ export const mean = (values: readonly number[]): number =>
  * The tolerance includes the jitter (the extra message delay on a busy machine), because that delay adds clock error.
  */
 export const expectMeanErrorWithin = (max: Duration, from = settleTime): Expectation => ({
-  says: `the device is within ${formatOffset(max).slice(1)} of its server on average`,
+  says: `the device is within ${describeExactly(max)} of its server on average`,
   met: (run) => mean(clockDifferences(run, 'master', 'mobile', from)) <= max + run.jitter,
 });
 
