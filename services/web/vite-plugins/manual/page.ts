@@ -1,7 +1,7 @@
 /** Renders one page of the manual as HTML. Paths count from the root of the repository, or of the web UI. */
 import { posix } from 'node:path';
 import GithubSlugger from 'github-slugger';
-import { Marked, Renderer, type TokenizerAndRendererExtension } from 'marked';
+import { Marked, Renderer } from 'marked';
 import { element, escapeXml } from '../../../../shared/simulation/diagram/markup.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { withoutSolutions } from '../../../../shared/teaching/solutions.ts';
@@ -44,17 +44,6 @@ export const renderSource = (title: string, text: string): Page => ({
 });
 
 export const isChapter = (path: string): boolean => /^docs\/\d-.*\.md$/.test(path);
-
-/** An empty `<a id>` keeps the links to a former heading working. All other tags are shown as text. */
-const anchorExtension: TokenizerAndRendererExtension = {
-  name: 'anchor',
-  level: 'inline',
-  tokenizer(markdown) {
-    const match = /^<a id="[\w-]+"><\/a>/.exec(markdown);
-    return match === null ? undefined : { type: 'anchor', raw: match[0] };
-  },
-  renderer: ({ raw }) => raw,
-};
 
 /** The link of each `run` and `compare` command. */
 async function findRuns(markdown: string): Promise<ReadonlyMap<string, RunLink>> {
@@ -116,7 +105,6 @@ export async function renderMarkdown(path: string, source: string): Promise<Page
   }
 
   const marked = new Marked({
-    extensions: [anchorExtension],
     renderer: {
       heading({ tokens, depth }) {
         const text = this.parser.parseInline(tokens, this.parser.textRenderer);

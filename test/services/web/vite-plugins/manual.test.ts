@@ -45,25 +45,8 @@ it('has no dead link, and loads nothing from another host', () => {
   expect(dead.map(({ path, url }) => `${path}: ${url}`)).toEqual([]);
 });
 
-it.each(['@', '@\nText', 'Some @@text', '- @Text', '| A |\n|---|\n| @Text |'])(
-  'keeps an anchor in %j',
-  async (page) => {
-    const anchor = '<a id="old-heading"></a>';
-    const { body } = await renderMarkdown('docs/lecturers.md', page.replaceAll('@', anchor));
-    expect(body.split(anchor)).toHaveLength(page.split('@').length);
-  },
-);
-
-it.each(['`<a id="a"></a>`', '<a id="a" href="b"></a>'])('shows %s as text', async (page) => {
+it.each(['`<a id="a"></a>`', '<a id="a"></a>'])('shows %s as text', async (page) => {
   expect((await renderMarkdown('docs/lecturers.md', page)).body).not.toContain('<a');
-});
-
-it('keeps the released anchors of every page that it shows', () => {
-  const lost = readFileSync('test/docs/released-anchors.txt', 'utf8')
-    .match(/\S+#\S+/g)
-    .map((link) => link.replace('.md', '.html').split('#'))
-    .filter(([path, id]) => manual.files.has(path) && !manual.files.get(path).includes(`id="${id}"`));
-  expect(lost).toEqual([]);
 });
 
 it.each(chapters.slice(0, 4))('opens every exercise and lesson of %s', (chapter) => {
