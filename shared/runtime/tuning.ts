@@ -173,5 +173,7 @@ export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []):
   };
 }
 
+export { electionStarts } from '../algorithms/elections/options.ts';
+
 /** The shortest silence after which a member suspects its leader. */
 export const heartbeatTimeoutOf = ({ detector }: ElectionConfig): Duration => detectorTimeout(detector);

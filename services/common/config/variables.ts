@@ -1,13 +1,12 @@
 /** The environment variables of a node, with their allowed values and defaults. */
 
 import { z } from 'zod';
-import { electionStarts } from '../../../shared/algorithms/elections/options.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { listChoices, matchName } from '../../../shared/core/text/names.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/core/time.ts';
 import { type Delay, delayExamples, parseDelaySetting } from '../../../shared/runtime/faults/delay.ts';
 import { runnable } from '../../../shared/runtime/node/switch-arguments.ts';
-import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
+import { electionStarts, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { choices } from '../../../shared/runtime/wire/wire.ts';
 import { membersOf, parseCluster } from '../cluster.ts';
 import type { TrueTimeSource } from '../host-clock.ts';
