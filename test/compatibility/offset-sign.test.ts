@@ -36,14 +36,14 @@ describe('a clock that is 80 ms ahead', () => {
   });
 
   it('is positive in the transcript', () =>
-    expect(reportOf(run)).toMatch(/mobile +~ error \+80\.000ms .* offset \+80\.000ms/));
+    expect(reportOf(run)).toMatch(/mobile +~ error \+80\.000 ms .* offset \+80\.000 ms/));
 
   it('is positive in the report', () =>
-    expect(reportOf(run)).toMatch(/mobile error \+80\.\d+ms, offset \+80\.\d+ms ±\S+, true offset \+80\.\d+ms/));
+    expect(reportOf(run)).toMatch(/mobile error \+80\.\d+ ms, offset \+80\.\d+ ms ±\S+ ms, true offset \+80\.\d+ ms/));
 
   it('is positive in the table of status', () => {
     const table = formatStatusTable(stateView({ nodes: [nodeView('kmc', clock), nodeView('mit')] }), plain);
-    expect(table.join('\n')).toMatch(/kmc .* \+80\.\d+ms +\+80\.\d+ms +±/);
+    expect(table.join('\n')).toMatch(/kmc .* \+80\.\d+ ms +\+80\.\d+ ms +±/);
   });
 
   it('is positive in the web UI', () => {
@@ -51,7 +51,7 @@ describe('a clock that is 80 ms ahead', () => {
     expect(withSpaces(formatTrueOffset(clock))).toMatch(/^\+80\.\d+ ms$/);
   });
 
-  it('gets a negative correction', () => expect(reportOf(run)).toContain('cristian.read of=master by=-80.000ms'));
+  it('gets a negative correction', () => expect(reportOf(run)).toContain('cristian.read of=master by=-80.000 ms'));
 
   it('stays negative in the history and in CSV', () => {
     expect(run.history).toContainEqual(expect.objectContaining({ errorUs: 80_000, offsetUs: -80_000 }));
@@ -78,21 +78,19 @@ describe('a clock that jumps 3 ms ahead', () => {
   }
 
   it('is positive in the verdict', () =>
-    expect(reportOf(run)).toMatch(/kmc reports an offset of \S+ ±\S+, but the true offset is \+3\.000ms/));
+    expect(reportOf(run)).toMatch(/kmc reports an offset of \S+ ms ±\S+ ms, but the true offset is \+3\.000 ms/));
 
   it('is positive in the reading of the master', () =>
-    expect(reportOf(run)).toContain('berkeley.sampled of=kmc offset=+3.000ms'));
+    expect(reportOf(run)).toContain('berkeley.sampled of=kmc offset=+3.000 ms'));
 
-  it('is positive in the reason for its status: in the transcript, the text log and the web UI', () => {
+  it('is positive in the reason for its status: in the transcript, the logs and the web UI', () => {
     const shown = event(1, status.kind, { ...status });
-    expect(reportOf(run)).toMatch(/kmc +\* clock\.status .* the offset from the leader changed by \+3\.000ms/);
+    expect(reportOf(run)).toMatch(/kmc +\* clock\.status .* the offset from the leader changed by \+3\.000 ms/);
     expect(logOf('text')).toMatch(change);
+    expect(logOf('json')).toMatch(change);
     expect(toLogSentence(shown, String)?.text).toMatch(change);
     expect(explainEvent(shown, { nameOf: String, cause: undefined, setup: null })).toMatch(change);
   });
-
-  it('stays negative in the JSON log', () =>
-    expect(logOf('json')).toContain('the offset to the leader changed by -3.000ms'));
 });
 
 it('charts a clock above zero if it is further ahead than its node believes', () => {

@@ -118,6 +118,6 @@ export function summariseHeld(verdicts: readonly Verdict[]): string {
   return `${holding}${atRisk.length === 0 ? '' : ` (${pluralise(atRisk.length, 'is', 'are')} at risk)`}.`;
 }
 
-/** For example `kmc is still 480 ms from the clock of master, and needs 9.6 s more.` */
+/** For example `kmc is still 480 ms from the clock of master. The correction will take another 9.6 s.` */
 export const listOutlooks = (verdicts: readonly Verdict[]): readonly string[] =>
   verdicts.flatMap(({ outlook }) => (outlook === undefined ? [] : [printable(`${outlook}.`)]));

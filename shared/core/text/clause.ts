@@ -38,13 +38,13 @@ export class Clause {
     return parts;
   }
 
-  /** If rounding would make different amounts look equal, none is rounded. */
+  /** No amount is rounded if two different ones would look equal, or if the reader compares them with a bound. */
   toString(): string {
     const { parts } = this;
     const amounts = parts.filter(isAmount);
     const looksLike = (a: Amount, b: Amount): boolean =>
       Math.abs(a.us - b.us) >= 1 && describeAmount(a, false) === describeAmount(b, false);
-    const isExact = amounts.some((a, i) => amounts.slice(i + 1).some((b) => looksLike(a, b)));
+    const isExact = amounts.some((a, i) => a.as === 'bound' || amounts.slice(i + 1).some((b) => looksLike(a, b)));
     return parts
       .map((part) => (typeof part === 'string' ? part : isAmount(part) ? describeAmount(part, isExact) : part.node))
       .join('');

@@ -57,7 +57,7 @@ const verbs = {
 } as const;
 type Tense = keyof typeof verbs;
 
-/** One clause for all nodes that wait for the same, such as `kmc and mit wait for GRANT from master`. */
+/** One clause for all nodes that wait for the same, such as `kmc and mit are waiting for GRANT from master`. */
 export function describeWaits(waits: readonly WaitView[], tense: Tense = 'present'): readonly string[] {
   const groups = [...Map.groupBy(waits, describeAwaited)];
   const verbOf = (count: number): string => verbs[tense][count === 1 ? 0 : 1];

@@ -71,6 +71,11 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
       return ` ~ ${formatSegment(event)}`;
     case 'clock.status':
       return ` * ${formatFields(protocolFields({ ...event, why: describeClockReason(event.why, formatOffset) }), names)}`;
+    case 'berkeley.round-finished': {
+      // The readings have lines of their own.
+      const { counted, ...outcome } = event;
+      return ` * ${formatFields(protocolFields(outcome), names)}`;
+    }
     default:
       return ` * ${formatFields(protocolFields(event), names)}`;
   }

@@ -10,6 +10,8 @@
  *     expect(checkCauses(run, verdictsOf(run))).toEqual([]);
  */
 
+import { describeDuration, describeExactly } from '../../../shared/core/text/duration.ts';
+
 const linkVerbs = {
   'was cut': ['partition', 'break'],
   'loses bursts': ['burst'],
@@ -30,11 +32,9 @@ function affectsLink({ sides, oneWay, links }, from, to) {
   return a >= 0 && b >= 0 && (oneWay ? a < b : a !== b);
 }
 
-/** Whether `us` can be rounded to a text such as `1.5 ms`. */
-function isAmount(text, us) {
-  const [number, unit] = text.split(' ');
-  return Math.abs(us / (unit === 's' ? 1e6 : 1e3) - Number(number)) <= 0.051;
-}
+/** Whether `text` is `us`, rounded or exact. */
+const isAmount = (text, us) =>
+  [describeDuration, describeExactly].some((write) => text === `${us < 0 ? '-' : ''}${write(us)}`);
 
 /** Each statement has a kind, a pattern, and a test that takes the pattern's groups. */
 function listStatements(scenario, history, atUs) {
@@ -102,7 +102,7 @@ function listStatements(scenario, history, atUs) {
     ],
     [
       'late message',
-      /from (\S+) to (\S+) took (\S+ m?s)/,
+      /from (\S+) to (\S+) took ((?: ?-?[\d.]+ (?:h|min|ms|s)\b)+)/,
       (from, to, delay) =>
         eventsOf(to, 'message.received').some((e) => e.from === idOf(from) && isAmount(delay, e.delayUs)),
     ],
@@ -122,12 +122,12 @@ function listStatements(scenario, history, atUs) {
     ],
     [
       'clock fault',
-      /(?<!rate of )the raw clock of (\S+) jumped by (\S+ m?s)/,
+      /(?<!rate of )the clock of (\S+) jumped by ((?: ?-?[\d.]+ (?:h|min|ms|s)\b)+)/,
       (name, by) => eventsOf(name, 'clock.fault').some((e) => isAmount(by, e.by ?? 2 ** e.bit)),
     ],
     [
       'clock fault',
-      /the raw clock of (\S+) (?:froze|runs again)/,
+      /the clock of (\S+) (?:froze|runs again)/,
       (name) => eventsOf(name, 'clock.fault').some((e) => e.fault === 'freeze'),
     ],
     [
@@ -137,12 +137,12 @@ function listStatements(scenario, history, atUs) {
     ],
     [
       'clock fault',
-      /the rate of the raw clock of (\S+) jumped/,
+      /the rate of the clock of (\S+) jumped/,
       (name) => new Set(eventsOf(name, 'clock.line').map((e) => e.driftPpm)).size > 1,
     ],
     [
       'lie',
-      /(\S+) reports a time that is wrong by (\S+ m?s)/,
+      /(\S+) reports a time that is wrong by ((?: ?-?[\d.]+ (?:h|min|ms|s)\b)+)/,
       (name, by) => eventsOf(name, 'node.lies').some((e) => isAmount(by, e.by)),
     ],
     [

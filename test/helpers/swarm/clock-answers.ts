@@ -135,7 +135,7 @@ export function watchClockAnswers(cluster, store, faultsUs, tell) {
     if (isTogether && named === undefined) expect(views.log, context).not.toMatch(/apart/);
 
     const isConverging = views.page.includes('converging');
-    expect(views.status.includes('coming together'), context).toBe(isConverging);
+    expect(views.status.includes('converging'), context).toBe(isConverging);
     if (isConverging) promises.push({ atUs, spreadUs: spreadOf(clocks), clocksAt, context });
     seen.add(named?.split(' ')[0] ?? (isTogether ? 'agree' : 'apart'));
   }
@@ -145,7 +145,7 @@ export function watchClockAnswers(cluster, store, faultsUs, tell) {
     for (const { atUs, spreadUs, clocksAt, context } of promises) {
       const laterUs = atUs + fiveRoundsUs;
       if (laterUs > cluster.sim.now() || faultsUs.some((us) => us > atUs && us <= laterUs)) continue;
-      expect(spreadOf(clocksAt(laterUs)), `five rounds after "coming together" ${context}`).toBeLessThan(spreadUs);
+      expect(spreadOf(clocksAt(laterUs)), `five rounds after "converging" ${context}`).toBeLessThan(spreadUs);
       seen.add('converging');
     }
     return [...seen];

@@ -14,10 +14,10 @@ function listFaults(pick, nodes) {
   const rest = nodes.filter((name) => name !== node);
   const lasts = pick(['', ' --for 2s', ' --for 6s']);
   const [by, amount] = pick([
-    ['2ms', '2.0 ms'],
-    ['50ms', '50.0 ms'],
-    ['-300ms', '-300.0 ms'],
-    ['1s', '1.0 s'],
+    ['2ms', '2 ms'],
+    ['50ms', '50 ms'],
+    ['-300ms', '-300 ms'],
+    ['1s', '1 s'],
   ]);
   const ppm = pick([300, 5_000, -20_000]);
   const percent = pick([10, 90]);
@@ -28,9 +28,9 @@ function listFaults(pick, nodes) {
       `lie ${node} ${by}${pick(['', '', ` ${other}`])}${lasts}`,
       `${node} reports a time that is wrong by ${amount}`,
     ],
-    step: [`step ${node} ${by}`, `the raw clock of ${node} jumped by ${amount}`],
-    drift: [`drift ${node} ${ppm}ppm`, `of ${node} drifts by ${ppm} |rate of the raw clock of ${node}`],
-    freeze: [`freeze ${node}${lasts}`, `the raw clock of ${node} (?:froze|runs again)`],
+    step: [`step ${node} ${by}`, `the clock of ${node} jumped by ${amount}`],
+    drift: [`drift ${node} ${ppm}ppm`, `of ${node} drifts by ${ppm} |rate of the clock of ${node}`],
+    freeze: [`freeze ${node}${lasts}`, `the clock of ${node} (?:froze|runs again)`],
     kill: [`kill ${node}${lasts}`, `${node} (?:crashed|is down|restarted|started)|${node}, which has restarted`],
     pause: [`pause ${node} ${pick(['200ms', '3s'])}`, `${node} was paused`],
     partition: [

@@ -102,8 +102,8 @@ function checkWaits(cluster, { waits, otherWaits, absent, tokenAt, obstacle }) {
 
 /** Each promise, the command that it asks for, and the event that it announces. */
 const promises = [
-  { name: 'restart', pattern: /A restart of (\w+) does/, verb: 'restart' },
-  { name: 'return', pattern: /It ends when (\w+) can answer again/, verb: 'resume' },
+  { name: 'restart', pattern: /end only when (\w+) restarts/, verb: 'restart' },
+  { name: 'return', pattern: /end only when (\w+) can answer again/, verb: 'resume' },
   {
     name: 'lease',
     pattern: /when the lease of (\w+) expires/,

@@ -1,6 +1,6 @@
 /** The text format, untrusted text, and rate-limited messages. */
 import { describe, expect, it } from 'vitest';
-import { createLogThrottle, formatForLog } from '../../../services/common/log.ts';
+import { createLogThrottle } from '../../../services/common/log.ts';
 import { formatLogLine, sanitise } from '../../../services/common/log-text.ts';
 
 const text = (fields) =>
@@ -23,12 +23,6 @@ describe('a text line', () => {
   it('cannot be split or coloured by its message', () => {
     expect(text({ msg: 'a\nb\u001b[31m' })).toBe('03:04:05.678 INFO  kmc: a?b?[31m\n');
   });
-});
-
-it('writes durations in milliseconds, without a sign', () => {
-  const inJson = [310, -42_460, 980_400, 90e6].map((us) => formatForLog('json', us));
-  expect(inJson).toEqual(['0.31 ms', '42.5 ms', '980 ms', '90000 ms']);
-  expect(formatForLog('text', 90e6)).toBe('1 min 30 s');
 });
 
 describe('untrusted text in a log', () => {

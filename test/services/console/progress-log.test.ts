@@ -8,7 +8,7 @@ const url = 'http://127.0.0.1:8080/#token=secret';
 const up = (name) => nodeView(name, { errorUs: 0 }, { state: 'running' });
 const down = (name, state = 'down') => nodeView(name, { errorUs: null }, { up: false, state });
 const healthy = stateView({ leader: 'mit', spreadUs: 310, nodes: [up('kmc'), up('mit')] });
-const status = 'the leader is mit; the clocks are 0.31 ms apart (spread)';
+const status = "the leader is mit; the members' clocks are 0.31 ms apart (spread)";
 const afterElection = (beganUs, leader) => ({
   ...healthy,
   elections: {
@@ -45,7 +45,7 @@ it('logs the status as soon as every member is seen, and then every ten seconds'
   const at = start(url);
   expect(at(100, { ...healthy, nodes: [up('kmc'), down('mit')] })).toEqual([]);
   expect(at(200, { ...healthy, leader: null, spreadUs: 980_000 })).toEqual([
-    'there is no leader; the clocks are 980 ms apart (spread)',
+    "there is no leader; the members' clocks are 980 ms apart (spread)",
   ]);
   expect(at(10_100, healthy)).toEqual([]);
   expect(at(10_200, healthy)).toEqual([status]);
@@ -118,7 +118,7 @@ it('logs a verdict each time it becomes bug', () => {
 it('names every leader of a split brain', () => {
   const nodes = [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' }), up('mit')];
   expect(start(url)(0, { ...healthy, nodes })).toEqual([
-    'there are 2 leaders: kmc (term 2), mit (term 1); the clocks are 0.31 ms apart (spread)',
+    "there are 2 leaders: kmc (term 2), mit (term 1); the members' clocks are 0.31 ms apart (spread)",
   ]);
 });
 
@@ -131,7 +131,7 @@ it('logs at once that the clocks are stuck, repeats it with each status, and say
   expect([at(10_001, healthy), at(10_002, healthy)]).toEqual([[expect.stringMatching(/^The clocks agree/)], []]);
 });
 
-it("logs the members' spread, and that of all clocks, under their released keys", () => {
+it("logs the members' spread, and that of all clocks, under their keys", () => {
   const entries = [];
   const logProgress = progressLogger(pino({}, { write: (line) => entries.push(JSON.parse(line)) }), url, () => 0);
   const mobile = nodeView('mobile', { errorUs: 50_000, driftPpm: -1e6 }, { state: 'running', role: 'device' });
@@ -143,7 +143,7 @@ it("logs the members' spread, and that of all clocks, under their released keys"
 });
 
 it('names the command that brings a node back, once after each kill through the console', () => {
-  const at = start(url, 'text', (node) => `revive ${node}`);
+  const at = start(url, (node) => `revive ${node}`);
   const advice = (state) => at(0, state).filter((line) => line.includes('revive'));
   const crashed = { ...healthy, nodes: [up('kmc'), down('mit')] };
   const faults = [{ verb: 'kill', args: ['mit'] }];
@@ -154,7 +154,7 @@ it('names the command that brings a node back, once after each kill through the 
 
 it('names that command only when it would work', () => {
   let command: string | undefined;
-  const at = start(url, 'text', () => command);
+  const at = start(url, () => command);
   const killed = { ...healthy, nodes: [up('kmc'), down('mit')], faults: [{ verb: 'kill', args: ['mit'] }] };
   const advice = () => at(0, killed).filter((line) => line.includes('to bring'));
   expect(advice()).toEqual([]);

@@ -29,7 +29,7 @@ test('says why nobody can enter, and lets the members that it has asked leave ag
   const { code, err } = await cluster.lockstep('kill', 'holder');
   expect(code).toBe(1);
   expect(err.replaceAll(/\s+/g, ' ')).toContain(
-    'nobody can enter. mit and tapmi wait for REPLY from kmc, which is down',
+    'nobody can enter. mit and tapmi are waiting for REPLY from kmc, which is down',
   );
   await cluster.send('restart', 'kmc');
   const { verdicts } = await cluster.until(({ nodes }) =>

@@ -31,7 +31,7 @@ function startOnDisk(protocol) {
   };
   const context = {
     now: () => ({ clock: 0 }),
-    persist: createPersist(restored, background, new DiskWatch(log, 'text'), exit),
+    persist: createPersist(restored, background, new DiskWatch(log), exit),
     send: () => disk.calls.push('send'),
     observe: () => undefined,
   };
@@ -88,7 +88,7 @@ it('does not wait for the drift estimate until the node stops', () => {
 it('says once that the disk is slow, and not after one slow write', () => {
   let nowUs = 0;
   const log = { warn: vi.fn() };
-  const watch = new DiskWatch(log, 'text', () => nowUs);
+  const watch = new DiskWatch(log, () => nowUs);
   const seen = [1_500, 5, 1_500, 1_500, 5, 1_500, 1_500].map((ms) => {
     watch.measure(() => (nowUs += ms * 1_000));
     return log.warn.mock.calls.length;

@@ -51,7 +51,7 @@ it('shows no alarm and no small print after Scramble, Kill the leader and Restar
   await press(page, 'Scramble the clocks');
   await heading(page, /^The clocks are .* apart$/);
   await showView(page, 'Clocks');
-  await page.locator('.part-status.warn', { hasText: /is still \d+.ms away from .* will take another/ }).waitFor();
+  await page.locator('.part-status.warn', { hasText: /is still \d+.ms from .* will take another/ }).waitFor();
   await readViews();
   await press(page, 'Kill the leader');
   await showView(page, 'Elections');

@@ -133,7 +133,7 @@ it('gives the kind, the nodes and the amounts of a finding and of its cause as d
   });
   expect(sent.nodes.toSorted()).toEqual(['kmc', 'mit']);
   expect(sent.cause.amountsUs[0] / 1e6).toBeCloseTo(1.05, 1);
-  expect(sent.detail).toContain('took 1.0 s');
+  expect(sent.detail).toContain('took 1 s');
   expect(describeVerdict(sent)).toContain('took 1.05 s');
   expect(describeVerdict({ ...sent, parts: undefined, cause: { ...sent.cause, parts: undefined } })).toBe(sent.detail);
 });
@@ -231,7 +231,7 @@ it.each([
 it.each([
   ['clock.bound', two, ['3s lie master 2ms', '3100ms step master 500ms'], /master jumped/],
   ['clock.bound', two, ['6s lie master 2ms', '9s step sols 1s'], /sols jumped/],
-  ['clock.bound', two, ['5s lie master 1s', '8s lie master 2ms --for 2s'], /wrong by 1.0 s/],
+  ['clock.bound', two, ['5s lie master 1s', '8s lie master 2ms --for 2s'], /wrong by 1 s/],
   ['election.agreement', elected, ['8s pause master 3s', '10s partition master/mit,sols'], /was cut/],
   ['election.one-leader', elected, ['6s partition master/mit,sols --for 6s', '8s pause sols 4s'], /was cut/],
   ['election.one-leader', elected, ['2s delay sols constant:20ms', '8s partition master/mit,sols --for 6s'], /was cut/],

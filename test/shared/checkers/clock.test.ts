@@ -84,7 +84,7 @@ describe('clock.bound', () => {
   ])('finds a bound that is correct at first and wrong %s', (_, end) =>
     expect(end(drifting()).verdictAt('clock.bound', 3)).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 reports an offset of +0.000ms ±0.100ms, but the true offset is +0.150ms'),
+      detail: expect.stringContaining('p1 reports an offset of 0 ms ±0.100 ms, but the true offset is +0.150 ms'),
       evidence: [expect.objectContaining({ node: 1, kind: 'clock.line', trueUs: 0 })],
     }),
   );
@@ -116,7 +116,7 @@ describe('clock.bound', () => {
     const drifts = new Clocks().leads(0, { driftPpm: -51 });
     expect(drifts.verdictAt('clock.bound', 60)).toMatchObject({
       verdict: 'at-risk',
-      detail: expect.stringContaining('the raw clock of p5 drifts by -51 ppm, more than the assumed 50 ppm'),
+      detail: expect.stringContaining('the clock of p5 drifts by -51 ppm, more than the assumed 50 ppm'),
     });
     expect(drifts.leads(70).verdictAt('clock.bound', 89).verdict).toBe('at-risk');
     expect(drifts.segment(91, 1, { offsetUs: 0, boundUs: 10 }).verdictAt('clock.bound', 91).verdict).toBe('holds');
@@ -211,7 +211,7 @@ describe('clock.monotonic', () => {
   it('finds a backward jump between two segments', () =>
     expect(jump(-4_000).verdictAt('clock.monotonic', 60)).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 went back by 4.0 ms'),
+      detail: expect.stringContaining('p1 went back by 4 ms'),
     }));
   it('finds a backward jump of 4 microseconds', () => expect(verdictAt(jump(-4))).toBe('bug'));
   it('finds a segment that runs backwards, and accepts a frozen clock', () => {
@@ -251,7 +251,7 @@ describe('clock.monotonic', () => {
       new Clocks().segment(0, 1).faulty(1, node, { fault: 'step', by: -20_000 }).segment(1, 1, { errorUs: -20_000 });
     expect(back(1).verdictAt('clock.monotonic', 60)).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('the raw clock of p1 jumped by -20.0 ms'),
+      detail: expect.stringContaining('the clock of p1 jumped by -20 ms'),
     });
     expect(verdictAt(back(5))).toBe('bug');
     expect(verdictAt(back(1).segment(60, 1, { errorUs: -40_000 }))).toBe('bug');

@@ -130,7 +130,9 @@ describe('clock.convergence', () => {
   it('says how far off a follower is, and how long it needs', () => {
     const { convergence } = play({ timeline: ['10s step kmc 1min'], span: '30s' });
     expect(convergence.isViolated).toBe(false);
-    expect(convergence.finding).toBe('kmc is still 59.0 s from the clock of master, and needs 20 min more');
+    expect(convergence.finding).toBe(
+      'kmc is still 59 s from the clock of master. The correction will take another 20 min',
+    );
   });
 
   const pulled = { tuning: { berkeley: { average: 'mean' } }, timeline: ['10s step kmc 3s'], span: '100s' };
@@ -138,7 +140,9 @@ describe('clock.convergence', () => {
   it('says the same of a leader', () =>
     expect(play({ timeline: ['10s step master 3s'], span: '40s' }).convergence).toMatchObject({
       verdict: 'holds',
-      outlook: expect.stringMatching(/^master is still 1\.\d+ s from the group's time, and needs 3\d\.\d s more$/),
+      outlook: expect.stringMatching(
+        /^master is still 1\.\d+ s from the group's time\. The correction will take another 3\d\.\d s$/,
+      ),
     }));
 
   it('is a bug if only the leader slews too slowly', () => {
@@ -167,7 +171,7 @@ describe('clock.convergence', () => {
 
   it('names a frozen clock, and is over when that clock catches up', () => {
     const frozen = (span) => play({ nodes: 3, timeline: ['5s freeze kmc --for 25s'], span }).convergence;
-    expect(frozen('29s').ongoing.cause.description).toBe('the raw clock of kmc froze');
+    expect(frozen('29s').ongoing.cause.description).toBe('the clock of kmc froze');
     expect(frozen('36s')).toMatchObject({ isViolated: false, finding: expect.stringContaining('kmc is still') });
   });
 });

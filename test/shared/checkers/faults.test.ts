@@ -48,8 +48,8 @@ it.each([
 it.each([
   [{ loss: 0.1, delay: 'constant:900ms', timeline: ['1s duplicate all 0.5', '1s delay all constant:5ms'] }, undefined],
   [{ loss: 0.5 }, 'every link loses 50 % of its messages'],
-  [{ timeline: ['1s delay kmc:mit constant:50ms'] }, 'the link from kmc to mit delays messages by up to 50.0 ms'],
-  [{ timeline: ['1s lose all 1 message=bully.ok'] }, 'every link loses 100 % of its bully.ok messages'],
+  [{ timeline: ['1s delay kmc:mit constant:50ms'] }, 'the link from kmc to mit delays messages by up to 50 ms'],
+  [{ timeline: ['1s lose all 1 message=bully.ok'] }, 'every link loses 100 % of its OK messages'],
   [{ timeline: ['1s lose all 1 message=berkeley.poll', '1s pause tapmi'] }, undefined],
 ])('finds what disturbs the election of kmc and mit in %j', (fields, description) => {
   expect(

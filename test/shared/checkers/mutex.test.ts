@@ -164,7 +164,7 @@ describe('mutex.progress', () => {
     expect(history.after(11_000).rules()).not.toContain('mutex.progress');
     expect(history.after(1_000).verdict('mutex.progress')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 waited 12.0 s for the critical section, longer than the limit of 11.2 s'),
+      detail: expect.stringContaining('p1 waited 12 s for the critical section, longer than the limit of 11.2 s'),
     });
   });
   it('is explained by a crash if no coordinator has been elected since', () => {

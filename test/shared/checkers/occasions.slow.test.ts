@@ -39,7 +39,7 @@ it('names the later of two jumps, with its own time', () => {
   cluster.after(12, () => cluster.step(1, 80_000));
   cluster.after(25, () => cluster.step(2, 70_000));
   const { cause, atUs } = verdictOn(cluster.run(35), 'clock.bound');
-  expect([cause.description, Math.floor(atUs / 1e6)]).toEqual(['the raw clock of mit jumped by 70.0 ms', 25]);
+  expect([cause.description, Math.floor(atUs / 1e6)]).toEqual(['the clock of mit jumped by 70 ms', 25]);
 });
 
 it('gives the same verdicts in a history that is saved during a pause of the leader', () => {

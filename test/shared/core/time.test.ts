@@ -5,9 +5,6 @@ import {
   driftOver,
   elapsed,
   explainDuration,
-  formatBound,
-  formatOffset,
-  formatSpan,
   half,
   isTimeUnit,
   later,
@@ -82,17 +79,6 @@ describe('the drift over a span', () => {
       }),
     );
   });
-});
-
-describe('the format', () => {
-  it.each([
-    [1_250, '+1.250ms'],
-    [-850, '-0.850ms'],
-    [0, '+0.000ms'],
-    [-60_000_333, '-60000.333ms'],
-  ])('of %d us is %s', (n, text) => expect(formatOffset(us(n))).toBe(text));
-
-  it('of a bound has a sign for both sides', () => expect(formatBound(us(850))).toBe('±0.850ms'));
 });
 
 describe('a duration as text', () => {
@@ -171,13 +157,3 @@ it.each([
 ])('`microseconds` rounds %d as `Math.round` does, but never to -0', (n) =>
   expect(microseconds(n)).toBe(Math.round(n) + 0),
 );
-
-it.each([
-  [0, '0.0 ms'],
-  [856_000, '856.0 ms'],
-  [999_960, '1.0 s'],
-  [2_325_000, '2.3 s'],
-  [-2_325_000, '-2.3 s'],
-  [1_740e6, '29 min'],
-  [7_200e6, '2 h'],
-])('%d us is %s in a sentence', (us, span) => expect(formatSpan(us)).toBe(span));

@@ -37,7 +37,7 @@ describe('clock.bound', () => {
     advance(nodes, monitor, 400_000);
     expect(verdict(monitor, 'clock.bound')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('kmc reports an offset of +0.000ms ±0.005ms, but the true offset is +0.015ms'),
+      detail: expect.stringContaining('kmc reports an offset of 0 ms ±0.005 ms, but the true offset is +0.015 ms'),
     });
     expect(monitor.violations('clock.bound', 'bug')).toBe(1);
   });
@@ -135,7 +135,7 @@ describe('clock.bound of a node that was silent for a while', () => {
   it('is a bug if its bound has become wrong', () => {
     expect(paused(0)).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('kmc reports an offset of +0.000ms ±1.000ms, but the true offset is +1.250ms'),
+      detail: expect.stringContaining('kmc reports an offset of 0 ms ±1.000 ms, but the true offset is +1.250 ms'),
     });
   });
 });
@@ -208,7 +208,7 @@ it('names a device whose start event is missing', () => {
   advance(nodes, monitor, 200_000);
   advance(nodes, monitor, 300_000);
   expect(verdict(monitor, 'clock.bound')?.detail).toContain(
-    'mobile reports an offset of +0.000ms ±1.000ms, but the true offset is +5.000ms',
+    'mobile reports an offset of 0 ms ±1.000 ms, but the true offset is +5.000 ms',
   );
 });
 

@@ -105,8 +105,7 @@ it.each([
     { kind: 'cristian.failed', of: 5, reason: 'timeout' },
     'warn could not read the clock of master: no answer arrived in time',
   ],
-  [{ kind: 'mutex.blocked', on: [] }, 'info is no longer waiting for a suspected node'],
-])('has the released JSON entry for %o', async (event, expected) =>
+])('has a JSON entry at once for %o', async (event, expected) =>
   expect(await sentences([event], { format: 'json' })).toEqual([expected]),
 );
 
@@ -276,11 +275,11 @@ describe('election messages', () => {
   );
 });
 
-it('says that a holder has restarted, unless a suspicion is the cause; a JSON log keeps the released sentence', async () => {
+it('says that a holder has restarted, unless a suspicion is the cause', async () => {
   const suspected = { kind: 'heartbeat.suspected', peer: 2, silent: 875_000, why: 'missed', trueUs: 1e6 };
   const reasonAt = async (trueUs, format) =>
     (await sentences([suspected, { kind: 'mutex.reclaimed', from: 2, why: 'crashed', trueUs }], { format })).at(-1);
   expect(await reasonAt(9e6, 'text')).toBe('info takes the lock back from mit: it has restarted');
   expect(await reasonAt(1e6, 'text')).toBe('info takes the lock back from mit: it seems to be down');
-  expect(await reasonAt(9e6, 'json')).toBe('info takes the lock back from mit: it seems to be down');
+  expect(await reasonAt(9e6, 'json')).toBe('info takes the lock back from mit: it has restarted');
 });

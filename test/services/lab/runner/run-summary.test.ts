@@ -61,7 +61,7 @@ it('tells the same in a replay', async () => {
 
 it('says which clock is still far at the end, and how long it needs', async () =>
   expect((await run('span: 16s\ntimeline: [10s step tapmi 2s]')).out).toMatch(
-    /tapmi is still .* and needs 3\d(\.\d)? s more/,
+    /tapmi is still .* will take another 3\d(\.\d)? s/,
   ));
 
 it('shows the clocks at the end of the span, also if a slew continues after the last event', async () => {
@@ -84,7 +84,7 @@ it('says who waits for a crashed holder, and what ends the wait', async () => {
   const { out } = await killedHolder("algorithm: central, think: 'off'");
   expect(out).toContain('3.200 s  tapmi must wait for RELEASE from kmc');
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /At the end: tapmi waits for RELEASE from kmc, which is down\. mit waits for GRANT from tapmi\..* restart of kmc/,
+    /At the end: tapmi is waiting for RELEASE from kmc, which is down\. mit is waiting for GRANT from tapmi\..* only when kmc restarts/,
   );
 });
 

@@ -111,7 +111,9 @@ describe('the end', () => {
 
   it('names a fixed coordinator that is down', () => {
     const { end, promise } = check('a, b, c', '15s', '3s kill c, 4s enter a, 4.5s enter b', 'mutex: central');
-    expect(end).toMatch(/a and b wait for GRANT from c, which is down\. There is no election.* restart of c/);
+    expect(end).toMatch(
+      /a and b are waiting for GRANT from c, which is down\. There is no election.* only when c restarts/,
+    );
     expect(promise).toBe('restart');
   });
 
@@ -130,7 +132,7 @@ describe('the end', () => {
 
   it('names a paused holder', () => {
     const { end, promise } = check('a, b, c, d', '12s', `${queue}, 3.5s pause a`, bully, held('central'));
-    expect(end).toMatch(/d waits for RELEASE from a, which is paused\. b and c wait for GRANT from d\./);
+    expect(end).toMatch(/d is waiting for RELEASE from a, which is paused\. b and c are waiting for GRANT from d\./);
     expect(promise).toBe('return');
   });
 
@@ -157,37 +159,39 @@ describe('the end', () => {
 
   it('promises nothing while the RELEASE of a crashed node is on its way', () => {
     const { end } = check('a, b', '9.5s', '6s enter a, 9s kill a', held('central'), 'delay: 1s');
-    expect(end).toBe('At the end: b waits for RELEASE from a, which is down.');
+    expect(end).toBe('At the end: b is waiting for RELEASE from a, which is down.');
   });
 
   it('names both nodes that are down', () => {
     const { end } = check('a, b, c, d', '10s', `${queue}, 3.6s kill a, 4s kill b`, bully, held('central'));
-    expect(end).toMatch(/c waits for GRANT from d\. Active faults: a and b are down\.$/);
+    expect(end).toMatch(/c is waiting for GRANT from d\. Active faults: a and b are down\.$/);
   });
 
   it.each(['c/a,b', 'c:a,b'])('names the partition %s beside a crash', (sides) => {
     const timeline = `2s kill c, 3s enter a, "2500ms partition ${sides}"`;
     expect(check('a, b, c', '8s', timeline, 'mutex: ricart-agrawala').end).toMatch(
-      /a waits for REPLY from c.* Active faults: c is down; the network is partitioned\.$/,
+      /a is waiting for REPLY from c.* Active faults: c is down; the network is partitioned\.$/,
     );
   });
 
   it('names a holder that is cut off', () => {
     const { end } = check('a, b, c, d', '4s', `${queue}, "3.5s partition a/b,c,d"`, held('central'));
-    expect(end).toMatch(/d waits for RELEASE from a; b and c wait for GRANT from d\. Active fault: .* partitioned/);
+    expect(end).toMatch(
+      /d is waiting for RELEASE from a; b and c are waiting for GRANT from d\. Active fault: .* partitioned/,
+    );
   });
 
   it('names a lost RELEASE', () => {
     const mutex = held('central', 'links: fair-loss');
     const { end } = check('a, b, c, d', '4s', `${queue}, 3.5s drop central.release`, mutex);
-    expect(end).toBe('At the end: d waits for RELEASE from a; b and c wait for GRANT from d.');
+    expect(end).toBe('At the end: d is waiting for RELEASE from a; b and c are waiting for GRANT from d.');
   });
 
   it('leaves out a peer that the lock skips', () => {
     const mutex = 'mutex: { algorithm: ricart-agrawala, hold: 2s, onCrash: suspect }';
     const { lines, end } = check('a, b, c', '9s', '2s kill a, 5s enter b, 6s enter c, 8500ms enter b', bully, mutex);
     expect(lines.join()).not.toContain('must wait');
-    expect(end).toBe('At the end: c is inside. b waits for REPLY from c. Active fault: a is down.');
+    expect(end).toBe('At the end: c is inside. b is waiting for REPLY from c. Active fault: a is down.');
   });
 
   it('reports no loss of a token that only a crashed node knew', () => {
@@ -204,7 +208,7 @@ describe('the end', () => {
   it('explains the old lock while only a crashed leader knows of a switch', () => {
     const timeline = '6s enter a, 6.1s enter b, 6.5s switch --mutex raymond, 6.51s kill c';
     const { end } = check('a, b, c', '6.52s', timeline, bully, held('ricart-agrawala'), 'delay: 100ms');
-    expect(end).toContain('b waits for REPLY from a');
+    expect(end).toContain('b is waiting for REPLY from a');
   });
 
   it('says nothing about the queue of a healthy cluster', () =>

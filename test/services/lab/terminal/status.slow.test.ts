@@ -29,7 +29,9 @@ it('fits in 24 lines of 80 columns, and names every node and every violated inva
   expect(texts[11]).toMatch(
     /6 s ago: partition kmc,mit,tapmi\/sols,master\n.*s ago: tapmi won .*Does not hold now .*election.one-leader.*\d+ other invariants hold/s,
   );
-  expect(texts[17]).toMatch(/kmc is still [\d.]+ ms from the\s+clock of tapmi, and needs [\d.]+ s more/);
+  expect(texts[17]).toMatch(
+    /kmc is still [\d.]+ ms from the\s+clock of tapmi\.\s+The\s+correction\s+will\s+take\s+another\s+[\d.]+\s+s/,
+  );
   expect(texts[29]).toMatch(/Violated earlier .*election.one-leader/s);
   expect(texts[29]).not.toMatch(/Does not hold now .*election.one-leader.*Violated earlier/s);
 });
@@ -39,6 +41,8 @@ it('does not call a blocked lock free, and says who waits for what', () => {
   for (const details of [false, true]) {
     const text = formatPrintedStatus(stateAt(14), '', details).join(' ').replaceAll(/\s+/g, ' ');
     expect(text).toContain('(ricart-agrawala): nobody inside');
-    expect(text).toMatch(/mit, tapmi, sols and master wait for REPLY from kmc, which is down\..* restart of kmc/);
+    expect(text).toMatch(
+      /mit, tapmi, sols and master are waiting for REPLY from kmc, which is down\..* only when kmc restarts/,
+    );
   }
 });

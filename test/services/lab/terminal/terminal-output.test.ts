@@ -88,11 +88,11 @@ it('neither the table nor the changes call a clock in sync that is 40 ms off', (
 
 it('the table has a line per node, marks the leader, and shows a dash for unknown values', () => {
   expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
-    '  leader master (term 1)   spread 2.500ms',
+    '  leader master (term 1)   spread 2.5 ms (members only)',
     '',
     '  node    status   follows     error    offset     bound    drift',
     '  kmc     down     -               -         -         -        -',
-    '* master  in sync  itself   +1.250ms  +1.200ms  ±0.850ms  +80 ppm',
+    '* master  in sync  itself   +1.25 ms  +1.20 ms  ±0.85 ms  +80 ppm',
     '',
     '  clock.bound holds: 9 of 9 readings were within their error bound',
   ]);
@@ -126,7 +126,7 @@ describe('in a split brain', () => {
 
   it('the table shows every leader, and who follows whom', () => {
     const [heading, , , ...rows] = formatStatusTable(split, plain);
-    expect(heading).toBe('  2 leaders: mit (term 2), master (term 1)   spread 2.500ms');
+    expect(heading).toBe('  2 leaders: mit (term 2), master (term 1)   spread 2.5 ms (members only)');
     expect(rows.slice(0, 4).map((row) => row.slice(0, 25))).toEqual([
       '  kmc     in sync  mit   ',
       '* mit     in sync  itself',

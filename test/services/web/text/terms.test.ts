@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { describeSetup, rewordFinding, setCatalogue } from '../../../../services/web/text/algorithms.ts';
+import { describeSetup, setCatalogue } from '../../../../services/web/text/algorithms.ts';
 import { nameWithId } from '../../../../services/web/text/nodes.ts';
 import { stateWords } from '../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../services/web/text/terms.ts';
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { clause, messageName } from '../../../../shared/core/text/clause.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 
 it('uses only terms and states of the glossary', () => {
@@ -25,15 +24,13 @@ it('marks the first use of each term, prefers the longer term, and loses no text
   ]);
 });
 
-it('gives messages their textbook names, and leaves the names of invariants alone', () => {
+it('gives messages their textbook names', () => {
   setCatalogue(catalogue);
   expect(['ricart-agrawala.request', 'bully.ok', 'program.election.myVote'].map(messageNameOf)).toEqual([
     'REQUEST',
     'OK',
     'myVote',
   ]);
-  const text = clause`election.counts: ${messageName('central-lease.grant')} was dropped`;
-  expect(rewordFinding({ finding: String(text), parts: text.parts })).toBe('election.counts: GRANT was dropped');
 });
 
 it('adds the id to a name, unless the name contains it', () => {

@@ -332,11 +332,10 @@ describe('the Lock view', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
     expect(problem).toBe('The lock is stuck');
-    expect(explainWaits(run.state.mutex, 'page')).toEqual([
+    expect(explainWaits(run.state.mutex)).toEqual([
       'kmc, mit, tapmi and sols are waiting for REPLY from master, which is down.',
       'There is no timeout. The wait will end only when master restarts.',
     ]);
-    expect(explainWaits(run.state.mutex, 'api')[1]).toBe('No time-out ends this wait. A restart of master does.');
     const scene = presentScene(entries, run.nowUs, true);
     const timestamps = scene.waiting.map(({ timestamp }) => timestamp);
     expect(timestamps).toHaveLength(4);

@@ -105,7 +105,7 @@ describe('a partition of three and seven', () => {
     const { verdict, detail } = cluster.verdict('election.one-leader');
     expect(verdict).toBe('expected-violation');
     expect(detail).toMatch(
-      /^p10 \(term [\d.]+\) and p7 \(term [\d.]+\) both led for 9\.3 s\. Cause: p(?:7|10) suspected p(?:7|10), which was running\. The algorithm assumes that a running node is never suspected\./,
+      /^p10 \(term [\d.]+\) and p7 \(term [\d.]+\) both led for 9\.28 s\. Cause: p(?:7|10) suspected p(?:7|10), which was running\. The algorithm assumes that a running node is never suspected\./,
     );
     expect(cluster.failures()).toEqual([]);
   });

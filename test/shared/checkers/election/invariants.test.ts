@@ -124,7 +124,7 @@ describe('election.one-leader', () => {
     expect(two().after(2_325).found('one-leader')).toBe('holds');
     expect(two().after(2_326).verdict('one-leader')).toMatchObject({
       verdict: 'bug',
-      detail: 'p5 (term 1) and p3 (term 2) both led for 2.3 s. Every assumption held. In all, 2 terms had a leader.',
+      detail: 'p5 (term 1) and p3 (term 2) both led for 2.33 s. Every assumption held. In all, 2 terms had a leader.',
       evidence: [expect.objectContaining({ node: 5 }), expect.objectContaining({ node: 3 })],
     });
     expect(two().after(2_300).follows(5, 3, 2).after(9_000).found('one-leader')).toBe('holds');
@@ -204,7 +204,7 @@ describe('election.one-lease', () => {
   it('is violated by a leader that acts without a lease', () => {
     expect(acts(lease(safe(), 5).after(1_000)).found('one-lease')).toBe('holds');
     expect(acts(lease(safe(), 5).after(1_001)).found('one-lease')).toBe('bug');
-    expect(acts(safe()).verdict('one-lease').detail).toContain('p5 (term 5) sent berkeley.poll without a lease');
+    expect(acts(safe()).verdict('one-lease').detail).toContain('p5 (term 5) sent POLL without a lease');
   });
 });
 
@@ -280,13 +280,13 @@ describe('detector.suspicions', () => {
     expect(killed(1, 2, 3).found('detector.suspicions')).toBe('holds');
     expect(killed(1, 2).verdict('detector.suspicions')).toMatchObject({
       verdict: 'bug',
-      detail: 'p5 is down but is not suspected by p3 after more than 6.0 s. Every assumption held.',
+      detail: 'p5 is down but is not suspected by p3 after more than 6 s. Every assumption held.',
     });
   });
   it('requires every node to suspect a node that never started', () =>
     expect(new ElectionHistory().suspects(1, 9).after(20_000).verdict('detector.suspicions')).toMatchObject({
       verdict: 'bug',
-      detail: 'node 9 is down but is not suspected by p2, p3, p5 after more than 6.0 s. Every assumption held.',
+      detail: 'node 9 is down but is not suspected by p2, p3, p5 after more than 6 s. Every assumption held.',
     }));
   it('names a cut only while it lasts', () => {
     const cut = (lasts: number | null) =>

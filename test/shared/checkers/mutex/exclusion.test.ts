@@ -64,7 +64,7 @@ describe.each(['lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'] as
       .enters(2);
     expect(overlap.verdict('mutex.exclusion')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 had been in the critical section for 5.0 ms'),
+      detail: expect.stringContaining('p1 had been in the critical section for 5 ms'),
     });
     expect(overlap.checker.overlaps).toBe(1);
   });
@@ -194,7 +194,7 @@ describe("a reordered message of Lamport's lock", () => {
   it('explains an overlap between the two ends of the link, for a limited time', () => {
     expect(overtaken(2, 1).enters(1).enters(2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('lamport.ack from p1 to p2 overtook an earlier message: the links are not FIFO'),
+      detail: expect.stringContaining('ACK from p1 to p2 overtook an earlier message: the links are not FIFO'),
     });
     expect(verdictOf(overtaken(2, 3).enters(1).enters(2))).toBe('inconclusive');
     expect(
@@ -550,7 +550,7 @@ it('reports the most severe overlap, not the first', () => {
   expect(history.verdict('mutex.exclusion')).toMatchObject({
     verdict: 'bug',
     detail:
-      'p2 entered when p1 had been in the critical section for 7.0 ms. Every assumption held. In all, mutual exclusion was violated in 2 of 4 entries.',
+      'p2 entered when p1 had been in the critical section for 7 ms. Every assumption held. In all, mutual exclusion was violated in 2 of 4 entries.',
     evidence: [
       { node: 1, incarnation: 1, kind: 'mutex.entered', trueUs: expect.any(Number), seq: expect.any(Number) },
       { node: 2, incarnation: 1, kind: 'mutex.entered', trueUs: expect.any(Number), seq: expect.any(Number) },

@@ -1,42 +1,28 @@
 import { expect, it } from 'vitest';
-import {
-  amount,
-  amountsOf,
-  Clause,
-  clause,
-  joinClauses,
-  messageName,
-  nodeName,
-  nodesOf,
-} from '../../../../shared/core/text/clause.ts';
+import { amount, amountsOf, clause, joinClauses, nodeName, nodesOf } from '../../../../shared/core/text/clause.ts';
 
 const kmc = nodeName('kmc');
 
 it.each([
-  [amount(1_500e6, 'offset'), '+1500000.000ms', '+25 min'],
-  [amount(850, 'bound'), '±0.850ms', '±0.85 ms'],
-  [amount(90e6), '90.0 s', '1 min 30 s'],
-  [amount(-90e6), '-90.0 s', '-1 min 30 s'],
-  [amount(1_000e6, 's'), '1000 s', '16 min 40 s'],
-  [amount(50_004, 'ms', 3), '50.004 ms', '50 ms'],
-])('writes %s for programs and for people', (one, released, readable) => {
-  expect([String(one), one.describe()]).toEqual([released, readable]);
-});
+  [amount(1_500e6, 'offset'), '+25 min'],
+  [amount(90e6), '1 min 30 s'],
+  [amount(-90e6), '-1 min 30 s'],
+  [amount(50_004), '50 ms'],
+])('writes %s', (one, text) => expect(String(one)).toBe(text));
 
 it('rounds no amount if two different ones would look equal', () => {
-  const text = clause`${amount(300e6, 'offset')}, not ${amount(300_012_500, 'offset')}`;
-  expect(text.describe()).toBe('+5 min, not +5 min 0.0125 s');
+  expect(String(clause`${amount(300e6, 'offset')}, not ${amount(300_012_500, 'offset')}`)).toBe(
+    '+5 min, not +5 min 0.0125 s',
+  );
+  expect(String(clause`${amount(50_004)}, more than ${amount(50_000)}`)).toBe('50.004 ms, more than 50 ms');
 });
 
-it('keeps the data of nested clauses, also through JSON', () => {
-  const late = clause`${messageName('bully.ok')} from ${joinClauses([kmc, nodeName('mit')], ' to ')}`;
-  const { parts } = clause`${kmc} lost ${0} rounds: ${late} took ${amount(2e6)}`;
-  expect([nodesOf(parts), amountsOf(parts)]).toEqual([['kmc', 'mit'], [2e6]]);
-  const received = new Clause(JSON.parse(JSON.stringify(parts)));
-  expect(String(received)).toBe('kmc lost 0 rounds: bully.ok from kmc to mit took 2.0 s');
-  expect(received.describe(() => 'OK')).toBe('kmc lost 0 rounds: OK from kmc to mit took 2 s');
-});
+it('rounds no amount beside a bound', () =>
+  expect(String(clause`${amount(14, 'offset')} ${amount(6, 'bound')}`)).toBe('+0.014 ms ±0.006 ms'));
 
-it('leaves text alone that only looks like an amount', () => {
-  expect(clause`${nodeName('20000ms')} is down`.describe()).toBe('20000ms is down');
+it('keeps the data of nested clauses', () => {
+  const late = clause`OK from ${joinClauses([kmc, nodeName('mit')], ' to ')}`;
+  const text = clause`${kmc} lost ${0} rounds: ${late} took ${amount(2e6)}`;
+  expect([nodesOf(text), amountsOf(text)]).toEqual([['kmc', 'mit'], [2e6]]);
+  expect(String(text)).toBe('kmc lost 0 rounds: OK from kmc to mit took 2 s');
 });

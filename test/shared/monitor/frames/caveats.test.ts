@@ -18,12 +18,7 @@ describe('the caveats', () => {
 
   it.each<[what: string, hosts: readonly HostView[], skewUs: number, expected: string]>([
     ['two hosts with known errors', [host(1_000), host(2_500)], 3_500, 'may be 3.5 ms apart'],
-    [
-      'three hosts, of which the two worst count',
-      [host(1_000), host(4_000), host(3_000)],
-      7_000,
-      'may be 7.0 ms apart',
-    ],
+    ['three hosts, of which the two worst count', [host(1_000), host(4_000), host(3_000)], 7_000, 'may be 7 ms apart'],
     [
       'a host whose clock is not synchronised',
       [host(1_000), host(null, 'unknown')],

@@ -64,12 +64,12 @@ it('gives the same reason for a reclaim as the log, also after an earlier restar
 
 it('counts the waits of a large cluster that it does not name', () => {
   const waits = Array.from({ length: 50 }, (_, i) => ({ node: `p${i}`, message: 'GRANT', from: [`p${i + 1}`] }));
-  expect(describeWaits(waits).slice(3)).toEqual(['p3 waits for GRANT from p4', '46 more nodes wait']);
+  expect(describeWaits(waits).slice(3)).toEqual(['p3 is waiting for GRANT from p4', '46 more nodes are waiting']);
 });
 
 it('makes no promise from the state of an older console', () => {
   const waits = [{ node: 'd', message: 'RELEASE', from: ['a'] }];
   expect(explainWaits({ waits, obstacle: { until: 'restart', nodes: ['a'], state: 'down' } })).toEqual([
-    'd waits for RELEASE from a, which is down.',
+    'd is waiting for RELEASE from a, which is down.',
   ]);
 });

@@ -23,19 +23,19 @@ describe('a node fault', () => {
     ['kill kmc', 'is down', undefined],
     ['kill kmc 3s', 'is down, for 3 s', 'runs again'],
     ['wipe kmc 3s', 'is down, and its disk is lost, for 3 s', 'runs again'],
-    ['pause kmc 500ms', 'is paused, for 0.5 s', 'resumes'],
+    ['pause kmc 500ms', 'is paused, for 500 ms', 'resumes'],
     ['stall kmc 2s', 'stalls for 2 s', undefined],
     ['slow kmc 4 30s', 'runs 4 times slower, for 30 s', 'runs at normal speed'],
-    ['step kmc -20ms', 'its raw clock jumped by -20.000ms', undefined],
-    ['leap kmc', 'its raw clock jumped by -1000.000ms', undefined],
-    ['flip kmc 17', 'bit 17 of its raw clock was flipped, a jump of 131.072ms', undefined],
+    ['step kmc -20ms', 'its raw clock jumped by -20.00 ms', undefined],
+    ['leap kmc', 'its raw clock jumped by -1000.0 ms', undefined],
+    ['flip kmc 17', 'bit 17 of its raw clock was flipped, a jump of 131 ms', undefined],
     [
       'sine kmc 50ppm 1min 2min',
-      'the rate of its raw clock oscillates by 50 ppm, with a period of 60 s, for 120 s',
+      'the rate of its raw clock oscillates by 50 ppm, with a period of 1 min, for 2 min',
       'its raw clock runs at its steady rate',
     ],
     ['freeze kmc 5s', 'its raw clock is frozen, for 5 s', 'its raw clock runs again'],
-    ['lie kmc 500ms mobile mit', 'sends mobile and mit a clock reading that is ahead by +500.000ms', undefined],
+    ['lie kmc 500ms mobile mit', 'sends mobile and mit a clock reading that is ahead by +500.0 ms', undefined],
   ])('%s is described in a sentence, and so is the action that undoes it', (line, description, undone) => {
     const end = undoActionOf(faultOf(line));
     expect([String(explainNodeFault(faultOf(line))), end && String(explainNodeFault(end))]).toEqual([

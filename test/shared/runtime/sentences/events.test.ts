@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { decodeReason } from '../../../../shared/core/reasons.ts';
+import { describeDuration, describeSigned } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { formatOffset, formatSpan } from '../../../../shared/core/time.ts';
 import { sentenceOf } from '../../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../../shared/runtime/sentences/grammar.ts';
 import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
@@ -14,8 +14,8 @@ const style: Style = {
   tense: 'present',
   nameOf,
   listNodes: (ids) => formatAll(ids.map(nameOf)),
-  formatSpan,
-  formatSigned: formatOffset,
+  formatSpan: describeDuration,
+  formatSigned: describeSigned,
 };
 
 it.each([
@@ -25,9 +25,9 @@ it.each([
   [{ kind: 'node.silent', state: 'paused' }, 'p1 is paused', 'p1 and p2 are paused', 'p1 was paused'],
   [
     { kind: 'berkeley.adjusted', how: 'step', by: 1_000 },
-    'p1 steps its clock by +1.000ms',
-    'p1 and p2 step their clocks by +1.000ms',
-    'p1 stepped its clock by +1.000ms',
+    'p1 steps its clock by +1.00 ms',
+    'p1 and p2 step their clocks by +1.00 ms',
+    'p1 stepped its clock by +1.00 ms',
   ],
 ])('says %j of one node, of two, and in the past', (fields, ...expected) => {
   const event = { node: 1, ...fields };

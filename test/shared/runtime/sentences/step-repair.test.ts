@@ -18,7 +18,7 @@ const clusterOf = (clock: string, kmc = {}) => ({
 it.each([
   ['berkeley', 'kmc', -5, /^kmc .* 1 min 40 s .* kill kmc, and then restart it/],
   ['berkeley', 'master', 600, /^master .* 3 h .* kill master, and then restart it/],
-  ['berkeley', 'kmc', 1_500, /^kmc will refuse .* 1000 s.* restart kmc/],
+  ['berkeley', 'kmc', 1_500, /^kmc will refuse .* 16 min 40 s.* restart kmc/],
   ['cristian', 'master', 60, /^The other nodes .* 20 min to follow\.$/],
   ['cristian', 'master', -1_500, /^The other nodes will refuse .* restart master/],
 ])('under %s, explains a step of %s by %d s', (clock, name, s, text) =>

@@ -139,7 +139,7 @@ describe('the order of events', () => {
 
   it('is correct if the clock of the receiving machine is behind', () => {
     expect(load(formatShivizLog([received(7, 8, 5), sent(7, 9)], names))).toEqual([
-      { event: '<- kmc bully.election after 0.001ms', host: 'node-2', clock: { kmc: 1, 'node-2': 1 } },
+      { event: '<- kmc bully.election after 0.001 ms', host: 'node-2', clock: { kmc: 1, 'node-2': 1 } },
       { event: '-> node 2 bully.election number=1', host: 'kmc', clock: { kmc: 1 } },
     ]);
   });

@@ -53,7 +53,7 @@ describe('a mistake gets its file, its line and what is allowed', () => {
     [own('scenario: {}', 'messages: n - 6'), 7, 'is -1 for n = 5'],
     [own('scenario: {}', 'messages: 1/(n - 5)'), 7, 'has no value for n = 5'],
     [own('scenario: {}', 'messages: { limit: n, per: request }'), 7, 'run, election or second'],
-    [own('scenario: {}', 'messages: { limit: n, after: 1min }'), 6, 'count only after 60 s'],
+    [own('scenario: {}', 'messages: { limit: n, after: 1min }'), 6, 'count only after 1 min'],
     [own('vary: { nodes: 5..3 }'), 6, 'an empty range'],
     [own('vary: { nodes: 3..13 }'), 6, 'from 2 to 12'],
     [own('vary: { at: 2s..1s }'), 6, 'an empty range'],

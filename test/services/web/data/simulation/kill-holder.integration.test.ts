@@ -35,6 +35,6 @@ it('kills the leader if the paused page shows it inside', async () => {
 it('says why nobody can enter, and kills nobody', async () => {
   await openSimulated(small('ricart-agrawala', ['2s kill kmc']));
   const { error } = await simulatorApi.command(killHolderCommand);
-  expect(error).toMatch(/^nobody can enter\. mit and tapmi wait for REPLY from kmc, which is down/);
+  expect(error).toMatch(/^nobody can enter\. mit and tapmi are waiting for REPLY from kmc, which is down/);
   expect(source.experiment.peek().edits.filter((line) => line.includes('kill'))).toEqual(['2s kill kmc']);
 });

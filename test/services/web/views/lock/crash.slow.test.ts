@@ -36,7 +36,7 @@ it.each([
   expect(blocked.steps).toMatch(steps);
   expect(blocked.present).toMatch(
     new RegExp(
-      `^master waits for RELEASE from ${victim}, which is down.*sols wait for GRANT from master.*restart of ${victim}`,
+      `^master is waiting for RELEASE from ${victim}, which is down.*sols are waiting for GRANT from master.*only when ${victim} restarts`,
     ),
   );
   expect(blocked.state.nodes[4].mutex.waitingFor).toEqual([victim]);

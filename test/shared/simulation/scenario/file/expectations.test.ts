@@ -30,7 +30,7 @@ it.each([
   ['messages: { bully: 4:9 }', '3 are delivered (1 bully.election, 1 bully.ok, 1 bully.coordinator)', election],
   ['messages: { bully.ok: 0 }', '1 is delivered', election],
   ['clocks: { c: 0 }', 'c is down', election],
-  ['clocks: { a: 25min }', 'a ends at +300000.000ms', clocks],
+  ['clocks: { a: 25min }', 'a ends at +5 min', clocks],
 ])('%s is not met, because %s', (expected, instead, cluster) => {
   const run = runScenario(readText(fileOf(cluster, expected)));
   const result = checkRun(run);
