@@ -61,7 +61,7 @@ it('tells the same in a replay', async () => {
 
 it('says which clock is still far at the end, and how long it needs', async () =>
   expect((await run('span: 16s\ntimeline: [10s step tapmi 2s]')).out).toMatch(
-    /tapmi is still .* will take another 3\d(\.\d)? s/,
+    /tapmi is still .* will take another\s+3\d(\.\d)? s/,
   ));
 
 it('shows the clocks at the end of the span, also if a slew continues after the last event', async () => {
