@@ -58,6 +58,7 @@ describe('a clock that is 80 ms ahead', () => {
     const rows: string[] = [];
     const csv = foldCsv(run.scenario.nodes, (row) => rows.push(row));
     for (const each of run.history) csv.observe(each);
+    csv.finish();
     expect(rows.join()).toContain('""offsetUs"":-80000');
   });
 });

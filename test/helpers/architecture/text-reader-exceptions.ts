@@ -23,7 +23,6 @@ export const textReaderExceptions: Readonly<Record<string, string>> = {
 
   // Text that is not ours, or no text, but has the name or the words of ours.
   'services/lab/commands/experiments/exercise.ts: text.exec': 'an error of Commander',
-  'services/lab/client/kubernetes.ts: toLowerCase().includes': 'an error of kubectl',
   'services/lab/grade/canvas-sheet.ts: title.replace': "a column of Canvas's gradebook",
   'shared/teaching/assignments/folder/stage.ts: title.replaceAll': "a title in a lecturer's file",
   'shared/teaching/assignments/stages/template.ts: text.replaceAll': "the variables in a lecturer's file",
