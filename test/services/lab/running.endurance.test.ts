@@ -380,7 +380,9 @@ describe('the critical section', () => {
     expect(compareTokens(next?.token ?? expect.fail(), held?.token ?? expect.fail())).toBeGreaterThan(0);
     // The critical sections overlapped, because a paused node cannot notice that its lease expired. Fencing kept the
     // writes in order.
-    await cluster.until(({ ledger }) => ledger?.refused === 1 && ledger.value === first.value + 1);
+    await cluster.until(
+      ({ ledger }) => ledger?.overlaps === 1 && ledger.refused === 1 && ledger.value === first.value + 1,
+    );
   });
 
   it('is guarded by a ledger that restores its value and the highest token after a restart', async ({ cluster }) => {
@@ -395,6 +397,13 @@ describe('the critical section', () => {
     await cluster.until((state) => !nodeOf('ledger', state).up);
     await cluster.send('restart', 'ledger');
     expect(await register()).toEqual(before);
+    expect(await cluster.lockstep('enter', 'mit')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(
+        /^mit entered after [\d.]+ m?s, with token \S+\nmit left after [\d.]+ m?s, and the ledger holds \d+ \(processes, \S+\)\n$/,
+      ),
+    });
+    expect(await register()).toMatchObject({ value: value + 1 });
   });
 
   it('cannot be entered under Ricart-Agrawala while a member is down, and the error names that member', async ({

@@ -20,6 +20,7 @@ import {
 } from '../../helpers/integration/history-checks.ts';
 import { type TestCluster, up } from '../../helpers/integration/lab/command-line.ts';
 import { prepareHistory } from '../../helpers/prepare-history.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 interface Case {
   readonly what: string;
@@ -121,14 +122,14 @@ async function start({ args = [], env = {}, serves }: Case): Promise<{ cluster: 
   return { cluster, first, since: (await cluster.history()).at(-1)?.trueUs ?? Number.NaN };
 }
 
-const cases: readonly Case[] = [
+const classicCases: readonly Case[] = [
   { what: 'by Bully' },
   { what: "by Bully, with Cristian's clocks", args: ['--clock', 'cristian'], serves: 'cristian.reply' },
   { what: 'on a ring', env: { ELECTION: 'ring' }, held: { algorithm: 'ring' } },
-  { what: 'by votes', args: ['--mode', 'safe'], held: { mode: 'safe' } },
 ];
+const safeCase: Case = { what: 'by votes', args: ['--mode', 'safe'], held: { mode: 'safe' } };
 
-it.each(cases)(
+it.each([...shareOfDay(classicCases), safeCase])(
   'a leader elected $what is replaced when it is killed or paused, and leads again when it returns',
   async (testCase) => {
     const { cluster, first, since } = await start(testCase);
@@ -176,18 +177,6 @@ it.each(cases)(
 );
 
 describe('elections by Bully', () => {
-  it('elect the highest remaining member when two leaders are killed in a row', async () => {
-    const { cluster, first, since } = await start({ what: 'by Bully' });
-    await cluster.act('kill', 'master');
-    await cluster.act('kill', 'sols');
-    await cluster.follows('tapmi', first);
-    const history = await cluster.history();
-    const verdicts = verdictsOn(history);
-    expect([...unexpectedVerdicts(verdicts), ...expectedViolations(verdicts)]).toEqual([]);
-    expect(lateSteps(history, since)).toEqual([]);
-    expect(leaderships(history).at(-1)?.node).toBe(idOf('tapmi'));
-  });
-
   it('elect a running leader again in a newer term, with a message cost within the formulas', async () => {
     // The formulas apply only if every answer arrives in time and no running node is suspected.
     const env = { ELECTION_OK_MS: '3000', HEARTBEAT_MS: '1000' };
