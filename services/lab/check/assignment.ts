@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { basename, dirname, join, sep } from 'node:path';
 import { didYouMean, matchName } from '../../../shared/core/text/names.ts';
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
-import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { type FolderFiles, readAssignmentFolder } from '../../../shared/teaching/assignments/folder/reader.ts';
 import { fileTooLarge, maxFileBytes } from '../../../shared/teaching/assignments/limits.ts';
@@ -37,7 +36,7 @@ const filesIn = (folder: string): FolderFiles => ({
       const stats = statSync(path);
       if (!stats.isFile()) return { refused: 'it is not a regular file' };
       if (stats.size > maxFileBytes) return fileTooLarge;
-      return decodeText(readFileSync(path));
+      return readFileSync(path);
     } catch (error) {
       return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : { refused: reasonOf(error) };
     }

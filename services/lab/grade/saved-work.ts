@@ -1,6 +1,7 @@
 /** Finds out from the list in a student's saved work for which assignment each program was written. */
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { removeFile } from '../../common/held-files.ts';
 import { type ListedText, listNames, readWorkList } from '../../starter/saved-work.ts';
 import { findFreeName } from './entries.ts';
@@ -33,7 +34,7 @@ export const isSavedList = (path: string): boolean => listNames.includes(posix.b
 function unpackList(root: string, list: string, name: string | undefined, files: Set<string>): readonly Listed[] {
   const file = join(root, list);
   if (statSync(file).size > maxListBytes) return [];
-  const { programs } = readWorkList(posix.basename(list), readFileSync(file, 'utf8'));
+  const { programs } = readWorkList(posix.basename(list), decodeText(readFileSync(file)));
   function locate({ path, text }: ListedText): string {
     if (text === undefined) return posix.join(posix.dirname(list), path);
     if (statSync(file).isFile()) {

@@ -107,8 +107,6 @@ export function parseSource(
   }
 }
 
-export { decodeText as decodeSource };
-
 type TextTest = (text: string) => boolean;
 
 function parseMistake(

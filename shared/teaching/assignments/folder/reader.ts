@@ -3,6 +3,7 @@
  * docs/reference/assignment-folders.md describes the format. The files are data: none names a command.
  */
 import { foldName } from '../../../core/text/names.ts';
+import { decodeText, hasStrayBytes, notUtf8 } from '../../../simulation/formats/text.ts';
 import { assignmentFormat } from '../../../simulation/formats/version.ts';
 import { parseSource, type Source } from '../../../simulation/scenario/file/source.ts';
 import {
@@ -18,9 +19,9 @@ import { type AssignmentFields, assignmentFileSchema, isFileName, mainFileName, 
 import { type Folder, readStage } from './stage.ts';
 import { findEmptyHidden, findWarnings } from './warnings.ts';
 
-/** A `Map` from the names of files to their text will do. `refused` says why a file that exists is not read. */
+/** A `Map` from the names of files to their text or their bytes will do. `refused` says why a file that exists is not read. */
 export interface FolderFiles {
-  get(name: string): string | { readonly refused: string } | undefined;
+  get(name: string): string | Uint8Array | { readonly refused: string } | undefined;
 }
 
 export type FolderResult =
@@ -38,13 +39,16 @@ export type FolderResult =
 /** `main` is the name of the YAML file. In messages, `prefix` comes before the name of each file. */
 export function readAssignmentFolder(files: FolderFiles, main: string = mainFileName, prefix = ''): FolderResult {
   const used = new Map<string, string>();
+  const withStrayBytes = new Set<string>();
 
   function load(name: string): string | { readonly refused: string } {
-    const text = used.get(name) ?? files.get(name) ?? { refused: 'there is no such file in the folder' };
+    const content = used.get(name) ?? files.get(name) ?? { refused: 'there is no such file in the folder' };
+    if (content instanceof Uint8Array && hasStrayBytes(content)) withStrayBytes.add(name);
+    const text = content instanceof Uint8Array ? decodeText(content) : content;
     if (typeof text !== 'string') return text;
     const { fileLength, totalLength } = assignmentLimits;
     if (text.length > fileLength) return fileTooLarge;
-    if (name !== main && text.includes('\0')) return { refused: 'it is not a text file' };
+    if (name !== main && text.includes('\0')) return { refused: 'it is not a text file in UTF-8' };
     if (!used.has(name) && [...used.values()].reduce((total, { length }) => total + length, text.length) > totalLength)
       return { refused: `the folder is too large: its files may have up to ${totalLength} characters together` };
     used.set(name, text);
@@ -53,7 +57,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
 
   const mainText = load(main);
   if (typeof mainText !== 'string') return { ok: false, error: `${prefix}${main}: ${mainText.refused}` };
-  const source = parseSource(mainText, prefix + main, 'assignment');
+  const source = parseSource(mainText, prefix + main, 'assignment', withStrayBytes.has(main));
   if (!source.ok) return source;
   const fields = readFields(source.value);
   if ('mistakes' in fields) return { ok: false, error: source.describe(fields.mistakes.map(withField)) };
@@ -69,6 +73,12 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
     return typeof text === 'string' ? text : report(path, `cannot read ${name}: ${text.refused}`);
   }
 
+  /** Students read all of a task or a skeleton, even its comments. */
+  function readHandout(name: string, path: Path): string | undefined {
+    const text = readText(name, path);
+    return withStrayBytes.has(name) ? report(path, `cannot read ${name}: ${notUtf8}`) : text;
+  }
+
   const folder: Folder = {
     report,
     openScenario(scenario, path) {
@@ -79,7 +89,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
         };
       const text = readText(scenario, path);
       const file: Source | { ok: false; error: string } | undefined =
-        text === undefined ? undefined : parseSource(text, prefix + scenario, 'scenario');
+        text === undefined ? undefined : parseSource(text, prefix + scenario, 'scenario', withStrayBytes.has(scenario));
       if (file?.ok === false) otherErrors.add(file.error);
       if (!file?.ok) return undefined;
       return { value: file.value, report: (found) => found.length > 0 && otherErrors.add(file.describe(found)) };
@@ -94,7 +104,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
     description: fields.description ?? `The assignment ${name}.`,
     workload,
     winner,
-    task: task !== undefined && isFileName(task) ? readText(withoutLeadingDot(task), ['task']) : task,
+    task: task !== undefined && isFileName(task) ? readHandout(withoutLeadingDot(task), ['task']) : task,
     skeletons: fields.skeletons.flatMap((file, i) => {
       const path = ['skeletons', i];
       const extension = file.slice(file.lastIndexOf('.'));
@@ -103,7 +113,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
         return report(path, `found a second ${extension} file, expected at most one for each language`) ?? [];
       if (/^lockstep\./i.test(baseName))
         return report(path, `found ${baseName}, which is the name of the library: choose another name`) ?? [];
-      const text = readText(file, path);
+      const text = readHandout(file, path);
       return text === undefined ? [] : [{ name: baseName, text }];
     }),
     stages: readStages(fields, folder),

@@ -280,3 +280,18 @@ describe('a stage', () => {
     expect(failure.secret.message).not.toContain('7');
   });
 });
+
+describe('a file with a stray byte', () => {
+  const ansi = (text) => Buffer.from(text, 'latin1');
+
+  it('is read if the byte is in a comment of YAML', () => expect(read(ansi(`${head()}${start} # é`)).ok).toBe(true));
+
+  it.each([
+    ['assignment.yaml, line 4', ansi(`${head()}description: é\n${start}`), {}],
+    ['a.md', `${head()}task: a.md\n${start}`, { 'a.md': ansi('é') }],
+    ['a.py', `${head()}skeletons: [a.py]\n${start}`, { 'a.py': ansi('# é') }],
+    ['s.yaml, line 1', own('scenario: s.yaml'), { 's.yaml': ansi('title: é') }],
+  ])('is refused if its text is used: %s', (place, main, others) =>
+    expect(read(main, others).error).toMatch(new RegExp(`${place}: .*save it .*UTF-8`)),
+  );
+});

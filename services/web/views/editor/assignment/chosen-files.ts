@@ -8,7 +8,7 @@ import { type OpenResult, openFolder } from './opened.ts';
 /** The keys are paths with `/`. A file that was chosen without its folder has only its name. */
 export type ChosenFiles = ReadonlyMap<string, Blob>;
 
-type Content = string | { readonly refused: string };
+type Content = Uint8Array | { readonly refused: string };
 
 const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const depthOf = (path: string): number => path.split('/').length;
@@ -16,7 +16,7 @@ const depthOf = (path: string): number => path.split('/').length;
 async function readContent(file: Blob): Promise<Content> {
   if (file.size > maxFileBytes) return fileTooLarge;
   try {
-    return decodeText(new Uint8Array(await file.arrayBuffer()));
+    return new Uint8Array(await file.arrayBuffer());
   } catch (error) {
     return { refused: (error as Error).message };
   }
@@ -34,7 +34,7 @@ async function findMainFiles(files: ChosenFiles): Promise<readonly string[]> {
   const marked: string[] = [];
   for (const path of nearest(yaml)) {
     const content = await readContent(files.get(path) as Blob);
-    if (typeof content === 'string' && content.includes(versionKey)) marked.push(path);
+    if (content instanceof Uint8Array && decodeText(content).includes(versionKey)) marked.push(path);
   }
   return marked;
 }

@@ -7,8 +7,8 @@ export class Refusal extends Error {}
 const zipLimits = { files: 1_000, mebibytes: 16 } as const;
 const maxBytes = zipLimits.mebibytes * 2 ** 20;
 
-/** For each path, the function that returns the file. */
-export type ZipFiles = ReadonlyMap<string, () => Uint8Array>;
+/** By their paths. */
+export type ZipFiles = ReadonlyMap<string, Uint8Array>;
 
 async function unpackAll(zip: Uint8Array): Promise<ZipFiles> {
   const records: ZipRecord[] = [];
@@ -22,11 +22,8 @@ async function unpackAll(zip: Uint8Array): Promise<ZipFiles> {
     if (totalBytes > maxBytes)
       throw new Refusal(`its files are larger than ${zipLimits.mebibytes} MiB, which is the limit`);
   }
-  const files = new Map<string, () => Uint8Array>();
-  for (const { path, read } of records) {
-    const bytes = await read();
-    files.set(path, () => bytes);
-  }
+  const files = new Map<string, Uint8Array>();
+  for (const { path, read } of records) files.set(path, await read());
   return files;
 }
 

@@ -1,6 +1,11 @@
 /** Reads a student's work from the sheet's zip file, or from a download of the Code view. */
 import { formatAll } from '../../../../../shared/core/text/plural.ts';
+<<<<<<< HEAD
 import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
+=======
+import { decodeText } from '../../../../../shared/simulation/formats/text.ts';
+import { savedWorkFormat, savedWorkNames, versionError } from '../../../../../shared/simulation/formats/version.ts';
+>>>>>>> assignments: refuse a folder whose text is not UTF-8
 import { mainFileName } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
 import { type ProgramKey, parseProgramKey } from '../../../../starter/program-key.ts';
@@ -123,8 +128,8 @@ function readInnerZip(files: ZipFiles, depth: number): Promise<SavedWork> {
     throw new Refusal(
       `it has several zip files, such as ${first[0]} and ${second[0]}. Unpack it, and open one of them`,
     );
-  const [, unpack] = first;
-  return readWork(new Blob([unpack().slice()]), depth + 1);
+  const [, bytes] = first;
+  return readWork(new Blob([bytes.slice()]), depth + 1);
 }
 
 async function readWork(file: Blob, depth = 1): Promise<SavedWork> {
@@ -132,8 +137,8 @@ async function readWork(file: Blob, depth = 1): Promise<SavedWork> {
   const folder = findFolder(files);
   if (folder === undefined) return readInnerZip(files, depth);
   const read: ReadFile = (name) => {
-    const bytes = files.get(folder + name)?.();
-    return bytes && decodeSource(bytes);
+    const bytes = files.get(folder + name);
+    return bytes && decodeText(bytes);
   };
   const programs = packaged.flatMap((program) => readProgram(program, fileNameOf(program), read));
   const list = listNames.find((name) => files.has(folder + name));

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { openZip, Refusal } from '../../../../../../services/web/views/exercises/saved-work/unzip.ts';
 
 const text = Buffer.from('print(1)');
-const unpack = async (zip) => Buffer.from((await openZip(new Blob([zip]))).get('b.py')());
+const unpack = async (zip) => Buffer.from((await openZip(new Blob([zip]))).get('b.py'));
 
 it.each([0, 6])('reads the extra fields and comments that other programs write, at level %i', async (level) => {
   const zip = zipSync({ 'a.py': text, 'b.py': text }, { level, extra: { 21589: new Uint8Array(5) }, comment: 'mine' });
@@ -26,7 +26,7 @@ it('never gives other files if one byte is wrong', async () => {
     const files = await openZip(new Blob([zip.with(i, byte ^ (1 << (i % 8)))])).catch((error) => error);
     if (files instanceof Refusal) continue;
     expect(
-      [...files].map(([path, read]) => `${path} ${Buffer.from(read())}`),
+      [...files].map(([path, bytes]) => `${path} ${Buffer.from(bytes)}`),
       `byte ${i}`,
     ).toEqual(['a.py print(1)', 'b.py print(1)']);
   }
