@@ -8,8 +8,6 @@ import { isFromFolder, parseProgramKey } from '../../../../starter/program-key.t
 import { type Area, newId, programsPrefix as prefix } from '../../../data/storage/stored-data.ts';
 import { type Language, languages } from '../worker/messages.ts';
 
-export type { ProgramKey } from '../../../../starter/program-key.ts';
-
 /** A second text of a program: two tabs have both changed it, or saved work has replaced it. */
 export interface OtherText {
   readonly key: string;

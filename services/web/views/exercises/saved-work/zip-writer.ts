@@ -1,15 +1,15 @@
 /** Writes the zip file with all of a student's work. docs/reference/formats.md describes it. */
 import { savedWorkFormat, savedWorkNames } from '../../../../../shared/simulation/formats/version.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
+import type { ProgramKey } from '../../../../starter/program-key.ts';
 import { zipFiles } from '../../editor/work/archive.ts';
-import type { ProgramKey } from '../../editor/work/drafts.ts';
 import type { Entry } from '../../editor/work/entries.ts';
 import type { Language, SourceFile } from '../../editor/worker/messages.ts';
 import type { Numbers } from './remembered.ts';
 
 export interface WorkProgram extends ProgramKey {
   readonly key: string;
-  /** The name that `grade` expects. Version 2 did not store it for a lecturer's assignment. */
+  /** The name that `grade` expects. `undefined` if an opened zip file does not tell it. */
   readonly fileName: string | undefined;
   /** `undefined` if the editor has only the skeleton, and the work is in the other texts. */
   readonly text: string | undefined;

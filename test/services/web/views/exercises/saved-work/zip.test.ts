@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { deflateSync, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
+import { parseProgramKey } from '../../../../../../services/starter/program-key.ts';
 import { decodeAssignment } from '../../../../../../services/web/views/editor/assignment/url.ts';
 import { writeArchive } from '../../../../../../services/web/views/editor/work/archive.ts';
-import { parseProgramKey } from '../../../../../../services/web/views/editor/work/drafts.ts';
 import {
   openPackaged,
   packagedNames,
