@@ -1,12 +1,15 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
+import { isWindows } from '../../services/common/platform.ts';
+import { releases } from '../helpers/releases.ts';
 import { parts } from '../tools/long/parts.ts';
 
 const root = join(import.meta.dirname, '../..');
+const runner = join(root, 'test/tools/long/run.ts');
 const read = (path) => readFileSync(join(root, path), 'utf8');
 const { scripts } = JSON.parse(read('package.json'));
 
@@ -16,11 +19,9 @@ it('the parts name only scripts and files that exist', () => {
   expect(commands.flat().filter((arg) => arg.startsWith('test/') && !existsSync(join(root, arg)))).toEqual([]);
 });
 
-it('a part names its test files, or else its sources', () => {
-  for (const { name, commands, sources } of parts) {
-    const namesFiles = commands.every((command) => command.some((arg) => arg.endsWith('.test.ts')));
-    expect(sources?.every((path) => existsSync(join(root, path))) ?? namesFiles, name).toBe(true);
-  }
+it('each input of a part is in the repository', () => {
+  const isUnknown = (path) => execFileSync('git', ['ls-files', '--', path], { cwd: root }).length === 0;
+  expect(parts.flatMap(({ inputs = [] }) => inputs).filter(isUnknown)).toEqual([]);
 });
 
 describe('test:long in a small repository', () => {
@@ -39,29 +40,39 @@ describe('test:long in a small repository', () => {
     for (const line of ['init', 'add .', '-c user.name=a -c user.email=a@b commit --no-gpg-sign -m first'])
       execFileSync('git', line.split(' '), { cwd, stdio: 'pipe' });
     const run = (...args) => {
-      const words = [join(root, 'test/tools/long/run.ts'), 'simulations', 'fuzz', ...args];
+      const words = [runner, 'simulations', 'fuzz', ...args];
       const { status, stdout } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
       const commands = stdout.match(/^=== npm run .*/gm)?.join() ?? '';
       return { status, ran: [first, second, 'test:fuzz'].filter((word) => commands.includes(word)) };
     };
-    return { write, run };
+    return { cwd, write, run };
   }
 
-  it('--since runs the files that have changed, or whose helpers or fixtures have', () => {
-    const { write, run } = createRepository('echo', {
-      [first]: "fork('test/helpers/a.ts');",
-      [second]: '',
-      'test/helpers/a.ts': "import './b.ts';",
-      'test/helpers/b.ts': "import './a.ts'; list('../fixtures/'); import '../../shared/c.ts';",
-    });
-    write('shared/c.ts', '');
-    expect(run('--since', 'HEAD')).toEqual({ status: 0, ran: [] });
-    write('test/fixtures/new.json', '');
-    expect(run('--since', 'HEAD').ran).toEqual([first]);
-    for (const path of [second, 'test/tools/fuzz.ts']) write(path, 'changed');
-    expect(run('--since', 'HEAD').ran).toEqual([first, second, 'test:fuzz']);
-    expect(run('--since', 'no-commit')).toEqual({ status: 2, ran: [] });
-  });
+  it.skipIf(isWindows)(
+    'leaves out a part whose inputs and tests are those of the newest release, unless it is named',
+    () => {
+      const { cwd, write } = createRepository('echo', { 'kubernetes/old.yaml': '', 'bin/npm': '#!/bin/sh' });
+      chmodSync(join(cwd, 'bin/npm'), 0o755);
+      execFileSync('git', ['tag', '--no-sign', releases.at(-1).commit], { cwd });
+      function run(...names) {
+        const env = { ...process.env, PATH: `${join(cwd, 'bin')}${delimiter}${process.env.PATH}` };
+        const out = execFileSync(process.execPath, [runner, ...names], { cwd, env, encoding: 'utf8' });
+        return {
+          ran: out.match(/(?<=^=== )\S+(?= +passed)/gm).toSorted(),
+          leftOut: out.match(/^\S+(?= is left out)/gm),
+        };
+      }
+      const rare = parts.filter(({ inputs }) => inputs !== undefined).map(({ name }) => name);
+      const regular = parts.map(({ name }) => name).filter((name) => !rare.includes(name));
+      expect(run()).toEqual({ ran: regular.toSorted(), leftOut: rare });
+      expect(run('windows')).toEqual({ ran: ['windows'], leftOut: null });
+
+      write('kubernetes/old.yaml', 'changed');
+      write('services/lab/new.cjs', '');
+      write('test/services/web/memory.long.browser.test.ts', '');
+      expect(run().ran).toEqual([...regular, 'kubernetes', 'windows', 'page-memory'].toSorted());
+    },
+  );
 
   it('--continue leaves out what has passed, but not after a change or an error outside the tests', () => {
     const reporter = 'test/tools/long/pass-reporter.ts';
@@ -80,13 +91,9 @@ describe('test:long in a small repository', () => {
 
 describe('test:long', () => {
   it('rejects an unknown part before it runs any, and lists the parts', () => {
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      [join(root, 'test/tools/long/run.ts'), 'hours', 'huors'],
-      {
-        encoding: 'utf8',
-      },
-    );
+    const { status, stdout, stderr } = spawnSync(process.execPath, [runner, 'hours', 'huors'], {
+      encoding: 'utf8',
+    });
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toContain('unknown part: huors\n');
     for (const { name } of parts) expect(stderr).toContain(`\n  ${name} `);
@@ -97,7 +104,7 @@ describe('test:long', () => {
     onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
     const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:matrix': 'echo' };
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: fakes }));
-    const args = [join(root, 'test/tools/long/run.ts'), 'matrix', 'hours', 'mutation'];
+    const args = [runner, 'matrix', 'hours', 'mutation'];
     const env = { ...process.env, SEED_DATE: '2027-01-31' };
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
     const summary = Array.from(
@@ -115,7 +122,7 @@ describe('test:long', () => {
   });
 
   it('lists every part for the nightly workflow, which provides what each needs', () => {
-    const { stdout } = spawnSync(process.execPath, [join(root, 'test/tools/long/run.ts'), '--json'], {
+    const { stdout } = spawnSync(process.execPath, [runner, '--json'], {
       encoding: 'utf8',
     });
     const jobs = JSON.parse(stdout);

@@ -10,8 +10,11 @@ export interface Part {
   readonly name: string;
   readonly description: string;
   readonly commands: readonly Command[];
-  /** For a part without test files: the files and folders that `--since` looks at instead. */
-  readonly sources?: readonly string[];
+  /**
+   * A release needs a part with inputs only if one of these files or folders, or one of the part's test files, has
+   * changed since the last release. The nightly workflow notices what other changes break.
+   */
+  readonly inputs?: readonly string[];
   /**
    * A part that only `computes` runs at the lowest priority, beside a part that mostly `waits`. The other parts run
    * `alone`, afterwards: they need both cores and real time, or a browser, which drops its connections when Docker
@@ -98,7 +101,7 @@ export const parts: readonly Part[] = [
     name: 'mutation',
     description: 'a seeded sample of the mutation list in test/tools/mutation/',
     load: 'computes',
-    sources: ['test/tools/mutation'],
+    inputs: ['test/tools/mutation'],
     commands: [['test:mutation', '--sample', '30', '--seed', seed]],
   },
   {
@@ -125,14 +128,13 @@ export const parts: readonly Part[] = [
     description: 'the GitHub workflows, checked by actionlint and zizmor',
     load: 'computes',
     needs: ['micromamba'],
-    sources: ['.github', 'test/tools/long/lint-workflows.sh'],
+    inputs: ['.github', 'test/tools/long/lint-workflows.sh'],
     commands: [['lint:workflows']],
   },
   {
     name: 'fuzz',
     description: 'a running cluster that receives extreme and malformed messages',
     load: 'waits',
-    sources: ['test/tools/fuzz.ts'],
     commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
   },
   {
@@ -145,7 +147,7 @@ export const parts: readonly Part[] = [
     name: 'two-hosts',
     description: 'Docker Swarm on two engines',
     load: 'waits',
-    sources: ['test/deploy/two-hosts.sh'],
+    inputs: ['test/deploy/two-hosts.sh', 'docker-stack.yml', 'services/common/host-clock.ts', 'services/node/mesh'],
     commands: [['test:two-hosts']],
   },
   {
@@ -165,6 +167,7 @@ export const parts: readonly Part[] = [
     description: 'the whole lab on the Kubernetes cluster in KUBERNETES_TEST_CONTEXT',
     load: 'waits',
     needs: ['git-history', 'kubernetes'],
+    inputs: ['kubernetes', 'docs/deploy/kubernetes.md', 'services/lab/client/kubernetes.ts', 'test/helpers/kubernetes'],
     commands: [['test:kubernetes', ...testsIn('kubernetes', [])]],
   },
   {
@@ -192,6 +195,14 @@ export const parts: readonly Part[] = [
     description: 'the log of docker compose up on one core and on two, with a late or a missing member',
     load: 'alone',
     needs: ['git-history'],
+    inputs: [
+      'Dockerfile',
+      'docker-compose.yml',
+      'services/node/main.ts',
+      'services/node/warm-up.ts',
+      'services/common/first-round.ts',
+      'services/common/first-samples.ts',
+    ],
     commands: [['test:e2e', start]],
   },
   {
@@ -235,6 +246,17 @@ export const parts: readonly Part[] = [
     description: 'a fresh clone on Windows or under Wine: the cluster, own programs, the printed commands and npm test',
     load: 'alone',
     needs: ['windows'],
+    inputs: [
+      'services/common/platform.ts',
+      'services/common/held-files.ts',
+      'services/common/program',
+      'services/node/state-writer.ts',
+      'services/lab/*.cjs',
+      'services/lab/install',
+      'services/lab/launcher',
+      'services/lab/sockets',
+      'test/helpers/windows',
+    ],
     commands: [['test:windows', ...testsIn('windows', [])]],
   },
   {
@@ -247,6 +269,7 @@ export const parts: readonly Part[] = [
     name: 'page-memory',
     description: 'the memory of the web UI over 360,000 events',
     load: 'alone',
+    inputs: ['services/web/data/history', 'services/web/data/state', 'test/helpers/browser/heap.ts'],
     commands: [['test:browser', memory]],
   },
   {
@@ -254,6 +277,15 @@ export const parts: readonly Part[] = [
     description: 'the Overview, a lesson, the editor and the clipboard in Firefox and WebKit',
     load: 'alone',
     needs: ['webkit'],
+    inputs: [
+      'services/web/vite.config.ts',
+      'services/web/vite-plugins/supported-browsers.ts',
+      'services/web/styles',
+      'services/web/components',
+      'services/web/data/storage',
+      'services/web/views/editor',
+      'test/helpers/engines',
+    ],
     commands: [['test:engines', ...testsIn('engines', [])]],
   },
 ];

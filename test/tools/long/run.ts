@@ -1,24 +1,25 @@
 /**
- * `npm run test:long -- [PART...]`: runs the named parts, or all. It continues after a failure and prints each part's
- * time.
+ * `npm run test:long -- [PART...]`: runs the named parts, or those that a release needs. It continues after a failure
+ * and prints each part's time.
  */
 import { spawn } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hashCheckout, isAffected, listChanges } from './changes.ts';
+import { releases } from '../../helpers/releases.ts';
+import { hashCheckout, listChanges } from './changes.ts';
 import { seedDate } from './date.ts';
 import { type Command, type Part, parts } from './parts.ts';
 
 const width = Math.max(...parts.map(({ name }) => name.length));
 const usage = [
-  'usage: npm run test:long -- [PART...] [--since COMMIT] [--continue] [--json]',
-  '  --since COMMIT  runs only the test files that have changed since then, or whose helpers have',
-  '  --continue      leaves out what has already passed with exactly these sources',
-  '  --json          only lists the parts, for the jobs of the nightly workflow',
+  'usage: npm run test:long -- [PART...] [--continue] [--json]',
+  '  --continue  leaves out what has already passed with exactly these sources',
+  '  --json      only lists the named parts, or all, for the jobs of the nightly workflow',
   '',
-  ...parts.map(({ name, description }) => `  ${name.padEnd(width)}  ${description}`),
+  'A part with * runs only if you name it, or if its inputs have changed since the newest release.',
+  ...parts.map(({ name, description, inputs }) => `  ${name.padEnd(width)} ${inputs ? '*' : ' '} ${description}`),
 ].join('\n');
 
 function exitWithUsage(problem: string): never {
@@ -28,13 +29,12 @@ function exitWithUsage(problem: string): never {
 
 function readArguments() {
   const flag = { type: 'boolean' } as const;
-  const options = { since: { type: 'string' }, continue: flag, json: flag, help: flag } as const;
+  const options = { continue: flag, json: flag, help: flag } as const;
   try {
     const { values, positionals: names } = parseArgs({ options, allowPositionals: true });
-    const changes = values.since === undefined ? undefined : listChanges(values.since);
-    // Only `--continue` needs git.
+    // Named parts need git only for `--continue`.
     const hash = values.continue || existsSync('.git') ? hashCheckout() : 'unknown';
-    return { values, names, changes, passedFolder: resolve('node_modules/.cache/passed-tests', hash) };
+    return { values, names, passedFolder: resolve('node_modules/.cache/passed-tests', hash) };
   } catch (error) {
     return exitWithUsage((error as Error).message);
   }
@@ -50,12 +50,12 @@ function keepFiles(commands: readonly Command[], isKept: (file: string) => boole
   });
 }
 
-function keepChanged(part: Part): readonly Part[] {
-  if (changes === undefined) return [part];
-  const hasChanged = (path: string): boolean => isAffected(path, changes);
-  if (part.sources !== undefined) return part.sources.some(hasChanged) ? [part] : [];
-  const commands = keepFiles(part.commands, hasChanged);
-  return commands.length > 0 ? [{ ...part, commands }] : [];
+function isNeededForRelease({ name, inputs, commands }: Part): boolean {
+  if (inputs === undefined) return true;
+  const { version, commit } = releases.at(-1);
+  const hasChanged = listChanges(commit, [...inputs, ...commands.flat().filter(isTestFile)]).length > 0;
+  if (!hasChanged) console.log(`${name} is left out, because its inputs have not changed since ${version}.`);
+  return hasChanged;
 }
 
 function runCommand([script, ...args]: Command, hasLowPriority: boolean, passedList: string): Promise<boolean> {
@@ -100,22 +100,19 @@ async function runInTurn(load: Part['load']) {
   return results;
 }
 
-const { values, names, changes, passedFolder } = readArguments();
+const { values, names, passedFolder } = readArguments();
 if (values.help) {
   console.log(usage);
   process.exit(0);
 }
 const unknown = names.filter((name) => !parts.some((part) => part.name === name));
 if (unknown.length > 0) exitWithUsage(`unknown part: ${unknown.join(', ')}`);
-const chosen = parts.filter(({ name }) => names.length === 0 || names.includes(name)).flatMap(keepChanged);
+const candidates = parts.filter(({ name }) => names.length === 0 || names.includes(name));
 if (values.json) {
-  console.log(JSON.stringify(chosen.map(({ name, needs = [] }) => ({ name, needs }))));
+  console.log(JSON.stringify(candidates.map(({ name, needs = [] }) => ({ name, needs }))));
   process.exit(0);
 }
-if (chosen.length === 0) {
-  console.log(`None of these tests has changed since ${values.since}.`);
-  process.exit(0);
-}
+const chosen = names.length > 0 ? candidates : candidates.filter(isNeededForRelease);
 
 mkdirSync(passedFolder, { recursive: true });
 if (!values.continue) for (const { name } of chosen) writeFileSync(resolve(passedFolder, name), '');
@@ -125,7 +122,6 @@ const results = [...together.flat(), ...(await runInTurn('alone'))];
 const failed = results.flatMap(({ name, passed }) => (passed ? [] : [name]));
 console.log(['', ...results.map(({ line }) => line), formatLine('total', failed.length === 0, startMs)].join('\n'));
 if (failed.length > 0) {
-  const again = [...failed, ...(values.since === undefined ? [] : ['--since', values.since])].join(' ');
-  console.log(`\nTo repeat what failed, set SEED_DATE=${seedDate} and run: npm run test:long -- ${again}`);
+  console.log(`\nTo repeat what failed, set SEED_DATE=${seedDate} and run: npm run test:long -- ${failed.join(' ')}`);
   process.exitCode = 1;
 }
