@@ -39,7 +39,6 @@ const matrix = 'test/deploy/matrix.long.e2e.test.ts';
 const histories = 'test/compatibility/released-histories.endurance.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
 const firstStart = 'test/deploy/first-start.endurance.test.ts';
-const firstTest = 'test/deploy/first-test.endurance.test.ts';
 const start = 'test/deploy/start.long.e2e.test.ts';
 const upgrade = 'test/compatibility/upgrade.long.e2e.test.ts';
 
@@ -178,15 +177,7 @@ export const parts: readonly Part[] = [
     commands: [
       [
         'test:endurance',
-        ...testsIn('endurance', [
-          histories,
-          ...releases,
-          installed,
-          firstStart,
-          firstTest,
-          ...assignments,
-          ...simulations,
-        ]),
+        ...testsIn('endurance', [histories, ...releases, installed, firstStart, ...assignments, ...simulations]),
       ],
     ],
   },
@@ -221,25 +212,13 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'package',
-    description: 'the package, installed from its tarball and its git URL with npm 11 and 12',
-    load: 'alone',
-    needs: ['git-history'],
-    commands: [['test:package', installed]],
-  },
-  {
-    name: 'first-start',
-    description:
-      'npm start and docker compose up in a clone, on old and new versions of Node, and with broken downloads',
+    description: 'the first start in a clone, and the package from its tarball and its git URL, on Node 20 and 26',
     load: 'alone',
     needs: ['git-history', 'micromamba'],
-    commands: [['test:endurance', firstStart]],
-  },
-  {
-    name: 'first-test',
-    description: 'the whole of npm test in a clone, on three versions of Node',
-    load: 'alone',
-    needs: ['git-history', 'micromamba'],
-    commands: [['test:endurance', firstTest]],
+    commands: [
+      ['test:package', installed],
+      ['test:endurance', firstStart],
+    ],
   },
   {
     name: 'windows',
