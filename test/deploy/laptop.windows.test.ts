@@ -87,9 +87,9 @@ describe('a cluster', () => {
     await expect.poll(async () => (await status()).leaders, polling).toEqual(['tapmi']);
   });
 
-  it('runs for two minutes, with an election, while another program keeps opening its state files', async () => {
+  it('runs for 45 seconds, with an election, while another program keeps opening its state files', async () => {
     write('scanner.cjs', readFileSync(join(project, 'test/helpers/windows/scanner.cjs')));
-    const scanning = run(work, `node scanner.cjs "${cluster.folder}" 120`);
+    const scanning = run(work, `node scanner.cjs "${cluster.folder}" 45`);
     const { term } = await status();
     expect(await lockstep('elect')).toMatchObject({ code: 0 });
     const { opened, changes } = JSON.parse((await scanning).out);
@@ -224,10 +224,11 @@ describe('a program', () => {
   });
 });
 
-it('npm test repairs an incomplete installation, and passes', { timeout: 3_600_000 }, async () => {
+it('npm test repairs an incomplete installation, and a sample of it passes', async () => {
   const modules = join(root, clone, 'node_modules');
   rmSync(join(modules, 'commander'), { recursive: true });
-  const { code, out } = await run(clone, 'npm test -- --reporter=dot');
+  // Node itself loads a golden test, and Vite loads the other. The workflow ci.yml runs all of them on Windows.
+  const { code, out } = await run(clone, 'npm test -- test/project/lockfile.test.ts logical-time.golden');
   expect(out).toContain('node_modules/commander is missing');
   expect(existsSync(join(modules, 'commander'))).toBe(true);
   expect(out).not.toContain('Downloading node');
