@@ -36,6 +36,8 @@ jobs:
       matrix:
         include:
           - {os: windows-2025, node: 24}
+          - {os: windows-2025, node: 26}
+          - {os: macos-26, node: 26}
           # On an older Node, Lockstep installs its own, which is a different package for each system.
           # On 22.11, npm would also leave out the native packages of the build tools.
           - {os: windows-2025, node: 20}
