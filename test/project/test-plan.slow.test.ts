@@ -91,11 +91,11 @@ describe('test:long in a small repository', () => {
 
 describe('test:long', () => {
   it('rejects an unknown part before it runs any, and lists the parts', () => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [runner, 'hours', 'huors'], {
+    const { status, stdout, stderr } = spawnSync(process.execPath, [runner, 'swarm', 'swram'], {
       encoding: 'utf8',
     });
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toContain('unknown part: huors\n');
+    expect(stderr).toContain('unknown part: swram\n');
     for (const { name } of parts) expect(stderr).toContain(`\n  ${name} `);
   });
 
@@ -104,14 +104,14 @@ describe('test:long', () => {
     onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
     const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:matrix': 'echo' };
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: fakes }));
-    const args = [runner, 'matrix', 'hours', 'mutation'];
+    const args = [runner, 'matrix', 'swarm', 'mutation'];
     const env = { ...process.env, SEED_DATE: '2027-01-31' };
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
     const summary = Array.from(
       stdout.matchAll(/^(\S+) +(passed|FAILED) +\d+ min \d+ s$/gm),
       ([, name, result]) => `${name} ${result}`,
     );
-    expect(summary).toEqual(['hours passed', 'mutation FAILED', 'matrix passed', 'total FAILED']);
+    expect(summary).toEqual(['swarm passed', 'mutation FAILED', 'matrix passed', 'total FAILED']);
     expect(stdout).toMatch(/SEED_DATE=2027-01-31 .* npm run test:long -- mutation\n$/);
     expect(status).toBe(1);
   });

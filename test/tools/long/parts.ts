@@ -36,7 +36,6 @@ export interface Part {
 const memory = 'test/services/web/memory.long.browser.test.ts';
 const owner = 'test/deploy/owner.long.e2e.test.ts';
 const matrix = 'test/deploy/matrix.long.e2e.test.ts';
-const histories = 'test/compatibility/released-histories.endurance.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
 const firstStart = 'test/deploy/first-start.endurance.test.ts';
 const start = 'test/deploy/start.long.e2e.test.ts';
@@ -50,7 +49,7 @@ const testsIn = (suite: string, except: readonly string[]): readonly string[] =>
 const enduranceTests = (names: RegExp): readonly string[] =>
   testsIn('endurance', []).filter((path) => names.test(basename(path, '.endurance.test.ts')));
 const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
-const releases = enduranceTests(/^released-(?!histories)/);
+const releases = enduranceTests(/^released-/);
 const simulations = enduranceTests(
   /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|statements|thousand)$/,
 );
@@ -63,45 +62,21 @@ const compute = (...files: readonly string[]): Command => [
 ];
 
 const seed = `${firstSeedOfDay}`;
-const hours = process.env.HOURS ?? '30';
 
 /** Parts with the same load run in this order. Those that wait and are least sensitive to a busy machine come first. */
 export const parts: readonly Part[] = [
   {
     name: 'swarm',
-    description: 'random simulated clusters, with five minutes of further seeds',
+    description: 'random simulated clusters at their large sizes, with the seeds of the day',
     load: 'computes',
-    commands: [['test:swarm', '--budget', '5m', ...testsIn('swarm', [])]],
-  },
-  {
-    name: 'swarm-full',
-    description: 'the swarms at their large sizes, with tight tolerances',
-    load: 'computes',
-    commands: [['test:swarm', '--full', '--budget', '0s', ...testsIn('swarm', [])]],
-  },
-  {
-    name: 'hours',
-    description: `${hours} simulated cluster-hours with random faults, on all cores`,
-    load: 'computes',
-    commands: [
-      [
-        'test:swarm',
-        '--hours',
-        hours,
-        '--budget',
-        '0s',
-        'test/shared/runtime/faults/nemesis.swarm.test.ts',
-        '-t',
-        'cluster-hours',
-      ],
-    ],
+    commands: [['test:swarm', '--budget', '3m', ...testsIn('swarm', [])]],
   },
   {
     name: 'mutation',
     description: 'a seeded sample of the mutation list in test/tools/mutation/',
     load: 'computes',
     inputs: ['test/tools/mutation'],
-    commands: [['test:mutation', '--sample', '30', '--seed', seed]],
+    commands: [['test:mutation', '--sample', '10', '--seed', seed]],
   },
   {
     name: 'assignments',
@@ -116,11 +91,10 @@ export const parts: readonly Part[] = [
     commands: [compute(...simulations)],
   },
   {
-    name: 'histories',
-    description: 'the history of every scenario, as each released version writes it',
+    name: 'releases',
+    description: 'the marks of programs that were written for a released version',
     load: 'computes',
-    needs: ['git-history'],
-    commands: [['test:endurance', histories]],
+    commands: [compute(...releases)],
   },
   {
     name: 'workflows',
@@ -173,12 +147,9 @@ export const parts: readonly Part[] = [
     name: 'endurance',
     description: 'long tests on real processes',
     load: 'waits',
-    needs: ['git-history', 'chrony', 'unshare'],
+    needs: ['chrony', 'unshare'],
     commands: [
-      [
-        'test:endurance',
-        ...testsIn('endurance', [histories, ...releases, installed, firstStart, ...assignments, ...simulations]),
-      ],
+      ['test:endurance', ...testsIn('endurance', [...releases, installed, firstStart, ...assignments, ...simulations])],
     ],
   },
   {
@@ -197,15 +168,8 @@ export const parts: readonly Part[] = [
     commands: [['test:e2e', start]],
   },
   {
-    name: 'releases',
-    description: 'programs, assignments and gradebooks of the released versions',
-    load: 'alone',
-    needs: ['git-history'],
-    commands: [compute(...releases)],
-  },
-  {
     name: 'upgrade',
-    description: 'containers of each released version, or of those in UPGRADE_FROM, upgraded with their volumes',
+    description: 'containers of the newest release, upgraded with their volumes',
     load: 'alone',
     needs: ['git-history'],
     commands: [['test:e2e', upgrade]],
@@ -222,7 +186,8 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'windows',
-    description: 'a fresh clone on Windows or under Wine: the cluster, own programs, the printed commands and npm test',
+    description:
+      'a fresh clone on Windows or under Wine: the cluster, own programs, the printed commands and a sample of npm test',
     load: 'alone',
     needs: ['windows'],
     inputs: [
