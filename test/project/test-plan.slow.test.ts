@@ -102,7 +102,7 @@ describe('test:long', () => {
   it('runs the named parts alone, continues after a failure, and prints the result and time of each', () => {
     const cwd = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
     onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-    const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:matrix': 'echo' };
+    const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:e2e': 'echo' };
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: fakes }));
     const args = [runner, 'matrix', 'swarm', 'mutation'];
     const env = { ...process.env, SEED_DATE: '2027-01-31' };

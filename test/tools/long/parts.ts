@@ -53,6 +53,9 @@ const releases = enduranceTests(/^released-/);
 const simulations = enduranceTests(
   /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|statements|thousand)$/,
 );
+const commandLine = enduranceTests(/^(?:bundle|check|doubt|hints|long-commands|long-runs|own-exercise)$/);
+/** These files start small processes that mostly wait, so two can run at a time. */
+const light = enduranceTests(/^(?:cases|stop|ntp|up|interrupted-output|lie)$/);
 /** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
 const compute = (...files: readonly string[]): Command => [
   'test:endurance',
@@ -60,6 +63,8 @@ const compute = (...files: readonly string[]): Command => [
   '--maxWorkers=2',
   '--testTimeout=900000',
 ];
+
+const networking = ['Dockerfile', 'services/common/net', 'services/node/mesh'];
 
 const seed = `${firstSeedOfDay}`;
 
@@ -91,6 +96,12 @@ export const parts: readonly Part[] = [
     commands: [compute(...simulations)],
   },
   {
+    name: 'commands',
+    description: 'the long tests of commands that start no cluster',
+    load: 'computes',
+    commands: [compute(...commandLine)],
+  },
+  {
     name: 'releases',
     description: 'the marks of programs that were written for a released version',
     load: 'computes',
@@ -108,19 +119,19 @@ export const parts: readonly Part[] = [
     name: 'fuzz',
     description: 'a running cluster that receives extreme and malformed messages',
     load: 'waits',
-    commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
+    commands: [['test:fuzz', '--frames', '60000', '--members', '3', '--seed', seed]],
   },
   {
     name: 'matrix',
-    description: 'every container fault in every phase of a node',
+    description: 'every container fault, in a phase that changes from day to day',
     load: 'waits',
-    commands: [['test:matrix', matrix]],
+    commands: [['test:e2e', matrix]],
   },
   {
     name: 'two-hosts',
     description: 'Docker Swarm on two engines',
     load: 'waits',
-    inputs: ['test/deploy/two-hosts.sh', 'docker-stack.yml', 'services/common/host-clock.ts', 'services/node/mesh'],
+    inputs: ['test/deploy/two-hosts.sh', 'docker-stack.yml', 'services/lab/compose', ...networking],
     commands: [['test:two-hosts']],
   },
   {
@@ -140,7 +151,13 @@ export const parts: readonly Part[] = [
     description: 'the whole lab on the Kubernetes cluster in KUBERNETES_TEST_CONTEXT',
     load: 'waits',
     needs: ['git-history', 'kubernetes'],
-    inputs: ['kubernetes', 'docs/deploy/kubernetes.md', 'services/lab/client/kubernetes.ts', 'test/helpers/kubernetes'],
+    inputs: [
+      'kubernetes',
+      'docs/deploy/kubernetes.md',
+      'services/lab/client/kubernetes.ts',
+      'test/helpers/kubernetes',
+      ...networking,
+    ],
     commands: [['test:kubernetes', ...testsIn('kubernetes', [])]],
   },
   {
@@ -149,21 +166,34 @@ export const parts: readonly Part[] = [
     load: 'waits',
     needs: ['chrony', 'unshare'],
     commands: [
-      ['test:endurance', ...testsIn('endurance', [...releases, installed, firstStart, ...assignments, ...simulations])],
+      ['test:endurance', ...light, '--maxWorkers=2'],
+      [
+        'test:endurance',
+        ...testsIn('endurance', [
+          installed,
+          firstStart,
+          ...assignments,
+          ...simulations,
+          ...commandLine,
+          ...releases,
+          ...light,
+        ]),
+      ],
     ],
   },
   {
     name: 'start',
-    description: 'the log of docker compose up on one core and on two, with a late or a missing member',
+    description: 'the log of docker compose up on one core, after kills, and with a late or a missing member',
     load: 'alone',
-    needs: ['git-history'],
     inputs: [
       'Dockerfile',
       'docker-compose.yml',
+      'services/console/progress-log.ts',
       'services/node/main.ts',
+      'services/node/start-settings.ts',
       'services/node/warm-up.ts',
-      'services/common/first-round.ts',
-      'services/common/first-samples.ts',
+      'shared/algorithms/failure-detector',
+      'shared/runtime/node/startup-waits.ts',
     ],
     commands: [['test:e2e', start]],
   },
