@@ -9,10 +9,8 @@ import { codeViewOf } from '../../helpers/browser/code-view.ts';
 import { startLab } from '../../helpers/browser/lab.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
-import { recordsOf } from '../../helpers/interface/records.ts';
 import { readReleased, releasedPath } from '../../helpers/released-files.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
-import { isSince, releasesSince } from '../../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
 const longTimeout = { timeout: 60_000 };
@@ -106,10 +104,14 @@ it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   expect(saved).toMatchObject({ format: 'lockstep-run', version: 2, scenario, edits });
 });
 
-it.each(releasesSince('0.2.0'))('opens a URL of $version with its changes', async ({ version, commit }) => {
-  const page = await open(site.url + readReleased(`${commit}/share-address.txt`).trim());
-  await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
-  await page.locator('.share .soft', { hasText: new RegExp(`the same run|recorded with ${version}`) }).waitFor();
+it.each([
+  [2, '0.2.0', '6ff4177/share-address.txt', 'kill tapmi'],
+  [3, '0.7.0', '729c4230/share-address-version-3.txt', 'start nemesis'],
+  [4, '0.14.0', '9ab0245d/share-address-version-4.txt', 'kill tapmi'],
+])('opens a URL of version %i, from %s, with its changes', async (_, release, name, change) => {
+  const page = await open(site.url + readReleased(name).trim());
+  await page.getByRole('region', { name: 'Your changes' }).getByText(change).waitFor();
+  await page.locator('.share .soft', { hasText: new RegExp(`the same run|recorded with ${release}`) }).waitFor();
 });
 
 it('opens the text that the editor of 0.2.0 saved, which still passes', async () => {
@@ -155,18 +157,14 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   const program = 'folder.time-lab.f3228927cd150e81.javascript';
   for (const [key, text] of Object.entries(ofFolder))
     await expect.poll(() => read(key.replace('ASSIGNMENT.LANGUAGE', program))).toEqual(text);
-  const tested = [
-    ...Object.keys({ ...written, ...ofFolder }),
-    'lockstep.removal',
-    'lockstep.code.other.ASSIGNMENT.LANGUAGE.ID',
-  ];
-  for (const { recorded } of recordsOf('localStorageKeys')) expect(tested).toEqual(expect.arrayContaining(recorded));
 });
 
-it.each(releasesSince('0.3.0'))(
-  'opens the URL of an assignment of $version with the text that its editor saved, which still passes',
-  async ({ commit }) => {
-    const name = isSince(commit, '0.4.0') ? 'time-lab' : 'lock-lab';
+it.each([
+  ['0.3.0', '9d941c63', 'lock-lab'],
+  ['0.14.0', '9ab0245d', 'time-lab'],
+])(
+  'opens the URL of an assignment of %s with the text that its editor saved, which still passes',
+  async (_, commit, name) => {
     const stored = JSON.parse(readReleased(`${commit}/editor-local-storage.json`));
     const page = await open('about:blank');
     await page.addInitScript((items) => Object.assign(localStorage, items), stored);

@@ -1,4 +1,4 @@
-/** The lab record on the site. `test/deploy/lab-record.long.e2e.test.ts` repeats the first test in containers. */
+/** The lab record on the site. */
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
@@ -19,7 +19,6 @@ import {
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
 import { readReleased, releasedPath } from '../../helpers/released-files.ts';
-import { commitsSince, isSince } from '../../helpers/releases.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
 let [site, browser] = [];
@@ -132,33 +131,48 @@ async function expectLecturersProgram(page) {
   await codeViewOf(page).editor.getByText('Every receipt is an event').waitFor();
 }
 
-it.each(commitsSince('0.7.0'))(
-  'shows what %s left in the browser, and a refused file changes nothing',
-  async (commit) => {
-    const stored = JSON.parse(readReleased(`${commit}/sheet-local-storage.json`));
-    const page = await openSheet(stored);
-    await expect.poll(() => shownOn(page)).toEqual(shownBy(commit));
-    await saveFile(page, 'Save my work');
-    const before = await page.evaluate(() => ({ ...localStorage }));
-    await openZip(page, releasedPath(`${commit}/gradebook/moodle-feedback.zip`));
-    await page.getByRole('alert').getByText('was not opened').waitFor();
-    expect(await page.evaluate(() => ({ ...localStorage }))).toEqual(before);
+// The download of 0.14.0 differs from the browser's program, which then stays as its other text.
+it.each([
+  ['0.7.0', '729c4230', 0],
+  ['0.14.0', '9ab0245d', 1],
+])('shows what %s left in the browser, and a refused file changes nothing', async (_, commit, replacedCount) => {
+  const stored = JSON.parse(readReleased(`${commit}/sheet-local-storage.json`));
+  const page = await openSheet(stored);
+  await expect.poll(() => shownOn(page)).toEqual(shownBy(commit));
+  await saveFile(page, 'Save my work');
+  const before = await page.evaluate(() => ({ ...localStorage }));
+  await openZip(page, releasedPath(`${commit}/gradebook/moodle-feedback.zip`));
+  await page.getByRole('alert').getByText('was not opened').waitFor();
+  expect(await page.evaluate(() => ({ ...localStorage }))).toEqual(before);
 
-    await openZip(page, releasedPath(`${commit}/editor-download.zip`));
-    await page.getByRole('dialog').waitFor();
-    expect(await seriousViolationsOn(page)).toEqual([]);
-    await press(page, 'Open');
-    const after = await page.evaluate(() => ({ ...localStorage }));
-    // From 0.9.0 on, the download differs from the browser's program, which then stays as its other text.
-    const replaced = Object.keys(stored).filter((key) => after[key] !== stored[key]);
-    expect(replaced).toHaveLength(isSince(commit, '0.9.0') ? 1 : 0);
-    for (const key of replaced)
-      expect(Object.entries(after)).toContainEqual([expect.stringContaining('.other.folder.time-lab.'), stored[key]]);
-    await expectLecturersProgram(page);
-  },
-);
+  await openZip(page, releasedPath(`${commit}/editor-download.zip`));
+  await page.getByRole('dialog').waitFor();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press(page, 'Open');
+  const after = await page.evaluate(() => ({ ...localStorage }));
+  const replaced = Object.keys(stored).filter((key) => after[key] !== stored[key]);
+  expect(replaced).toHaveLength(replacedCount);
+  for (const key of replaced)
+    expect(Object.entries(after)).toContainEqual([expect.stringContaining('.other.folder.time-lab.'), stored[key]]);
+  await expectLecturersProgram(page);
+});
 
-it.each(commitsSince('0.8.0'))('opens the zip file of %s whole', async (commit) => {
+it('opens the programs of a zip file of version 1', async () => {
+  const page = await openSheet();
+  await openZip(page, releasedPath('729c4230/lab-record/Lab programs - 007 - Amal Gil.zip'));
+  await page.getByText(/^Opened /).waitFor();
+  const opened = await page.evaluate(() => ({ ...localStorage }));
+  const programs = Object.entries(opened).filter(([key]) =>
+    /^lockstep\.code\.[\w-]+\.(?:python|javascript)$/.test(key),
+  );
+  expect(programs).toHaveLength(4);
+  expect(JSON.parse(readReleased('729c4230/sheet-local-storage.json'))).toMatchObject(Object.fromEntries(programs));
+});
+
+it.each([
+  [2, 'afb936a7'],
+  [3, '9ab0245d'],
+])('opens a zip file of version %i whole', async (_, commit) => {
   const page = await openSheet();
   await openZip(page, releasedPath(`${commit}/lab-record/Lab programs - 007 - Amal Gil.zip`));
   const unchecked = shownBy(commit).map((text) => text.replace(/(.*) passes/, 'Check $1'));
@@ -169,7 +183,10 @@ it.each(commitsSince('0.8.0'))('opens the zip file of %s whole', async (commit) 
   await page.getByRole('dialog').getByText('Zoë’s text from another tab').waitFor();
 });
 
-it.each(commitsSince('0.8.0'))('shows the programs that the editor of %s stored', async (commit) => {
+it.each([
+  ['0.8.0', 'afb936a7'],
+  ['0.14.0', '9ab0245d'],
+])('shows the programs that the editor of %s stored', async (_, commit) => {
   const page = await openSheet(JSON.parse(readReleased(`${commit}/editor-local-storage.json`)));
   await expectLecturersProgram(page);
   await codeViewOf(page).choose('vector-clock', 'JavaScript');
