@@ -1,4 +1,7 @@
-/** Follows every link from the chapters into the web UI, in the tab that the user opened first. */
+/**
+ * Follows a link of each kind from the chapters into the web UI, in the tab that the user opened first.
+ * `vite-plugins/chapter-links.slow.test.ts` compares the other links with their commands.
+ */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { lessonTitles } from '../../../shared/teaching/lesson-titles.ts';
 import { startChromium } from '../../helpers/browser/chromium.ts';
@@ -28,6 +31,14 @@ const linksOn = (page, root) =>
       }),
     root,
   );
+
+/** A link's kind is the names in its fragment. Only this test compares the figures of a comparison, so each is a kind of its own. */
+function kindOf({ href, command }) {
+  if (command.startsWith('npx lockstep compare')) return command;
+  if (href.includes('/transcripts/')) return 'transcript';
+  const names = [...new URLSearchParams(new URL(href).hash.slice(1)).keys()];
+  return names.filter((name) => ['view', 'lesson', 'assignment', 'exercise', 'run'].includes(name)).join();
+}
 
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
 
@@ -98,19 +109,20 @@ describe.each([
     return { page, root: server.url.replace(/#.*/, '') };
   }
 
-  it.each(chapters)(
-    'shows the subject of each link of %s, and the buttons still work',
-    { timeout: 600_000 },
-    async (chapter) => {
-      const { page, root } = await open();
-      await page.getByRole('button', { name: /^More/ }).click();
-      await page.getByRole('link', { name: 'Chapters' }).click();
+  it('shows the subject of each kind of link, and the buttons still work', { timeout: 600_000 }, async () => {
+    const { page, root } = await open();
+    await page.getByRole('button', { name: /^More/ }).click();
+    await page.getByRole('link', { name: 'Chapters' }).click();
+    const followed = new Set();
+    for (const chapter of chapters) {
       const path = chapter.replace('.md', '.html');
-      await page.locator(`nav a[href$="${path}"]`).click();
+      await page.locator(`nav a[href$="${path}"]`).first().click();
       await page.waitForURL(root + path);
       const links = await linksOn(page, root);
       expect(links.map(({ text }) => text)).toEqual(expect.arrayContaining(['Lockstep', 'Exercises']));
       for (const link of links) {
+        if (followed.has(kindOf(link))) continue;
+        followed.add(kindOf(link));
         const anchor = page.locator('a').nth(link.index);
         const popup = (await anchor.getAttribute('target')) === null ? undefined : page.waitForEvent('popup');
         await anchor.click();
@@ -124,12 +136,14 @@ describe.each([
         }
         await page.waitForURL(root + path);
       }
-      await page.getByRole('link', { name: 'Lockstep', exact: true }).click();
-      await killAndRestart(page);
-      await showView(page, 'Cluster');
-      expect(await page.getByRole('switch', { name: 'Operate' }).isChecked()).toBe(where !== 'live');
-    },
-  );
+    }
+    for (const kind of ['lesson', 'assignment', 'exercise', 'run', 'compare', 'transcript'])
+      expect([...followed].join()).toContain(kind);
+    await page.getByRole('link', { name: 'Lockstep', exact: true }).click();
+    await killAndRestart(page);
+    await showView(page, 'Cluster');
+    expect(await page.getByRole('switch', { name: 'Operate' }).isChecked()).toBe(where !== 'live');
+  });
 
   it.each([
     ['lesson=bully', 'Chapter'],
