@@ -90,8 +90,8 @@ export async function doLabSheet(page, url) {
   }
 }
 
-/** The report has the remembered numbers of Task 3a. With those of the sheet, process 9 wins. */
-export async function doChapterFive(chapter, url, winner = 9) {
+/** The report has the numbers of Task 3a, with which process 9 wins. */
+export async function doChapterFive(chapter, url) {
   await chapter.goto(`${url}docs/5-write-your-own.html`);
   const texts = await chapter.locator('#get-the-skeleton ~ pre').allTextContents();
   const blocks = texts.filter((text) => text.includes('def on_message'));
@@ -105,7 +105,7 @@ export async function doChapterFive(chapter, url, winner = 9) {
     expect(await view.check()).toContain(result);
   }
   const report = await saveReport(page);
-  for (const part of ['def on_elect', `As expected: process ${winner}`, '6 of 6 stages passed', student.Number])
+  for (const part of ['def on_elect', 'As expected: process 9', '6 of 6 stages passed', student.Number])
     expect(report).toContain(part);
   await press(page, 'Report');
   expect(await save(page, 'Save bully.py')).toBe(program);

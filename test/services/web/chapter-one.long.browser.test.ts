@@ -1,4 +1,3 @@
-/** `test/deploy/chapter-one.long.e2e.test.ts` does the same in containers. */
 import { it, onTestFinished } from 'vitest';
 import { followChapterOne } from '../../helpers/browser/chapter-one.ts';
 import { serveSite } from '../../helpers/browser/site.ts';

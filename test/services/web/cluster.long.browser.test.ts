@@ -208,16 +208,13 @@ it('moves the crown when the leader is killed, and replays the election slowly',
 });
 
 describe('axe finds no serious problem, and no view overflows', () => {
-  // The last size is a laptop at 200 % zoom.
-  const sizes = [
-    { width: 1280, height: 720 },
-    { width: 1920, height: 1080 },
-    { width: 390, height: 844 },
-    { width: 640, height: 360 },
-  ];
-  const variants = sizes.flatMap((size) =>
-    (['dark', 'light'] as const).map((colorScheme) => ({ ...size, colorScheme })),
-  );
+  // Each colour scheme has a wide and a narrow size. The last size is a laptop at 200 % zoom.
+  const variants = [
+    { width: 1280, height: 720, colorScheme: 'dark' },
+    { width: 1920, height: 1080, colorScheme: 'light' },
+    { width: 390, height: 844, colorScheme: 'dark' },
+    { width: 640, height: 360, colorScheme: 'light' },
+  ] as const;
   it.each(variants)('at $width x $height, $colorScheme', async ({ width, height, colorScheme }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });

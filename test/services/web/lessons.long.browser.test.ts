@@ -1,5 +1,5 @@
 /**
- * Opens every step of every lesson on a 1280 by 720 projector: in a browser tab, and on a live cluster of processes.
+ * Opens every step of every lesson on a 1280 by 720 projector: in a browser tab, and one lesson a day on a live cluster of processes.
  * Page Down alone must lead through it, and each step must be visible without scrolling. If SCREENSHOTS names a folder, a picture of each step is saved there.
  */
 import { join } from 'node:path';
@@ -11,6 +11,7 @@ import { type ObservedPage, openPage, startChromium } from '../../helpers/browse
 import { type Lab, startLab } from '../../helpers/browser/lab.ts';
 import { walkLesson } from '../../helpers/browser/lesson-walk.ts';
 import { type Site, serveSite } from '../../helpers/browser/site.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 let browser: Browser;
 beforeAll(async () => {
@@ -38,6 +39,23 @@ async function findMisfits() {
   ];
 }
 
+/** Returns each element of the lesson as its path of tags and classes, which decide its role and its colours. It runs in the page. */
+function listElementKinds() {
+  const kindOf = (element) =>
+    element.matches('main') ? '' : `${kindOf(element.parentElement)} ${element.tagName}.${element.classList}`;
+  return [...document.querySelectorAll('.lesson *')].map(kindOf);
+}
+
+/** axe is slow, so it checks only a step that has a new kind of element. */
+const checkedKinds = new Set<string>();
+
+async function checkAccessibility(page: Page, step: string): Promise<void> {
+  const kinds = await page.evaluate(listElementKinds);
+  if (kinds.every((kind) => checkedKinds.has(kind))) return;
+  for (const kind of kinds) checkedKinds.add(kind);
+  expect.soft(await seriousViolationsOn(page), step).toEqual([]);
+}
+
 async function checkLesson(page: Page, lesson, place: string): Promise<void> {
   let [count, ruleCount] = [0, 0];
   await walkLesson(page, async ({ number, text }) => {
@@ -46,7 +64,7 @@ async function checkLesson(page: Page, lesson, place: string): Promise<void> {
     const step = `${place}-${lesson.name}-${number}`;
     expect.soft(await page.evaluate(findMisfits), step).toEqual([]);
     // A live cluster has the same screen, and axe would slow its nodes down.
-    if (place === 'tab') expect.soft(await seriousViolationsOn(page), step).toEqual([]);
+    if (place === 'tab') await checkAccessibility(page, step);
     if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${step}.png`) });
     if (text.startsWith('Rule ')) ruleCount += 1;
     const isLast = text.startsWith('The rules of this lesson');
@@ -111,10 +129,10 @@ describe('on a live cluster', () => {
         'lease',
       ].includes(name),
   );
-  it.each(liveLessons)('$name', async (lesson) => {
+  it.each(shareOfDay(liveLessons))('$name', async (lesson) => {
     const { page, errors } = observed;
     await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-    // Until the cluster has recovered from the last lesson, the link with this title opens a simulation in a new tab.
+    // Until the cluster is ready for the lesson, the link with this title opens a simulation in a new tab.
     await page.locator(`a[href="#lesson=${lesson.name}"]`, { hasText: lesson.title }).click();
     await checkLesson(page, lesson, 'live');
     expect(errors.splice(0).join('\n')).toBe('');

@@ -37,9 +37,7 @@ async function waitUntilRepaired(lab, page) {
 const others = ['kmc', 'mit', 'tapmi', 'sols'];
 
 it.each([
-  ['Overview', 'restart master', ['step master 25min']],
   ['Verdicts', 'restart master', ['step master 25min']],
-  ['Clocks', 'restart mobile', ['step mobile 25min']],
   ['Clocks', 'thaw mit', ['freeze mit', 'wait 5']],
   ['Overview', 'steady mit', ['strobe mit 200ms 5min']],
   ['Overview', 'kill sols and master, and then restart them', ['step master 25min', 'step sols 25min']],

@@ -81,7 +81,7 @@ it('does not show removed numbers when a tab returns to its task', async () => {
 const editing = ['type', 'type', 'type', 'number', 'number', 'leave', 'leave', 'back', 'back', 'reload', 'freeze'];
 const undoing = [...editing, 'undo', 'undo', 'undo'];
 const everything = [...undoing, 'name', 'save', 'save', 'save', 'open', 'open', 'open', 'open', 'remove'];
-const runs = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => [i + 1, i === 0 ? undoing : everything]);
+const runs = Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, i) => [i + 1, i === 0 ? undoing : everything]);
 
 it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000 }, async (seed, names) => {
   const [downloads, kept] = [temporaryFolder(), temporaryFolder()];

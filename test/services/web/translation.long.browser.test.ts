@@ -4,6 +4,7 @@ import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { answerOn, fieldOf, press } from '../../helpers/browser/exercises.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
 import { findDifferences, showOriginal, translate, translators } from '../../helpers/browser/translator.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 let browser;
 beforeAll(async () => {
@@ -54,22 +55,26 @@ async function pressButtons(lab, page) {
   return instants;
 }
 
-it.each(translators)('keeps every view true with a translator that %s', { timeout: 600_000 }, async (kind) => {
-  const lab = await startLab();
-  const [page, plain] = [await open(lab.url), await open(lab.url)];
-  await translate(page, kind);
-  const instants = await pressButtons(lab, page);
-  for (const view of ['home', 'clocks', 'elections', 'lock', 'cluster', 'verdicts', 'history', 'lab'])
-    for (const atUs of instants) {
-      for (const one of [page, plain]) {
-        await one.evaluate((hash) => location.assign(hash), `#view=${view}&node=kmc&at=${atUs}`);
+it.each(shareOfDay(translators))(
+  'keeps every view true with a translator that %s',
+  { timeout: 600_000 },
+  async (kind) => {
+    const lab = await startLab();
+    const [page, plain] = [await open(lab.url), await open(lab.url)];
+    await translate(page, kind);
+    const instants = await pressButtons(lab, page);
+    for (const view of ['home', 'clocks', 'elections', 'lock', 'cluster', 'verdicts', 'history', 'lab'])
+      for (const atUs of instants) {
+        for (const one of [page, plain]) {
+          await one.evaluate((hash) => location.assign(hash), `#view=${view}&node=kmc&at=${atUs}`);
+        }
+        await expect
+          .poll(() => findDifferences(page, plain), { ...patiently, message: `${view} at ${atUs}` })
+          .toEqual([]);
+        await expect.poll(() => page.locator('main').textContent(), patiently).toMatch(/[A-Z]{4} [A-Z]{2}/);
       }
-      await expect
-        .poll(() => findDifferences(page, plain), { ...patiently, message: `${view} at ${atUs}` })
-        .toEqual([]);
-      await expect.poll(() => page.locator('main').textContent(), patiently).toMatch(/[A-Z]{4} [A-Z]{2}/);
-    }
-});
+  },
+);
 
 it('leaves a translation in place while the rest of the page changes, and goes on in the original', async () => {
   const lab = await startLab();

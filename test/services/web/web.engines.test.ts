@@ -11,6 +11,7 @@ import { blankColumnsOfDiagram, checkProgram, openEditor, pasteClipboard } from 
 import { startWebKit } from '../../helpers/engines/webkit.ts';
 import { type BrowserWindow, windowOf } from '../../helpers/engines/window.ts';
 import { lecturersFolder } from '../../programs/lecturers-folder.ts';
+import { shareOfDay } from '../../tools/long/date.ts';
 
 let site: Site;
 let lab: SimulatedLab;
@@ -60,11 +61,12 @@ describe.each([
     await expect.poll(() => page.run(() => document.activeElement.textContent)).toBe('Step through');
   });
 
-  it.each([
+  const stories = [
     ['elections', 'Kill the leader', 'Last election: sols won'],
     ['clocks', 'Scramble the clocks', 'Round'],
     ['lock', 'Kill the holder', 'Back to the present'],
-  ])('steps through %s by keyboard alone', async (view, action, result) => {
+  ];
+  it.each(shareOfDay(stories))('steps through %s by keyboard alone', async (view, action, result) => {
     const readFocus = () => page.run(() => document.activeElement.textContent);
     async function pressButton(name) {
       await page.textOf('button:not([aria-disabled="true"])', name);

@@ -34,6 +34,10 @@ export interface Part {
 }
 
 const memory = 'test/services/web/memory.long.browser.test.ts';
+/** These files expect real nodes to keep their deadlines. The other long browser tests run two at a time. */
+const livePages = ['cluster', 'kill-holder', 'lessons', 'operate'].map(
+  (name) => `test/services/web/${name}.long.browser.test.ts`,
+);
 const owner = 'test/deploy/owner.long.e2e.test.ts';
 const matrix = 'test/deploy/matrix.long.e2e.test.ts';
 const installed = 'test/deploy/installed.endurance.test.ts';
@@ -237,7 +241,10 @@ export const parts: readonly Part[] = [
     name: 'pages',
     description: 'the long browser tests: every lesson, the editor, the Cluster view and files',
     load: 'alone',
-    commands: [['test:browser', ...testsIn('long.browser', [memory])]],
+    commands: [
+      ['test:browser', ...livePages],
+      ['test:browser', ...testsIn('long.browser', [memory, ...livePages]), '--maxWorkers=2'],
+    ],
   },
   {
     name: 'page-memory',
