@@ -21,12 +21,6 @@ const ownNode = path.join(modules, '.bin', programName);
 const shellScript = path.join(modules, '.bin', 'node');
 const oldPrograms = path.join(root, 'dist', 'old-node');
 
-/** Earlier releases installed Node in node_modules/node, and links or scripts that start it in node_modules/.bin. */
-const earlierScripts = ['node.cmd', 'node.ps1'].map((name) => path.join(modules, '.bin', name));
-const earlierPrograms = ['node/bin', `node/node_modules/node-win-${process.arch}/bin`].map((folder) =>
-  path.join(modules, folder, 'node.exe'),
-);
-
 /** The version is empty if the program is missing or does not run. */
 function inspectNode(file) {
   const { stdout } = spawnSync(file, ['-p', '[process.version, process.features.typescript, process.arch].join(" ")']);
@@ -51,9 +45,7 @@ function inspectUsersNode() {
   return isOwn ? { problem: "Lockstep's own Node needs an update." } : inspectNode(node);
 }
 
-/** The version is empty for the link of an earlier release, which would not survive `npm ci`. */
-const inspectOwnNode = () =>
-  fs.existsSync(ownNode) && fs.lstatSync(ownNode).isFile() ? inspectNode(ownNode) : { version: '' };
+const inspectOwnNode = () => (fs.existsSync(ownNode) ? inspectNode(ownNode) : { version: '' });
 
 const isSuitable = ({ problem, bug }) => !problem && !bug;
 
@@ -67,13 +59,7 @@ function moveAway(program) {
   moveFile(program, path.join(fs.mkdtempSync(oldPrograms + path.sep), programName));
 }
 
-function removeEarlierNode() {
-  earlierScripts.forEach(removePath);
-  earlierPrograms.forEach(moveAway);
-}
-
 function removeOwnNode() {
-  removeEarlierNode();
   removePath(shellScript);
   moveAway(path.join(modules, '.bin', 'node.exe'));
 }
@@ -137,7 +123,6 @@ module.exports = {
   findReadyNode,
   listOwnFiles,
   prepareNode,
-  removeEarlierNode,
   removeFailedDownloads,
   removeOldPrograms,
 };

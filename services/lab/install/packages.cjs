@@ -12,7 +12,7 @@ const { removePath } = require('../held-files.cjs');
 const { listFolder, mergeFolder, readJson } = require('./files.cjs');
 const { findMissingPackage, record } = require('./inspect.cjs');
 const { nameOf, selectNativePackage, withoutOtherSystems } = require('./native-packages.cjs');
-const { listOwnFiles, removeEarlierNode } = require('./own-node.cjs');
+const { listOwnFiles } = require('./own-node.cjs');
 
 /** The user's settings choose the registry and the proxy. These options override the settings that would change the result. */
 const listFixedOptions = (system) => [
@@ -63,10 +63,7 @@ function installPackages({ project, reason, isAddition }, target, claims) {
   removePath(path.join(staging, record));
   removePath(path.join(root, record));
   const modules = path.join(root, 'node_modules');
-  if (!isAddition) {
-    removeEarlierNode();
-    removeAllBut(modules, [claims, ...listOwnFiles(node)]);
-  }
+  if (!isAddition) removeAllBut(modules, [claims, ...listOwnFiles(node)]);
   mergeFolder(path.join(staging, 'node_modules'), modules);
   fs.writeFileSync(path.join(root, record), JSON.stringify(newRecord));
 }
