@@ -5,8 +5,7 @@
  */
 import { bySeverity, type Judgement, type Verdict, type VerdictKind } from './verdict.ts';
 
-/** The console of an earlier release sends only the kind. */
-type Judged = Pick<Verdict, 'verdict'> & Partial<Pick<Verdict, 'isViolated' | 'ongoing'>>;
+type Judged = Pick<Verdict, 'verdict' | 'isViolated' | 'ongoing'>;
 
 export type Standing = 'wrongNow' | 'wrongEarlier' | 'undecided' | 'atRisk' | 'held';
 
@@ -74,17 +73,8 @@ function severityOf(when: Problem['when'], verdict: VerdictKind, rule: string): 
 export function problemsOf(verdicts: readonly Verdict[]): readonly Problem[] {
   const { wrongNow, wrongEarlier, undecided } = splitByStanding(verdicts);
   const toProblem = (when: Problem['when'], of: Verdict): Problem => {
-    // The console of an older release sends only the sentence.
-    const {
-      verdict,
-      kind,
-      finding = of.detail,
-      nodes,
-      amountsUs,
-      cause,
-      possibleCauses,
-      atUs,
-    } = (when === 'now' && of.ongoing) || of;
+    const { verdict, kind, finding, nodes, amountsUs, cause, possibleCauses, atUs } =
+      (when === 'now' && of.ongoing) || of;
     const severity = severityOf(when, verdict, of.rule);
     return { when, severity, of, verdict, kind, finding, nodes, amountsUs, cause, possibleCauses, atUs };
   };

@@ -204,7 +204,7 @@ export class Monitor {
           this.#checker.addEvent(event);
           this.#trackEvent(node, event);
           this.history.append(event);
-          if (missing > 0) this.backlog.recordGap(node, event, missing);
+          if (missing > 0) this.backlog.recordGap(event);
           this.backlog.addEvent(event, this.history.newest);
           this.#convergence.addEvent(event);
           this.#changes.addEvent(event);

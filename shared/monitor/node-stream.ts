@@ -44,7 +44,7 @@ interface Gap {
   readonly until: TrueTime;
   /** The number of lost events; `undefined` if they are the first of their incarnation. */
   readonly missing: number | undefined;
-  /** The node's own summary of its state at `until`. An older release sends none. */
+  /** The node's own summary of its state at `until`. */
   readonly summary: readonly HistoryEvent[];
 }
 

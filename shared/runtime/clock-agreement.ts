@@ -12,7 +12,6 @@ export const maxInSyncUs = 10_000;
 /** The drift of a frozen clock, in ppm. */
 export const frozenPpm = -1_000_000;
 
-/** The console of an older release sends none of the optional fields. */
 export interface ClockFacts extends ClockRecord {
   /** `null` if the node does not run. */
   readonly errorUs: number | null;

@@ -65,7 +65,7 @@ export interface NodeView {
   readonly name: string;
   readonly role: Role;
   readonly state: NodeState;
-  /** When the state began; `down` and `starting` count as one. The console of an older release does not send it. */
+  /** When the state began; `down` and `starting` count as one. A state that a page rebuilds from events has none. */
   readonly stateSinceUs?: number;
   /** Whether the state is `running`. */
   readonly up: boolean;
@@ -102,7 +102,7 @@ export interface MutexView {
   readonly token: string | null;
 }
 
-/** The lock, and the nodes in the critical section. The console of an older release sends no waits. */
+/** The lock, and the nodes in the critical section. */
 export interface LockView extends Partial<Waits> {
   readonly algorithm: string;
   readonly holders: readonly string[];
@@ -292,10 +292,7 @@ export type ConsoleEvent = Unbranded<ConsoleHeader & (EventBody | NoteBody)>;
 /** Events of one kind, or of several. */
 export type ConsoleEventOf<K extends ConsoleEvent['kind']> = Extract<ConsoleEvent, { kind: K }>;
 
-/**
- * The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`, and not from a console of
- * release 0.1.0.
- */
+/** The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`. */
 export interface HistoryResponse<Event = ConsoleEvent> {
   readonly events: readonly Event[];
   /** The value of `since` for the next page. */
@@ -348,8 +345,8 @@ export interface PastFrame {
   readonly atUs: readonly number[];
   /** In the order of `cluster`. A value is `null` if the node was down or gave no estimate. */
   readonly nodes: readonly PastCurves[];
-  /** Oldest first. The console of an older release does not send them. */
-  readonly setups?: readonly TimedSetup[];
+  /** Oldest first. */
+  readonly setups: readonly TimedSetup[];
 }
 
 export interface PastCurves {
@@ -357,8 +354,7 @@ export interface PastCurves {
   /** The node's true offset minus its estimated offset. */
   readonly deviationUs: readonly (number | null)[];
   readonly boundUs: readonly (number | null)[];
-  /** The console of an older release does not send it. */
-  readonly driftPpm?: readonly (number | null)[];
+  readonly driftPpm: readonly (number | null)[];
 }
 
 /** The past up to one event of the console's history. */

@@ -35,8 +35,6 @@ export class Backlog {
   readonly #bars = new ObservedBars();
   /** The events that the verdicts cite as evidence; `undefined` for one that viewers do not get. */
   #cited = new Map<string, ConsoleEvent | undefined>();
-  /** For each node, how many of its unreadable events have explained a gap. */
-  readonly #explained = new Map<number, number>();
   #lastSeq = 0;
   #nowUs = 0;
 
@@ -45,14 +43,9 @@ export class Backlog {
     return this.#bars.revision;
   }
 
-  /**
-   * Call this if `missing` events before `next` are not in the history. Those that the console could not read are
-   * of a newer release, and change no bar.
-   */
-  recordGap({ id, unreadable }: NodeRecord, next: HistoryEvent, missing: number): void {
-    const explained = this.#explained.get(id) ?? 0;
-    this.#explained.set(id, Math.min(unreadable, explained + missing));
-    if (explained + missing > unreadable) this.#bars.recordGap(next);
+  /** Call this if events of the same node before `next` are not in the history. */
+  recordGap(next: HistoryEvent): void {
+    this.#bars.recordGap(next);
   }
 
   /** `seq` is the event's number in the console's history. */

@@ -331,8 +331,7 @@ it('verdicts are split by what is true now, and a bug that is over is still list
     verdict('over', 'expected-violation'),
     verdict('unproved', 'inconclusive'),
     verdict('both', 'bug', { ongoing }),
-    // An earlier release sends no other field.
-    { rule: 'old', verdict: 'bug' },
+    verdict('old', 'bug'),
   ]);
   const rulesIn = (lists) =>
     Object.fromEntries(Object.entries(lists).map(([key, list]) => [key, list.map(({ rule }) => rule)]));

@@ -30,7 +30,7 @@ export class Curves {
         errorUs: errorUs[i] ?? null,
         deviationUs: deviationUs[i] ?? null,
         boundUs: boundUs[i] ?? null,
-        driftPpm: driftPpm?.[i] ?? null,
+        driftPpm: driftPpm[i] ?? null,
       })),
     }));
     const [firstUs = Number.POSITIVE_INFINITY] = times;

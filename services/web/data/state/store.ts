@@ -287,7 +287,7 @@ export function createStore(playbackFactory: typeof createPlayback = createPlayb
             break;
           case 'past':
             curves.addBacklog(frame);
-            setups.addBacklog(frame.setups ?? []);
+            setups.addBacklog(frame.setups);
             break;
           case 'backlog':
             addBacklog(frame);

@@ -26,7 +26,7 @@ export const messages = {
   /**
    * `term` and `round` are copied from the poll; the term is needed because a restarted coordinator counts rounds from
    * one again. `clock` is the peer's target clock. `inStep` is the round of its last correction, or `null` if it has had
-   * none. Releases up to 0.4.0 also send `null` after an imprecise correction.
+   * none.
    */
   'berkeley.report': {
     term,

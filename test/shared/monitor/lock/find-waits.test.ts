@@ -67,9 +67,9 @@ it('counts the waits of a large cluster that it does not name', () => {
   expect(describeWaits(waits).slice(3)).toEqual(['p3 is waiting for GRANT from p4', '46 more nodes are waiting']);
 });
 
-it('makes no promise from the state of an older console', () => {
+it('makes no promise if it is not certain what ends the wait', () => {
   const waits = [{ node: 'd', message: 'RELEASE', from: ['a'] }];
-  expect(explainWaits({ waits, obstacle: { until: 'restart', nodes: ['a'], state: 'down' } })).toEqual([
-    'd is waiting for RELEASE from a, which is down.',
-  ]);
+  expect(
+    explainWaits({ waits, obstacle: { until: 'restart', nodes: ['a'], state: 'down', isCertain: false } }),
+  ).toEqual(['d is waiting for RELEASE from a, which is down.']);
 });

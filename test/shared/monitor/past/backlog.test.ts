@@ -66,13 +66,11 @@ it('keeps an event for as long as a verdict cites it', () => {
   expect(countOf('mutex.entered')).toBe(0);
 });
 
-it('ends the bars at lost events, but not at events that it could not read', () => {
-  const node = { id: 1, unreadable: 2 };
+it('ends the bars at lost events', () => {
   add(1, 'election.elected', elected);
-  backlog.recordGap(node, eventAt(2, 'clock.status'), 2);
   add(2, 'clock.status');
   expect([backlog.revision, barsOf('leads')]).toMatchObject([0, [{ toUs: null }]]);
-  backlog.recordGap(node, eventAt(9, 'clock.status'), 1);
+  backlog.recordGap(eventAt(9, 'clock.status'));
   add(9, 'clock.status');
   expect([backlog.revision, barsOf('leads')]).toMatchObject([1, [{ toUs: 2e6 }]]);
 });

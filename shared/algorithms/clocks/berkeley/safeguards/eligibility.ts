@@ -16,8 +16,8 @@ export function statusOf({ isRefusing, updates, corrected }: SyncState): Correct
 }
 
 /**
- * A peer of an earlier release does not always say that it was corrected, so the sum of its corrections counts too. A
- * small sum proves nothing: a node restores its frequency correction when it starts.
+ * A report has `status` only if its other fields would mislead. The digests of stored runs depend on that. A small sum
+ * of corrections proves nothing: a node restores its frequency correction when it starts.
  */
 export const reportedStatusOf = ({ gamma }: Config, { status, inStep, corrected }: Report): CorrectionStatus =>
   status ?? (inStep !== null || magnitude(corrected) > gamma ? 'corrected' : 'uncorrected');

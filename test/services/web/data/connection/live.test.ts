@@ -76,7 +76,7 @@ describe('the connection to the console', () => {
     const socket = start();
     socket.onopen?.();
     socket.receive(hello);
-    socket.receive({ v: 1, seq: 2, type: 'past', atUs: [], nodes: [] });
+    socket.receive({ v: 1, seq: 2, type: 'past', atUs: [], nodes: [], setups: [] });
     socket.receive({ v: 1, seq: 3, type: 'backlog', lastSeq: 0, events: [], bars: { lanes: [], silences: [] } });
     expect(store.connection.value.is).toBe('connecting');
     socket.receive(tick(1));

@@ -54,7 +54,7 @@ it.each([
   expect(findReadingFault(config, state, gathering, { readings: [{ error }], isAdopting }, now) ?? '').toMatch(fault);
 });
 
-it('counts a clock as corrected after its bound was withdrawn, also that of an earlier release', () => {
+it('counts a clock as corrected after its bound was withdrawn', () => {
   const states = [{ updates: 0 }, { updates: 1 }, { updates: 0, corrected: {} }, { isRefusing: true }];
   const reports = [{}, { corrected: -21 }, { inStep: {} }, { status: 'refusing' }];
   const expected = ['uncorrected', 'corrected', 'corrected', 'refusing'];
