@@ -146,7 +146,6 @@ const waits = timeSeries({
   axis: { axisSoftMin: 0 },
 });
 
-/** Leaves out `asked-again`, an alias of `recovered`. */
 const incidentColours = {
   blocked: 'orange',
   recovered: 'green',
@@ -163,9 +162,7 @@ const incidents = timeSeries({
   title: 'Lock incidents in the last 10 s',
   description:
     'Waiting for a suspected node (blocked), a repeated request (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
-  queries: [
-    { expr: exactIncrease(`lockstep_mutex_incidents_total{${node},what!="asked-again"}`, 'what'), legend: '{{what}}' },
-  ],
+  queries: [{ expr: exactIncrease(`lockstep_mutex_incidents_total{${node}}`, 'what'), legend: '{{what}}' }],
   decimals: 0,
   overrides: coloursByName(incidentColours),
 });

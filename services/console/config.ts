@@ -149,11 +149,9 @@ export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
   const errors: string[] = [];
   const values = Object.fromEntries(
     Object.entries(variables).map(([name, { type, allowed }]) => {
-      // WORLD is the old name of RUNTIME.
-      const variableName = name === 'RUNTIME' && settingOf(env, name) === undefined ? 'WORLD' : name;
-      const given = settingOf(env, variableName);
+      const given = settingOf(env, name);
       const parsed = type.safeParse(given);
-      if (!parsed.success) errors.push(`${variableName}=${formatValue(name, given)} is invalid: expected ${allowed}`);
+      if (!parsed.success) errors.push(`${name}=${formatValue(name, given)} is invalid: expected ${allowed}`);
       return [name, parsed.data];
     }),
   ) as Values;

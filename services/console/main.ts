@@ -128,7 +128,7 @@ async function run(config: Config): Promise<void> {
     },
     can: commands.executors,
   });
-  routeWebSockets(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
+  routeWebSockets(port.server, access, { '/live': live, '/agent': agent });
   const health = createHealthPort(
     config,
     monitor,

@@ -111,9 +111,9 @@ const formatMore = (): string =>
     ...[...helpTopics].map(([name, { description }]): Row => [`help ${name}`, description]),
   ]);
 
-/** Every command has options, so a list omits "[options]". It also omits aliases, which are old names. */
+/** Every command has options, so a list omits "[options]". */
 export const subcommandTerm = (command: Command): string =>
-  new Help().subcommandTerm(command).replace(/\|\S+| \[options\]/g, '');
+  new Help().subcommandTerm(command).replace(' [options]', '');
 
 function formatGroups(commands: readonly Command[]): readonly string[] {
   return [...Map.groupBy(commands, (command) => command.helpGroup())].map(([heading, group]) =>

@@ -100,7 +100,7 @@ export async function runLab(
  */
 function normaliseCommandName(program: Command, argv: readonly string[]): readonly string[] {
   const findCommandName = (word: string): string | undefined =>
-    program.commands.find((command) => [command.name(), ...command.aliases()].includes(word.toLowerCase()))?.name();
+    program.commands.find((command) => command.name() === word.toLowerCase())?.name();
   const [first, second, ...rest] = argv;
   if (first === undefined) return argv;
   if (first.toLowerCase() !== 'help') return [findCommandName(first) ?? first, ...argv.slice(1)];

@@ -14,7 +14,7 @@ it('summaries.json matches the definitions of the commands', async () => {
   const help = program.createHelp();
   const commands = program.commands.map((command) => [
     command.name(),
-    { term: help.subcommandTerm(command), description: help.subcommandDescription(command), alias: command.alias() },
+    { term: help.subcommandTerm(command), description: help.subcommandDescription(command) },
   ]);
   const current = { commands: Object.fromEntries(commands), options: [...new Set(optionsOf(program))] };
   await expect(`${JSON.stringify(current, null, 2)}\n`, 'Run: npm run generate').toMatchFileSnapshot(

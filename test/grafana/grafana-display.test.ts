@@ -199,7 +199,7 @@ describe('colours', () => {
     ['Lock incidents in the last 10 s', metrics.lockstep_mutex_incidents_total.labels.what],
     ['Messages per second', metrics.lockstep_messages_total.labels.outcome],
   ])('each series of "%s" has a fixed colour of its own', (title, values = []) => {
-    const names = [...values].filter((name) => name !== 'asked-again');
+    const names = [...values];
     expect(new Set(names.flatMap((name) => fixedColourOf(titled(title), name) ?? [])).size).toBe(names.length);
   });
 

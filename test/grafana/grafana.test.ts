@@ -12,7 +12,7 @@ import { timeSeries } from '../../grafana/build/panels.ts';
 import { withTargetsFromFile } from '../../services/lab/build-prometheus-config.ts';
 import { type MetricName, metrics } from '../../shared/runtime/metrics/metrics.ts';
 import { dashboards, panels, panelsOf } from '../helpers/grafana/dashboards.ts';
-import { alerts, findErrors, metricsIn, recording } from '../helpers/grafana/expressions.ts';
+import { alerts, findErrors, metricsIn } from '../helpers/grafana/expressions.ts';
 
 const at = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const yaml = (path: string) => parse(readFileSync(at(path), 'utf8'), { merge: true });
@@ -185,13 +185,6 @@ describe('dashboards', () => {
   });
 });
 
-test('no panel or alert counts an incident under both its name and its alias', () => {
-  const queries = [...panels.flatMap(({ targets }) => targets), ...alerts, ...recording].map(({ expr }) => expr);
-  const selectors = queries.flatMap((expr) => expr.match(/lockstep_mutex_incidents_total(?:\{[^}]*\})?/g) ?? []);
-  expect(selectors).not.toEqual([]);
-  for (const selector of selectors) expect(selector).toMatch(/what!="asked-again"|what="[\w-]+"/);
-});
-
 describe('provisioning', () => {
   const { datasources } = yaml('grafana/provisioning/datasources/prometheus.yaml');
   const { providers } = yaml('grafana/provisioning/dashboards/lockstep.yaml');
@@ -289,9 +282,6 @@ describe('provisioning', () => {
       `--config.file=/etc/lockstep/prometheus/\${PROMETHEUS_CONFIG:-from-file}.yml`,
     );
   });
-
-  test('gives PROMETHEUS_CONFIG=ten the configuration prometheus.yml', () =>
-    expect(yaml('grafana/prometheus/ten.yml')).toEqual(yaml('grafana/prometheus/prometheus.yml')));
 
   const consoleAddress = `console:${services.console.environment.METRICS_PORT}`;
   const job = {

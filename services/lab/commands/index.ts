@@ -97,9 +97,7 @@ export async function registerCommands(program: Command, argv: readonly string[]
 }
 
 const findSource = (word: string): Source | undefined =>
-  commandSources.find(({ commands }) =>
-    commands.some((name) => [name, summaries[name]?.alias].includes(word.toLowerCase())),
-  );
+  commandSources.find(({ commands }) => commands.includes(word.toLowerCase()));
 
 async function register(program: Command, source: Source, isLoaded: boolean): Promise<void> {
   if (program.commands.some((command) => source.commands.includes(command.name()))) return;
@@ -109,7 +107,6 @@ async function register(program: Command, source: Source, isLoaded: boolean): Pr
 }
 
 function registerSummary(program: Command, name: string): void {
-  const { term = name, description = '', alias } = summaries[name] ?? {};
-  const command = program.command(term).description(description);
-  if (alias !== undefined) command.alias(alias);
+  const { term = name, description = '' } = summaries[name] ?? {};
+  program.command(term).description(description);
 }

@@ -8,8 +8,6 @@ export interface Summary {
   /** The name and the arguments, as in `kill <node>`. */
   readonly term: string;
   readonly description: string;
-  /** The old name. */
-  readonly alias?: string;
 }
 
 export const summaries: Readonly<Record<string, Summary>> = generated.commands;

@@ -56,10 +56,7 @@ function followWords(program: Command, words: readonly string[]): Position {
   const args: string[] = [];
   const options = new Map<string, string>();
   for (const word of words) {
-    const subcommand =
-      args.length === 0
-        ? command.commands.find((each) => [each.name(), ...each.aliases()].includes(foldName(word)))
-        : undefined;
+    const subcommand = args.length === 0 ? command.commands.find((each) => each.name() === foldName(word)) : undefined;
     if (pending !== undefined) {
       options.set(pending.name(), word);
       pending = undefined;

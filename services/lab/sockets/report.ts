@@ -6,7 +6,7 @@ import { mean } from '../../../shared/core/time.ts';
 import { coloured, wrapForTerminal } from '../terminal/text.ts';
 import { formatRange, formatSeconds, measureRange } from './distances.ts';
 import { measureDistance, type PrintedTime } from './printed-times.ts';
-import { formatResults, usualErrorUs } from './results.ts';
+import { formatResults } from './results.ts';
 import type { Line, Outcome, Setup } from './run.ts';
 
 const offsetsOf = ({ programs }: Setup) => programs.map(({ clockErrorUs }) => clockErrorUs);
@@ -52,18 +52,6 @@ export function formatLine({ kind, process, text, times }: Line, setup: Setup): 
   return `${name} ${kind === 'input' ? '<' : '|'} ${text}${times.map(formatTime).join('')}`;
 }
 
-/** Only the JSON has these values. They hold for a textbook algorithm, and not for every correct program. */
-function computeExpected(setup: Setup, { usesTcp, lateUs }: Outcome) {
-  const offsets = offsetsOf(setup);
-  return {
-    cristian: measureDistance(offsets[0] ?? 0, offsets),
-    berkeley: measureDistance(mean(offsets), offsets),
-    normalErrorUs: usualErrorUs + (lateUs > usualErrorUs ? lateUs : 0),
-    // A call takes 4 delays, and the server reads its clock after 3 of them, not after half.
-    handshakeErrorUs: usesTcp ? setup.delayUs : 0,
-  };
-}
-
 function describeEnd({ forMs }: Setup, { endedBy, interrupted }: Outcome): string {
   if (endedBy === 'interrupt') return 'The run was interrupted.';
   if (interrupted.length === 0) return 'All programs have ended.';
@@ -85,6 +73,5 @@ export const toJson = (setup: Setup, outcome: Outcome, lines: readonly Line[]): 
   meanClockErrorUs: mean(offsetsOf(setup)),
   lines,
   endedBy: outcome.endedBy,
-  expected: computeExpected(setup, outcome),
   lateUs: outcome.lateUs,
 });

@@ -7,7 +7,7 @@ import { finestUs, formatRange, formatSeconds, measureRange, measureSpread, type
 import type { Outcome, Setup } from './run.ts';
 
 /** Threads and timers are this late even on an idle computer. A timer of Windows has a tick of 15.6 ms. */
-export const usualErrorUs = 30_000;
+const usualErrorUs = 30_000;
 
 const chapter = isInstalled ? join(dockerFolder, 'docs', '2-clocks.md') : 'docs/2-clocks.md';
 const printAdvice = 'Advice: for a clock algorithm, print the corrected time last, as in print(time.time() + offset).';

@@ -54,9 +54,6 @@ export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(
 export const locksWithTopology = (topology: LockDescriptor['topology']): readonly MutexAlgorithm[] =>
   lockNames.filter((name) => locks[name].topology === topology);
 
-/** The locks that are safe only over FIFO links. */
-export const fifoLocks: readonly MutexAlgorithm[] = lockNames.filter((name) => locks[name].safety.includes('fifo'));
-
 const leaseKinds = new Set(all.map((descriptor) => kindFor(descriptor, 'lease')));
 /** Whether this message kind grants a lease, in any lock. */
 export const isLease = (kind: string): boolean => leaseKinds.has(kind);

@@ -88,13 +88,10 @@ const clockFaults = ['step', 'flip', 'drift', 'freeze', 'strobe', 'wander', 'sin
 const costStatistics = ['least', 'most', 'light', 'saturated'] as const;
 export type CostEdge = (typeof costStatistics)[number];
 
-/**
- * Unusual events around a critical section. `asked-again` is a deprecated alias of `recovered`: leave it out of sums.
- */
+/** Unusual events around a critical section. */
 const incidents = [
   'blocked',
   'recovered',
-  'asked-again',
   'skipped',
   'lapsed',
   'reclaimed',
@@ -372,7 +369,7 @@ export const metrics = {
   ),
   lockstep_mutex_incidents_total: counter(
     members,
-    'Unusual lock events: a wait for a suspected node (blocked), a resent message (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten). The value asked-again is a deprecated alias of recovered: leave it out of sums.',
+    'Unusual lock events: a wait for a suspected node (blocked), a resent message (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
     { what: incidents },
   ),
   lockstep_mutex_overlaps_total: counter(consoleOnly, 'Critical sections that overlapped another in true time.'),

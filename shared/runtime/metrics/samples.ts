@@ -79,7 +79,7 @@ export function metricSamplesOf(
       // An empty list marks the end of a wait that was counted when it began.
       return event.on.length === 0 ? [] : [incident('blocked')];
     case 'mutex.recovered':
-      return [incident('recovered'), incident('asked-again')];
+      return [incident('recovered')];
     case 'mutex.skipped':
     case 'mutex.lapsed':
     case 'mutex.reclaimed':

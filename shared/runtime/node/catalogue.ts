@@ -103,4 +103,4 @@ const familyByKind = new Map(
 export const familyOfMessage = (name: string): MessageFamily =>
   programFamilyOf(name) ?? familyByKind.get(name) ?? (name.startsWith('mutex.') ? 'lock' : 'ledger');
 
-export { fifoLocks, locksWithTopology } from '../../algorithms/locks/index.ts';
+export { locksWithTopology } from '../../algorithms/locks/index.ts';

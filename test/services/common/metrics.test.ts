@@ -194,10 +194,7 @@ describe('an event', () => {
     [{ kind: 'mutex.exited', request: 1, held: 50_000 }, ['lockstep_mutex_hold_seconds 0.05']],
     [{ kind: 'mutex.blocked', request: 1, on: [2] }, ['lockstep_mutex_incidents_total/blocked 1']],
     [{ kind: 'mutex.blocked', request: 1, on: [] }, []],
-    [
-      { kind: 'mutex.recovered', from: 2 },
-      ['lockstep_mutex_incidents_total/recovered 1', 'lockstep_mutex_incidents_total/asked-again 1'],
-    ],
+    [{ kind: 'mutex.recovered', from: 2 }, ['lockstep_mutex_incidents_total/recovered 1']],
     [{ kind: 'mutex.fenced', request: 1 }, ['lockstep_mutex_incidents_total/fenced 1']],
     [{ kind: 'mutex.refused', from: 2, why: 'outdated' }, ['lockstep_frames_rejected_total/stale 1']],
     [{ kind: 'mutex.refused', from: 2, why: 'duplicate' }, ['lockstep_frames_rejected_total/duplicate 1']],

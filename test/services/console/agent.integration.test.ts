@@ -12,7 +12,7 @@ beforeEach(async () => {
 afterEach(() => served.close());
 
 const dial = (headers: Readonly<Record<string, string>>): WebSocket =>
-  new WebSocket(`ws://127.0.0.1:${served.port}/hands`, { headers, perMessageDeflate: false }).on(
+  new WebSocket(`ws://127.0.0.1:${served.port}/agent`, { headers, perMessageDeflate: false }).on(
     'error',
     () => undefined,
   );

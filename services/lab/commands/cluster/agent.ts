@@ -35,7 +35,6 @@ const goingAwayCode = 1001;
 export function registerAgent(program: Command): void {
   const command = program
     .command('agent')
-    .alias('hands')
     .description('let the web UI kill, restart, pause and resume containers while this command runs')
     .addHelpText('before', examples);
   addClusterOptions(command).action(runAgent);

@@ -7,7 +7,7 @@ import type { MutexAlgorithm, MutexConfig } from '../../../../shared/algorithms/
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { type Duration, milliseconds } from '../../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
+import { locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import { estimateMutexSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
 import {
   combineMutexBatches,
@@ -31,7 +31,6 @@ export interface MutexFlags extends RunFlags {
   readonly yields: boolean;
   readonly onCrash: MutexConfig['onCrash'];
   readonly links: MutexConfig['links'];
-  readonly fifo: boolean;
 }
 
 export async function simulateMutex(flags: MutexFlags): Promise<void> {
@@ -42,10 +41,7 @@ export async function simulateMutex(flags: MutexFlags): Promise<void> {
     delay = uniformDelay(milliseconds(5), milliseconds(25)),
     section,
   } = flags;
-  const { loss, entries, tree, quorums, yields, onCrash, runs, seed } = flags;
-  // --no-fifo selects fair-loss links. They reorder messages, but they also do not resend lost ones. To avoid that side
-  // effect where it is not needed, the option applies only to locks that need FIFO links.
-  const links = !flags.fifo && fifoLocks.includes(algorithm) ? 'fair-loss' : flags.links;
+  const { loss, entries, tree, quorums, yields, onCrash, links, runs, seed } = flags;
   const unknownId = down.find((id) => id < 1 || id > nodes);
   if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
   if (new Set(down).size === nodes)

@@ -6,7 +6,7 @@ import type { Estimator } from '../../../../shared/algorithms/clocks/cristian/es
 import { describeExactly } from '../../../../shared/core/text/duration.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
 import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
+import { locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import type { ClockAlgorithmName } from '../../../../shared/runtime/node/node.ts';
 import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { estimateClockSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
@@ -168,12 +168,6 @@ export function registerSimulate(program: Command): void {
     )
     .addOption(
       new Option(
-        '--no-fifo',
-        "let messages of Lamport's lock overtake each other; for that lock, the same as --links fair-loss",
-      ).conflicts('links'),
-    )
-    .addOption(
-      new Option(
         '--on-crash <how>',
         "wait for a crashed member's permission (block), or continue once it is suspected (suspect)",
       )
@@ -225,7 +219,6 @@ const optionScopes: Readonly<Record<string, readonly string[]>> = {
   quorums: locksWithTopology('quorums'),
   yields: locksWithTopology('quorums'),
   links: locks,
-  fifo: fifoLocks,
   onCrash: locks,
   for: [...clocks, ...elections],
 };

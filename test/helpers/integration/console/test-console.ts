@@ -93,7 +93,7 @@ export async function startTestConsole({
     can: commandRouter.executors,
     guests,
   });
-  routeWebSockets(server, access, { '/live': live, '/hands': agent });
+  routeWebSockets(server, access, { '/live': live, '/agent': agent });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     port: (server.address() as AddressInfo).port,

@@ -193,7 +193,7 @@ it('warns about options that have no effect on an experiment', async () => {
   ]);
 });
 
-describe('simulate --no-fifo', () => {
+describe('simulate --links fair-loss', () => {
   async function simulate(...args: readonly string[]) {
     const error = vi.spyOn(console, 'error').mockReturnValue();
     const log = vi.spyOn(console, 'log').mockReturnValue();
@@ -206,7 +206,7 @@ describe('simulate --no-fifo', () => {
   }
 
   it("reorders the messages of Lamport's lock, and the verdict names the broken assumption", async () => {
-    const { result, warnings } = await simulate('--mutex', 'lamport', '--no-fifo');
+    const { result, warnings } = await simulate('--mutex', 'lamport', '--links', 'fair-loss');
     expect(result.verdicts).toContainEqual(
       expect.objectContaining({
         rule: 'mutex.exclusion',
@@ -216,20 +216,7 @@ describe('simulate --no-fifo', () => {
     );
     expect(warnings).toEqual([]);
     expect(result.mutex.messagesPerEntry).toBe(12);
-    expect(result).toEqual((await simulate('--mutex', 'lamport', '--links', 'fair-loss')).result);
     expect((await simulate('--mutex', 'lamport')).result.mutex.overlaps).toBe(0);
-  });
-
-  it('has no effect on other locks, and warns about that', async () => {
-    const lossy = ['--mutex', 'ricart-agrawala', '--loss', '0.1'];
-    const { result, warnings } = await simulate(...lossy, '--no-fifo');
-    expect(result).toEqual((await simulate(...lossy)).result);
-    expect(warnings).toEqual([expect.stringContaining('--no-fifo')]);
-  });
-
-  it('cannot be combined with --links', async () => {
-    const rejected = await lockstep(['simulate', '--mutex', 'lamport', '--no-fifo', '--links', 'perfect']);
-    expect(rejected).toMatchObject({ code: 2, err: expect.stringContaining('cannot be used with') });
   });
 });
 

@@ -39,7 +39,7 @@ it.each([
   ['fa', ''],
   ['help pause |', ''],
   ['han', ''],
-  ['hands --p', '--project'],
+  ['agent --p', '--project'],
   ['--v', '--version'],
   ['nothing |', ''],
   ['bench f', 'failover'],

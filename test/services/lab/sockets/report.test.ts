@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findPrintedTimes } from '../../../../services/lab/sockets/printed-times.ts';
-import { formatEnd, formatLine, formatStart, toJson } from '../../../../services/lab/sockets/report.ts';
+import { formatEnd, formatLine, formatStart } from '../../../../services/lab/sockets/report.ts';
 
 const programs = Object.entries({ master: 1e6, a: 4e6, b: 10e6 }).map(([name, clockErrorUs]) => ({
   name,
@@ -72,12 +72,5 @@ it.each([
 });
 
 it('reports TCP and a busy computer', () => {
-  const busy = { ...outcome, usesTcp: true, lateUs: 70e3 };
-  expect(toJson(setup, busy, []).expected).toEqual({
-    cristian: { aheadOfFirstUs: 0, aheadOfMeanUs: -4e6 },
-    berkeley: { aheadOfFirstUs: 4e6, aheadOfMeanUs: 0 },
-    normalErrorUs: 100e3,
-    handshakeErrorUs: 100e3,
-  });
   expect(endOf(['10:00:05'], { usesTcp: true, lateUs: 70e3 })).toMatch(/ 0\.100 s.* used TCP.*busy.* 0\.070 s/s);
 });
