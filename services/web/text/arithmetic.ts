@@ -33,7 +33,7 @@ export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {
   }
 
   function average(name: string, terms: readonly number[], us: number): string {
-    // A round of an earlier release does not record its terms.
+    // A history may not record the terms of a round.
     if (terms.length === 0) return `${name} = ${signed(us)}`;
     const result = `${calculate(name, terms) === us ? '=' : '≈'} ${signed(us)}`;
     if (name !== 'mean') return `${name} of ${terms.map(number).join(', ')} ${result}`;

@@ -97,7 +97,7 @@ export function averageChecker(
 
   /**
    * Says how the result contradicts the round's own readings, if it does. Unlike `counted-clocks.ts`, this also works for
-   * a round of an earlier release.
+   * a round without `counted`.
    */
   function findWrongChoice({ node, heard, averaged, average }: EventOf<'berkeley.round-finished'>): Text | undefined {
     const current = currentRounds.get(node);

@@ -52,7 +52,7 @@ export function trackCountedClocks({ cluster }: Observer, { configured, gamma }:
     const known = statuses.get(from);
     if (message.kind !== 'berkeley.report' || current?.round !== message.round) return;
     const isCurrent = known?.since.incarnation === message.incarnation && known.since.lamport < sentLamport;
-    // A peer of an earlier release cannot report that it refuses, or that it has only corrected its rate.
+    // A report without `status` cannot show that the peer refuses, or that it has only corrected its rate.
     const isHidden =
       message.status === undefined &&
       (known?.status === 'refusing' || (message.inStep === null && Math.abs(message.corrected) > gamma));

@@ -100,8 +100,8 @@ export function trackRefusals(
 
   /**
    * Whether too few clocks were read, or correct readings of them can differ by more than gamma. A reading is too high
-   * by at most the delay of the fastest poll, and too low by at most that of the fastest report. Up to release 0.4.0, the
-   * discipline `offset` kept refusing clocks that disagree. The others must recover, or refusals would explain themselves.
+   * by at most the delay of the fastest poll, and too low by at most that of the fastest report. Only the
+   * discipline `offset` may keep refusing clocks that disagree. The others must recover, or refusals would explain themselves.
    */
   function mayDisagree(coordinator: NodeId, probed: TrueRound['probes'], at: TrueTime): boolean {
     const drift = maxDriftOver(berkeley.period, maxDivergenceRate(berkeley.rho));

@@ -44,7 +44,7 @@ export function checkBypass({ descriptor, observer, cluster, waiting, isCounted,
     descriptor.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY;
   const waitOf = (node: NodeId): Wait | undefined => (waiting.has(node) ? waits.get(node) : undefined);
 
-  /** In a history of format version 1, a request has no epoch. */
+  /** `epoch` is `undefined` if the lock has no epochs, or if the history does not record them. */
   function handleRequest(node: NodeId, from: NodeId, epoch: Term | undefined): void {
     const wait = waitOf(from);
     if (wait === undefined) return;

@@ -18,7 +18,7 @@ export function roundsIn(events: readonly ConsoleEvent[]): readonly RecordedRoun
     // The leader records its readings directly before their result.
     const readings = [...own, { of: event.node, offset: 0 }].slice(-event.heard);
     if (readings.length < event.heard) return [];
-    // Up to release 0.5.0, a round recorded only the clocks from which its rule chose.
+    // Without `counted`, only the clocks from which the rule chose are known.
     const counted = event.counted?.map(({ of }) => of) ?? event.averaged;
     const clocks = readings.map(({ of, offset }) => ({ id: of, us: offset, isLeftOut: !counted.includes(of) }));
     return [{ event, clocks: clocks.sort((a, b) => a.id - b.id) }];

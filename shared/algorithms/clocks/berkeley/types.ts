@@ -85,8 +85,8 @@ export interface Berkeley {
 }
 
 /**
- * The `reason` of a round without any reply. Do not reword it: a scenario looks for this text, also in histories that
- * earlier releases wrote.
+ * The `reason` of a round without any reply. Do not reword it: a scenario looks for this text, also in stored
+ * histories.
  */
 export const noPeerAnswered = 'no peer answered';
 
@@ -106,7 +106,7 @@ export type Event =
       readonly rule: Average;
       /**
        * The clocks from which `average` was computed, in the order of their ids. The coordinator's own offset is 0, unless
-       * it votes for the group's time. Releases up to 0.5.0 do not record this.
+       * it votes for the group's time. Absent if a history does not record them.
        */
       readonly counted?: readonly Voter[] | undefined;
     }

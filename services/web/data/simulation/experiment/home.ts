@@ -8,7 +8,7 @@ import type { Scenario } from '../../../../../shared/simulation/scenario/scenari
 import type { Experiment } from './experiment.ts';
 import { maxSpan } from './max-span.ts';
 
-/** Shared URLs name these scenarios, so a change here changes their runs. Those of releases up to 0.6.0 name this one. */
+/** Shared URLs name these scenarios, so a change here changes their runs. */
 const withoutLiveSettings: Scenario = {
   name: 'default-cluster',
   title: 'The cluster of docker compose up, with the timeouts of a scenario.',
