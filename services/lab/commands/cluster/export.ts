@@ -245,9 +245,7 @@ function excerptOf(source: Source, { from, until, messages }: Flags): Excerpt {
 async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl(): string }> {
   const { console: endpoint } = await openCluster(flags);
   const { nodes } = await fetchState(endpoint);
-  // A console of release 0.1.0 reports neither `run` nor `completeUntilUs`.
-  const { run, completeUntilUs } = await fetchRunInfo(endpoint);
-  const untilUs = completeUntilUs ?? Number.POSITIVE_INFINITY;
+  const { run, completeUntilUs: untilUs } = await fetchRunInfo(endpoint);
   // Events after `untilUs` are left out, because only some nodes have delivered theirs. If one node's exit from the
   // critical section were missing, the next node's entry would look like a violation of mutual exclusion.
   const events = inTimeOrder((await fetchHistory(endpoint)).filter(({ trueUs }) => trueUs <= untilUs));
@@ -256,8 +254,8 @@ async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl():
   const jsonl = (): string =>
     writeHistorySpan({
       header: { run },
-      events: commonSpan(checkedEntries(events), nodes, run?.switches),
+      events: commonSpan(checkedEntries(events), nodes, run.switches),
       untilUs,
     }).trimEnd();
-  return { events, nodes, endUs: completeUntilUs, jsonl };
+  return { events, nodes, endUs: untilUs, jsonl };
 }
