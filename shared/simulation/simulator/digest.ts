@@ -34,7 +34,7 @@ export function digestOf(history: readonly HistoryEvent[]): string {
     }
     addText(';');
   };
-  // The digests of earlier releases do not cover `counted`, and a shared run must keep its digest.
+  // A shared run must keep its stored digest, which does not cover `counted`.
   for (const event of history)
     add(event, event.kind === 'berkeley.round-finished' ? 'counted' : proseFields[event.kind]);
   return (hash >>> 0).toString(16).padStart(8, '0');

@@ -144,10 +144,11 @@ describe('a refused write', () => {
     expect(verdictOn('mutex.progress')?.verdict).toBe('holds');
   });
 
-  it('meets the expectation of a violation, which earlier releases reported', () => {
+  it('meets the expectation of a violation only in a file up to version 5', () => {
     const expectation = { verdicts: { 'mutex.fencing': 'expected-violation' } };
     const passes = (fields: object) => checkRun(runScenario(scenarioOf({ ...fields, expect: expectation }))).held;
-    expect([passes(powerCut), passes({ ...powerCut, timeline: [], span: '8s' })]).toEqual([true, false]);
+    expect([5, 6].map((lockstep) => passes({ ...powerCut, lockstep }))).toEqual([true, false]);
+    expect(passes({ ...powerCut, lockstep: 5, timeline: [], span: '8s' })).toBe(false);
   });
 
   it('violates mutex.progress if the lock never restarts with higher tokens', () => {

@@ -92,7 +92,6 @@ describe('a ring', () => {
   it.each([shuffled, stageWith('election: { ring: [n3, n1, n5, n2, n4] }')])('has the order of %s', (stage) => {
     expect(play('election', stage, readsRing)?.message).toBeUndefined();
     expect(play('election', stage, launcher(changRoberts))?.invariant).toMatch(/^ring\./);
-    expect(read('election', stage, 1).error).toContain('write "lockstep-assignment: 2"');
   });
 
   it('catches an election that compares no ids only if it is shuffled', () => {

@@ -161,7 +161,8 @@ describe('a recorded history', () => {
     const { history } = simulate(calm);
     const hasIdleClocks = (keeps) =>
       new Recording({
-        version: 2,
+        lacksSilences: true,
+        tolerated: [],
         events: history.filter((event) => !event.message || keeps(event.message.kind)),
       }).hello(1, 0).hasIdleClocks;
     expect(hasIdleClocks(() => true)).toBe(false);
