@@ -2,8 +2,8 @@
 
 import { printable } from '../../core/text/printable.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import { type Cells, formatCsv } from '../formats/csv.ts';
-import { type Names, nameOf } from '../report/transcript.ts';
+import { formatCsv } from '../formats/csv.ts';
+import { nameOf } from '../report/transcript.ts';
 import {
   type Excerpt,
   type ExportedNode,
@@ -15,33 +15,37 @@ import {
 
 export const exportCsv = (excerpt: Excerpt): ExportResult => exportWithFold(foldCsv, excerpt);
 
-/** Each call of the library checks its options again, which costs more than a row. */
 const rowsPerCall = 500;
 
+/** The library is slow for each call and each field. So it gets only the fields that need quotes, for many rows at once. */
 export function foldCsv(nodes: readonly ExportedNode[], writeLine: (line: string) => void): ExportFold {
-  const names = namesIn({ nodes });
-  writeLine('seq,trueUs,clockUs,node,kind,lamport,details');
-  const rows: Cells[] = [];
+  const nameFields = namesIn({ nodes: nodes.map((node) => ({ ...node, name: formatName(node.name) })) });
+  const waiting: HistoryEvent[] = [];
+
   function flush(): undefined {
-    if (rows.length > 0) writeLine(formatCsv(rows.splice(0)).slice(0, -'\n'.length));
+    const events = waiting.splice(0);
+    const details = formatCsv(events.map((event) => [formatDetails(event)])).split('\n');
+    // An event that the console added has `null` as its clock. `join` writes that as an empty field.
+    for (const [index, { seq, trueUs, clockUs, node, kind, lamport }] of events.entries())
+      writeLine([seq, trueUs, clockUs, nameOf(nameFields, node), kind, lamport, details[index]].join());
   }
+
+  writeLine('seq,trueUs,clockUs,node,kind,lamport,details');
   return {
     observe(event) {
-      rows.push(listCells(event, names));
-      if (rows.length === rowsPerCall) flush();
+      waiting.push(event);
+      if (waiting.length === rowsPerCall) flush();
     },
     finish: flush,
   };
 }
 
-/**
- * An event that the console added has `null` as its clock, which is an empty field. The escapes of
- * `printable` are valid JSON.
- */
-const listCells = (
-  { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }: HistoryEvent,
-  names: Names,
-): Cells => [seq, trueUs, clockUs, escapeName(nameOf(names, node)), kind, lamport, printable(JSON.stringify(details))];
+/** One line of JSON. The escapes of `printable` are valid in it. */
+function formatDetails(event: HistoryEvent): string {
+  const { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details } = event;
+  return printable(JSON.stringify(details));
+}
 
 /** A line feed and a tab stay, because CSV can quote them and they cannot control a terminal. */
-const escapeName = (name: string): string => name.replaceAll(/[^\n\t]+/g, printable);
+const formatName = (name: string): string =>
+  formatCsv([[name.replaceAll(/[^\n\t]+/g, printable)]]).slice(0, -'\n'.length);

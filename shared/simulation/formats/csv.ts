@@ -2,7 +2,7 @@
 // This build also runs in Node. The other one needs `Buffer`, which a browser lacks.
 import { stringify } from 'csv-stringify/browser/esm/sync';
 
-export type Cells = readonly (string | number | null)[];
+export type Cells = readonly (string | number)[];
 
 /** A spreadsheet evaluates a text that starts like a formula, even in quotes. An apostrophe in front prevents that. */
 export const formatCsv = (rows: readonly Cells[]): string =>
