@@ -1,6 +1,7 @@
 /** One-sentence warnings that apply to everything the console shows. The web UI and the CLI both display them. */
-import type { HostView, NodeView, StateView } from './live-frames.ts';
+
 import { describeDuration } from '../../core/text/duration.ts';
+import type { HostView, NodeView, StateView } from './live-frames.ts';
 
 export const caveatsOf = ({ nodes, hosts }: Pick<StateView, 'nodes' | 'hosts'>): readonly string[] => [
   ...describeOtherVersions(nodes),

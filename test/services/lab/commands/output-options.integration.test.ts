@@ -155,7 +155,11 @@ describe.each([
     ['stays after an edit', edit, true],
     ['stays after an addition', (text) => `${text}# mine\n`, true],
     ['stays after an edit, also without its checksum', (text) => withoutChecksum(text).replace(/\d/, '7'), true],
-    ['without its checksum is replaced only if it is an unchanged Compose file', withoutChecksum, kind !== 'a Compose file'],
+    [
+      'without its checksum is replaced only if it is an unchanged Compose file',
+      withoutChecksum,
+      kind !== 'a Compose file',
+    ],
     ['is replaced if Git has changed its line endings', (text) => text.replaceAll('\n', '\r\n'), false],
   ])('%s', async (_, change, stays) => {
     const path = createFolder()('out');

@@ -1,11 +1,6 @@
 /** Reads a student's work from the sheet's zip file, or from a download of the Code view. */
 import { formatAll } from '../../../../../shared/core/text/plural.ts';
-<<<<<<< HEAD
-import { decodeSource } from '../../../../../shared/simulation/scenario/file/source.ts';
-=======
 import { decodeText } from '../../../../../shared/simulation/formats/text.ts';
-import { savedWorkFormat, savedWorkNames, versionError } from '../../../../../shared/simulation/formats/version.ts';
->>>>>>> assignments: refuse a folder whose text is not UTF-8
 import { mainFileName } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
 import { type ProgramKey, parseProgramKey } from '../../../../starter/program-key.ts';
