@@ -1,6 +1,6 @@
 /**
  * The assignment folders, assignment URLs and drafts of each release open in this build. Never edit a fixture: a failure
- * here means that a course loses its assignment, or a student their work. test/compatibility/released-programs.endurance.test.ts
+ * here means that a course loses its assignment, or a student their work. released-marks.endurance.test.ts
  * plays them.
  */
 import { globSync, readFileSync } from 'node:fs';
@@ -16,7 +16,13 @@ import { decodeAssignment } from '../../services/web/views/editor/assignment/url
 import { createChoice } from '../../services/web/views/editor/assignment-choice.ts';
 import { createDrafts } from '../../services/web/views/editor/work/drafts.ts';
 import { openPackaged } from '../../services/web/views/editor/work/starter-files.ts';
-import { copyReleasedFolder, readReleased, releasedFiles, releasedPath } from '../helpers/released-files.ts';
+import {
+  copyReleasedFolder,
+  readReleased,
+  readReleasedLines,
+  releasedFiles,
+  releasedPath,
+} from '../helpers/released-files.ts';
 import { commitsSince } from '../helpers/releases.ts';
 import { lockstep, temporaryFolder } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
@@ -57,9 +63,7 @@ it.each(releasedFiles('*/handouts/*'))("the students' copy %s is written again b
 });
 
 describe('the URL of an assignment', () => {
-  const urls = releasedFiles('*/shared-urls.jsonl')
-    .flatMap((name) => readReleased(name).trimEnd().split('\n'))
-    .map((line) => JSON.parse(line));
+  const urls = releasedFiles('*/shared-urls.jsonl').flatMap(readReleasedLines);
   const open = async (url: string): Promise<Opened> => unwrap(await decodeAssignment(parseUrlState(url).assignment));
 
   it.each(urls.filter(({ holds }) => holds?.files))('opens with all its files (%#)', async ({ url, holds }) =>

@@ -1,28 +1,23 @@
 /** The URL of an exercise that a release wrote opens the same question, and gives the same answer. */
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { parseUrlState } from '../../services/web/data/state/url-state.ts';
 import { answerQuestion } from '../../services/web/views/exercises/answer.ts';
+import { sheetTasks } from '../../shared/teaching/exercises/examples.ts';
 import { parseExerciseUrl } from '../../shared/teaching/exercises/url.ts';
-import { readReleased, releasedFiles } from '../helpers/released-files.ts';
+import { readReleasedLines, releasedFiles } from '../helpers/released-files.ts';
 import { lockstep } from '../helpers/run-command.ts';
 
-const urls = releasedFiles('*/exercise/urls.jsonl').flatMap((file) =>
-  readReleased(file)
-    .trimEnd()
-    .split('\n')
-    .map((line) => ({ ...JSON.parse(line), file })),
-);
+/** Most releases wrote the same rows. */
+const rows = releasedFiles('*/exercise/urls.jsonl').flatMap(readReleasedLines);
+const distinctRows = new Map(rows.map((row) => [JSON.stringify([row.url, row.result]), row]));
 
-describe.each(urls)('an exercise in $file: $url', ({ url, summary, command, result }) => {
-  it('opens on the page with its answer', () => {
-    const question = parseExerciseUrl(parseUrlState(url).exercise);
-    const reply = answerQuestion({ ...question, input: question.input });
-    expect(reply.is).toBe('answered');
-    // A practice question shows the question in place of the summary.
-    if (!question.hidesAnswer) expect(reply.summary).toEqual(summary);
-  });
-
-  it('has the same result in the terminal', async () => {
-    expect(JSON.parse((await lockstep(...command, '--json')).out).result).toMatchObject(result);
-  });
+it.each([...distinctRows.values()])('$url', async ({ url, result }) => {
+  const question = parseExerciseUrl(parseUrlState(url).exercise);
+  expect(answerQuestion(question).is).toBe('answered');
+  // A task without numbers has those of the lab sheet.
+  const example = sheetTasks.find(({ task }) => task === question.task);
+  const { input } = Object.keys(question.input).length === 0 ? (example ?? question) : question;
+  const flags = Object.entries(input).flatMap(([flag, text]) => (text === '' ? [] : `--${flag}=${text}`));
+  const { out } = await lockstep('exercise', question.exercise, ...flags, '--json');
+  expect(JSON.parse(out).result).toMatchObject(result);
 });

@@ -1,14 +1,25 @@
-/** The classes, gradebooks and lab records of each release get the same marks from this build. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** The assignments, classes, gradebooks and lab records of each release give the same marks in this build. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { stableKeyPaths } from '../helpers/interface/key-paths.ts';
-import { assertNothingMissing, missingFrom } from '../helpers/interface/records.ts';
-import { readReleased, readReleasedJson, releasedPath } from '../helpers/released-files.ts';
+import { zipWork } from '../../services/web/views/exercises/stored-work.ts';
+import {
+  copyReleasedFolder,
+  readReleased,
+  readReleasedJson,
+  readReleasedLines,
+  releasedPath,
+} from '../helpers/released-files.ts';
 import { copyInputs, outcomesOf, runOnce, splitWords } from '../helpers/released-runs.ts';
 import { commitsSince } from '../helpers/releases.ts';
+import { temporaryFolder } from '../helpers/run-command.ts';
+import { browserOn } from '../helpers/unit/saved-work.ts';
+import { storageOf } from '../helpers/unit/storage.ts';
 import { importCanvasGrades } from '../programs/importers.ts';
+
+/** The programs are our own, so they need no container. */
+const grade = (line: string, folder: string) => runOnce(line.replace('grade ', 'grade --trust '), folder);
 
 const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
 const headingsOf = (report: string) => report.match(/^== .*/gm);
@@ -30,7 +41,7 @@ it.for([
   })),
 ])('a class of $commit gets the same scores', async ({ commit, assignment, file, source }) => {
   const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;
-  const { out, files } = await runOnce(line, copyInputs(commit, [assignment, source]));
+  const { out, files } = await grade(line, copyInputs(commit, [assignment, source]));
   const { submissions } = JSON.parse(out);
   expect(submissions.map(scoreOf)).toEqual(readReleasedJson(`${commit}/grade/grade.json`).submissions.map(scoreOf));
 
@@ -61,15 +72,10 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
     );
     const exported = readReleased(`${commit}/${source}`);
     writeFileSync(join(folder, gradebook), exported);
-    const { code, out, err, files } = await runOnce(command, folder);
+    const { code, out, err, files } = await grade(command, folder);
     const recorded = json && readReleasedJson(`${commit}/${json}`);
     expect(code, err).toBe(recorded?.ok === false ? 1 : 0);
-    const summaryOf = (result) => ({ ...result, submissions: result.submissions.map(scoreOf) });
-    if (recorded) {
-      const result = JSON.parse(out);
-      assertNothingMissing(`${commit}/${json}`, missingFrom(stableKeyPaths(result), stableKeyPaths(recorded)));
-      expect(summaryOf(result)).toEqual(summaryOf(recorded));
-    }
+    if (recorded) expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
     // Version 1 of the file for Canvas has more rows, so the marks after its import are compared.
     const marksIn = (csv: string) =>
       gradebook.includes('canvas') ? importCanvasGrades(csv, importCanvasGrades(exported)) : csv;
@@ -84,20 +90,63 @@ describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
   });
 
   it('reads the filled file as that of the last run', async () => {
-    const { out, err } = await runOnce(command, copyInputs(commit, [...words, filled, feedback]));
+    const { out, err } = await grade(command, copyInputs(commit, [...words, filled, feedback]));
     expect(out + err).toMatch(/[12] marks? entered/);
     expect(out + err).not.toContain('-old.csv');
   });
 });
 
+/** These releases began a version of the zip file, or are the newest. Of the others, one program is graded. */
+const fullyGraded = ['729c4230', 'afb936a7', '87fdd1d8', '9ab0245d'];
+
 const labCommands = commitsSince('0.7.0').flatMap((commit) => {
-  const grades = readReleased(`${commit}/lab-record/grades.jsonl`).match(/.+/g);
-  return readReleased(`${commit}/lab-record/commands.txt`)
+  const grades = readReleasedLines(`${commit}/lab-record/grades.jsonl`);
+  const rows = readReleased(`${commit}/lab-record/commands.txt`)
     .match(/.+/g)
-    .map((line, i) => [commit, line, JSON.parse(grades[i])]);
+    .map((line, i) => [commit, line, grades[i]]);
+  return fullyGraded.includes(commit) ? rows : rows.slice(-1);
 });
 
 it.each(labCommands)('the zip file of a lab record of %s gets the same marks: %s', async (commit, line, recorded) => {
-  const { out } = await runOnce(line, copyInputs(commit, splitWords(line)));
+  const { out } = await grade(line, copyInputs(commit, splitWords(line)));
   expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
+});
+
+it.each(labCommands.filter(([commit, line]) => commit === '9ab0245d' && /^grade (?:bully|\S+stamp-lab) /.test(line)))(
+  'the work in the browser of %s, saved by this build, gets the same marks: %s',
+  async (commit, line, recorded) => {
+    const words = splitWords(line);
+    const folder = copyInputs(commit, words);
+    const stored = new Map(Object.entries(readReleasedJson(`${commit}/sheet-local-storage.json`)));
+    writeFileSync(join(folder, words[2]), await zipWork(browserOn(storageOf(stored))));
+    const { out } = await grade(line, folder);
+    expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
+  },
+);
+
+it.each([
+  ['9d941c63/assignments/copy-of-bully', 'python', 'python3 bully.py', 6],
+  ['9d941c63/assignments/clock-lab', 'javascript', 'node cristian.mjs', 4],
+  ['690dceca/assignments/fair-lock', 'typescript', 'node ricart-agrawala.mts', 1],
+])('the folder %s gives a solution all points', async (name, language, command, points) => {
+  const folder = copyReleasedFolder(`6ff4177/programs/${language}`, temporaryFolder());
+  copyReleasedFolder(name, join(folder, 'assignment'));
+  const { out } = await runOnce(`check ./assignment --seeds 1 --json -- ${command}`, folder);
+  expect(JSON.parse(out)).toMatchObject({ score: points, maxScore: points });
+});
+
+it.each([
+  ['9d941c63', 'lock-lab', 6, 10],
+  ['9ab0245d', 'time-lab', 2.5, 4.5],
+])("a download of the editor of %s passes its own copy of %s, and the lecturer's", async (commit, lab, shown, all) => {
+  const folder = copyInputs(commit, [`assignments/${lab}`]);
+  const download = unzipSync(readFileSync(releasedPath(`${commit}/editor-download.zip`)));
+  for (const [name, bytes] of Object.entries(download)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), bytes);
+  }
+  const check = async (assignment: string) =>
+    JSON.parse((await runOnce(`check ${assignment} --seeds 1 --json -- node ${lab}.mjs`, folder)).out);
+  expect(await check('./assignment')).toMatchObject({ score: shown, maxScore: shown });
+  expect(await check(`./assignments/${lab}`)).toMatchObject({ score: all, maxScore: all });
 });

@@ -1,23 +1,31 @@
-/** The numbers that a release remembered for the lab sheet open, and give the same answers. */
+/** What a release stored and saved of a student's work on the lab sheet opens. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createRemembered, withoutEmptyFields } from '../../services/web/views/exercises/saved-work/remembered.ts';
-import { readReleased } from '../helpers/released-files.ts';
-import { commitsSince } from '../helpers/releases.ts';
+import { readWorkZip } from '../../services/web/views/exercises/saved-work/zip-reader.ts';
+import { readReleasedJson, readReleasedLines, releasedFiles, releasedPath } from '../helpers/released-files.ts';
 import { lockstep } from '../helpers/run-command.ts';
 import { pageOn, storageOf } from '../helpers/unit/storage.ts';
 
-const read = (commit, name) => readReleased(`${commit}/${name}`);
-const tasks = commitsSince('0.7.0').flatMap((commit) =>
-  read(commit, 'lab-record/tasks.jsonl')
-    .match(/.+/g)
-    .map((line) => ({ commit, ...JSON.parse(line) })),
+/** The browser's storage of the release that has this file. */
+const readStorage = (name: string) => readReleasedJson(`${name.split('/')[0]}/sheet-local-storage.json`);
+
+const tasks = releasedFiles('*/lab-record/tasks.jsonl').flatMap((name) =>
+  readReleasedLines(name).map((row) => ({ name, ...row })),
 );
 
-it.each(tasks)('$task of $commit', async ({ commit, task, command, result }) => {
-  const stored = new Map(Object.entries(JSON.parse(read(commit, 'sheet-local-storage.json'))));
+it.each(tasks)('$task in $name has its numbers and its answer', async ({ name, task, command, result }) => {
+  const stored = new Map(Object.entries(readStorage(name)));
   const input = withoutEmptyFields(createRemembered(pageOn(storageOf(stored))).inputOf({ task }));
   expect(Object.entries(input).map(([flag, text]) => `--${flag}=${text}`)).toEqual(command.slice(2));
   const { code, out } = await lockstep(...command, '--json');
   if (result === null) expect(code).toBe(2);
   else expect(JSON.parse(out).result).toMatchObject(result);
+});
+
+it.each(releasedFiles('*/lab-record/*.zip'))('%s has the programs of its browser', async (name) => {
+  const { programs } = await readWorkZip(new Blob([readFileSync(releasedPath(name))]));
+  const stored = readStorage(name);
+  expect(programs.length).toBeGreaterThanOrEqual(4);
+  for (const { key, text } of programs) expect(text, key).toBe(stored[`lockstep.code.${key}`]);
 });

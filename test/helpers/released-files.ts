@@ -1,11 +1,12 @@
 /**
- * The files that the releases wrote. A name starts with the release's commit, as in `6ff4177/saved-run.json`.
+ * The files that the releases wrote. A name starts with the release's commit, as in `6ff4177/saved-run.json`, and from
+ * 0.15.0 on with its version.
  *
- * `test/fixtures/released/COMMIT/SHA256SUMS` lists all files of a release. Equal files are stored once, under the name
- * that had their content first, so only these functions see a whole release.
+ * `test/fixtures/released/RELEASE/SHA256SUMS` lists all files of a release. Equal files are stored once, under one of
+ * their names, so only these functions see a whole release.
  */
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix, relative } from 'node:path';
 
 export const releasedStore = join(import.meta.dirname, '../fixtures/released');
@@ -73,25 +74,4 @@ export function listReleasedFolder(folder: string): readonly string[] {
 export function copyReleasedFolder(folder: string, target: string): string {
   for (const name of listReleasedFolder(folder)) cpSync(releasedPath(`${folder}/${name}`), join(target, name));
   return target;
-}
-
-/**
- * Stores the complete folder `source` as a new release, and returns the relative paths of the files whose content is
- * new. Throws if the release exists. The functions above see it from the next start of the process.
- */
-export function storeRelease(commit: string, source: string, store: string = releasedStore): readonly string[] {
-  const folder = join(store, commit);
-  if (existsSync(folder)) throw new Error(`the release ${commit} is already stored in ${folder}`);
-  const files = [...hashFiles(source)];
-  const known = new Set(hashFiles(store).values());
-  const added: string[] = [];
-  mkdirSync(folder);
-  for (const [name, hash] of files) {
-    if (known.has(hash)) continue;
-    cpSync(join(source, name), join(folder, name));
-    known.add(hash);
-    added.push(name);
-  }
-  writeFileSync(join(folder, 'SHA256SUMS'), files.map(([name, hash]) => `${hash}  ${name}\n`).join(''));
-  return added;
 }

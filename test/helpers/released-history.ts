@@ -36,8 +36,8 @@ export async function expectFullyReadable(path: string) {
   const { format: _, version, eventCount: __, run, ...first } = stored[0];
   if (version !== undefined) {
     stored[0] = first;
-    // A later version is read as 3. The export below shows that it is written with its own number again.
-    expect(parseHistory(text)).toMatchObject({ version: Math.min(version, 3), run });
+    const todaysRun = JSON.stringify({ run }).replace('"by-itself"', '"auto"').replace('"when-told"', '"manual"');
+    expect(parseHistory(text)).toMatchObject(JSON.parse(todaysRun));
   }
   // A migration may add fields and rename a kind of message, and must keep every other value.
   const renamed = stored.map((event) =>

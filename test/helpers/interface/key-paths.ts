@@ -1,6 +1,4 @@
-/**
- * The shape of a JSON value as the records list it: `nodes`, `nodes[]`, `nodes[].id`. An empty array has no `[]` path.
- */
+/** The shape of a JSON value: `nodes`, `nodes[]`, `nodes[].id`. An empty array has no `[]` path. */
 export function keyPaths(value, path = '') {
   if (typeof value !== 'object' || value === null) return [];
   const children = Array.isArray(value)
@@ -8,7 +6,3 @@ export function keyPaths(value, path = '') {
     : Object.entries(value).map(([key, item]) => [path === '' ? key : `${path}.${key}`, item]);
   return [...new Set(children.flatMap(([childPath, child]) => [childPath, ...keyPaths(child, childPath)]))].toSorted();
 }
-
-/** The pieces of a sentence change with its wording, so they are no part of the interface. */
-export const stableKeyPaths = (value: unknown): readonly string[] =>
-  keyPaths(value).filter((path) => !/\.(?:parts|summaryParts|outlookParts)\b/.test(path));

@@ -8,7 +8,6 @@ import { runProgram } from '../../../shared/simulation/simulator/run-program.ts'
 import { createProgram } from '../../programs/in-process.ts';
 import { Probe } from '../../programs/probe.mjs';
 import { keyPaths } from './key-paths.ts';
-import { missingFromEach } from './records.ts';
 
 const restart = { at: seconds(2), verb: 'kill', node: 'n2', lasts: seconds(4) };
 const setups = [
@@ -84,6 +83,7 @@ export function describeProtocol(conversations) {
 
 /** Lists what a program written against the record would miss in this version. */
 export function missingFromProtocol({ version, inputs, actions, limits }) {
+  const sent = describeProtocol(playConversations()).inputs;
   const isRefused = (workload, action) => {
     try {
       parseAnswer({ step: 1, do: [JSON.parse(action)] }, { step: 1, workload, nodes: [1, 2] });
@@ -94,7 +94,9 @@ export function missingFromProtocol({ version, inputs, actions, limits }) {
   };
   return [
     ...(version === protocolVersion ? [] : [`protocol version ${version}`]),
-    ...missingFromEach(describeProtocol(playConversations()).inputs, inputs),
+    ...Object.entries(inputs).flatMap(([name, keys]) =>
+      keys.filter((key) => !sent[name]?.includes(key)).map((key) => `${name}: ${key}`),
+    ),
     ...Object.entries(actions).flatMap(([workload, examples]) =>
       examples.filter((action) => isRefused(workload, action)),
     ),

@@ -10,8 +10,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type RestoredState, restoreState, type StartContext, StateError } from '../../../services/node/state.ts';
 import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../shared/core/time.ts';
-import { readReleased } from '../../helpers/released-files.ts';
-import { isSince, releases } from '../../helpers/releases.ts';
+import { readReleased, releasedFiles } from '../../helpers/released-files.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -177,32 +176,28 @@ describe('a node that starts', () => {
 describe('the state file', () => {
   const file = () => join(folder, 'node.json');
 
-  describe.each(releases)('written by $commit', ({ commit }) => {
-    const roles = ['member', 'device', 'ledger', ...(isSince(commit, '0.2.0') ? ['member-program'] : [])];
+  it.each(releasedFiles('*/state-*.json'))('%s is stored as version 3 with all its content', (name) => {
+    const text = readReleased(name);
+    const old = JSON.parse(text);
+    const { bootId, began, offset, drift, wander } = old.oscillator;
+    const sameHost = { ...start, bootId, now: began + 1_000_000, oscillator: { offset, drift, wander } };
+    writeFileSync(file(), text);
 
-    it.each(roles)('for a %s is stored as version 3 with all its content', (role) => {
-      const text = readReleased(`${commit}/state-${role}.json`);
-      const old = JSON.parse(text);
-      const { bootId, began, offset, drift, wander } = old.oscillator;
-      const sameHost = { ...start, bootId, now: began + 1_000_000, oscillator: { offset, drift, wander } };
-      writeFileSync(file(), text);
-
-      // The first start reads the released file, and the second reads the migrated one.
-      for (const starts of [1, 2]) {
-        const restored = restoreState(folder, sameHost);
-        expect(restored).toMatchObject({ found: 'the same oscillator', incarnation: old.incarnation + starts });
-        expect(restored.stored).toEqual({ term: old.term, register: old.register, program: old.program });
-        expect(restored.clock.reading(sameHost.now, 0 as MonoTime, 0).frequency).toBe(old.frequency ?? 0);
-        expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({
-          format: 'lockstep-state',
-          version: 3,
-          frequency: 0,
-          ...old,
-          incarnation: old.incarnation + starts,
-        });
-      }
-      expect(readdirSync(folder)).toEqual(['node.json']);
-    });
+    // The first start reads the released file, and the second reads the migrated one.
+    for (const starts of [1, 2]) {
+      const restored = restoreState(folder, sameHost);
+      expect(restored).toMatchObject({ found: 'the same oscillator', incarnation: old.incarnation + starts });
+      expect(restored.stored).toEqual({ term: old.term, register: old.register, program: old.program });
+      expect(restored.clock.reading(sameHost.now, 0 as MonoTime, 0).frequency).toBe(old.frequency ?? 0);
+      expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({
+        format: 'lockstep-state',
+        version: 3,
+        frequency: 0,
+        ...old,
+        incarnation: old.incarnation + starts,
+      });
+    }
+    expect(readdirSync(folder)).toEqual(['node.json']);
   });
 
   it.each([

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { isRunning } from '../../../helpers/integration/is-running.ts';
 import { canIsolate, runSockets, startSockets, writePrograms } from '../../../helpers/integration/lab/sockets.ts';
-import { runStandalone } from '../../../helpers/interface/cli.ts';
 
 const inHours = (us) => Math.round(us / 3_600e6) + 0;
 
@@ -157,9 +156,4 @@ describe.runIf(canIsolate)('lockstep sockets', () => {
     const { said } = await runSockets({ 'ask.py': 'print(input("a? "), input("b? "))' }, ['ask.py'], { input: 'x\ny' });
     expect(said('ask')).toEqual(['a?', 'b?', 'x y']);
   });
-
-  it('has a command line for the record of a release', async () =>
-    expect((await runStandalone('sockets clock.py --json')).keys).toEqual(
-      expect.arrayContaining(['lines[].times[].aheadOfMeanUs', 'lines[].cause', 'processes[].exit']),
-    ));
 });

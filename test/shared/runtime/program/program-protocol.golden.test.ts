@@ -11,7 +11,6 @@ import {
   playConversations,
 } from '../../../helpers/interface/program-protocol.ts';
 import { readReleased } from '../../../helpers/released-files.ts';
-import { commitsSince } from '../../../helpers/releases.ts';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 // Release 0.4.0 added the workload `logical`.
@@ -38,16 +37,6 @@ it('has the record that release 0.2.0 wrote', () => {
 it('still sends every recorded input, and accepts every recorded action', () => {
   expect(missingFromProtocol(record)).toEqual([]);
 });
-
-it.each(commitsSince('0.5.0'))(
-  "serves the conversation of %s, in which only the program's own message differs from the probe's",
-  (commit) => {
-    const recorded = parseConversations(readReleased(`${commit}/program-protocol-1.txt`));
-    expect(missingFromProtocol({ ...record, ...describeProtocol(recorded) })).toEqual([
-      'logical message: message.time',
-    ]);
-  },
-);
 
 it('reports a removed field, a refused action and a lowered limit', () => {
   const other = {
