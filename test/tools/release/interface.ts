@@ -1,34 +1,16 @@
-/** The names that programs and URLs depend on. */
-import { readFileSync } from 'node:fs';
-import { wireVersions } from '../../../shared/runtime/wire/version.ts';
-import { dashboards } from '../../helpers/grafana/dashboards.ts';
-import { recordSurface } from '../../helpers/interface/record.ts';
-import { releasedFiles } from '../../helpers/released-files.ts';
-import type { RecordFolder } from './folder.ts';
+import { execFileSync } from 'node:child_process';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { release as version } from '../../../shared/core/release.ts';
+import { selectDocumented } from '../../helpers/interface/comparison.ts';
+import { listNames } from '../../helpers/interface/names.ts';
+import { interfaceFile } from '../../helpers/releases.ts';
 
-/** The other nested keys of these frames depend on the moment, or on the kind of an event. */
-const isSteadyFrameKey = (key: string): boolean => /^(?:\w+$|bars\.\w+$|transitions\[|faults\[)/.test(key);
-
-export async function recordInterface(
-  folder: RecordFolder,
-  commit: string,
-  additions: readonly string[],
-): Promise<void> {
-  const { requestedFrameKeys, ...surface } = await recordSurface(additions);
-  folder.writeJson('surface.json', { commit, ...surface });
-  const frames = Object.entries(requestedFrameKeys).map(([type, keys]) => [type, keys.filter(isSteadyFrameKey)]);
-  folder.writeJson('live-frames-on-request.json', { keys: Object.fromEntries(frames) });
-  folder.write('dashboards.json', `${JSON.stringify(describeDashboards(), null, 2)}\n`);
-  const wire = `wire-${wireVersions.most}.txt`;
-  if (!releasedFiles('*/wire-*.txt').some((name) => name.endsWith(wire)))
-    folder.write(wire, readFileSync(`test/golden/wire/${wireVersions.most}.txt`));
-}
-
-function describeDashboards(): object {
-  const entries = dashboards.map(({ uid, templating, panels }) => {
-    const variables = templating.list.map(({ name, multi = false }) => ({ name, multi }));
-    const titles = panels.flatMap((panel) => [panel, ...(panel.panels ?? [])]).map(({ id, title }) => [id, title]);
-    return [uid, { variables, panels: Object.fromEntries(titles) }];
-  });
-  return Object.fromEntries(entries);
+/** Replaces the record with the names that this commit's user docs show, and returns their number. */
+export async function recordInterface(scratch: string): Promise<number> {
+  const commit = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], { encoding: 'utf8' }).trim();
+  const pages = globSync(['README.md', 'docs/**/*.md'], { exclude: ['docs/contributing'] });
+  const docs = pages.map((page) => readFileSync(page, 'utf8')).join('\n');
+  const names = selectDocumented(await listNames(scratch), docs);
+  writeFileSync(interfaceFile, `${JSON.stringify({ version, commit, names }, null, 1)}\n`);
+  return names.length;
 }

@@ -1,0 +1,149 @@
+/** The stored formats that have a marker: where their samples are, and how this build writes one. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { parse } from 'yaml';
+import { parseState, serializeState } from '../../../services/node/state-format.ts';
+import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
+import { resultOf } from '../../../services/web/data/simulation/experiment/result.ts';
+import {
+  encodeSharedRun,
+  provenanceOf,
+  writeSavedRun,
+} from '../../../services/web/data/simulation/experiment/shared-run.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { openFolder } from '../../../services/web/views/editor/assignment/opened.ts';
+import { encodeAssignment } from '../../../services/web/views/editor/assignment/url.ts';
+import { zipWork } from '../../../services/web/views/exercises/stored-work.ts';
+import { sheetTasks } from '../../../shared/teaching/exercises/examples.ts';
+import { formatExerciseUrl } from '../../../shared/teaching/exercises/url.ts';
+import { hashFiles, readReleased } from '../../helpers/released-files.ts';
+import { lockstep } from '../../helpers/run-command.ts';
+import { browserOn } from '../../helpers/unit/saved-work.ts';
+import { storageOf } from '../../helpers/unit/storage.ts';
+
+/** The content of each file, by its path in a release's folder. */
+export type Files = Readonly<Record<string, string | Uint8Array>>;
+
+export interface StoredFormat {
+  readonly name: string;
+  /** The files of a release that have this format. The tests read every file that matches. */
+  readonly pattern: string;
+  versionOf(content: Buffer): number;
+  /** Returns a sample, and the files with which the tests compare it. It may write into `scratch`. */
+  write(scratch: string): Promise<Files>;
+}
+
+/** Returns the command's output. Throws if it fails, so that no error becomes a sample. */
+async function print(...words: readonly string[]): Promise<string> {
+  const { code, out, err } = await lockstep(...words);
+  if (code !== 0) throw new Error(`lockstep ${words.join(' ')} exited with ${code}: ${out}${err}`);
+  return out;
+}
+
+/** The first versions of most formats had no marker. */
+const readMarker = (json: string | Buffer): number => JSON.parse(`${json}`).version ?? 1;
+const matchVersion = (pattern: RegExp) => (content: Buffer) => Number(pattern.exec(`${content}`)?.[1] ?? 1);
+
+async function writeHistory(scratch: string): Promise<Files> {
+  const path = join(scratch, 'history.jsonl');
+  await print('run', 'maekawa-deadlock', '--history', path);
+  return { 'history-maekawa-deadlock.jsonl': readFileSync(path) };
+}
+
+async function writeState(): Promise<Files> {
+  const { state } = parseState(readReleased('9ab0245d/state-ledger.json'), Number.MAX_SAFE_INTEGER);
+  return { 'state-ledger.json': serializeState(state) };
+}
+
+async function writeRun(): Promise<Files> {
+  const experiment = { scenario: { nodes: 3, spanS: 4 }, spanS: 5, edits: ['2s kill tapmi'] };
+  const cluster = new SimulatedCluster(prepareExperiment(experiment, []));
+  while (!cluster.isOver) cluster.tick();
+  const shared = { ...experiment, recorded: provenanceOf(resultOf(cluster).digest) };
+  return { 'saved-run.json': writeSavedRun(shared), 'share-address.txt': `#run=${await encodeSharedRun(shared)}\n` };
+}
+
+async function writeAssignment(scratch: string): Promise<Files> {
+  const folder = join(scratch, 'berkeley');
+  await print('new', 'berkeley', folder, '--copy-for', 'lecturer');
+  const files = [...hashFiles(folder).keys()].map((name) => [name, readFileSync(join(folder, name), 'utf8')] as const);
+  const { opened } = openFolder(new Map(files));
+  return {
+    ...Object.fromEntries(files.map(([name, text]) => [`assignments/${opened.assignment.name}/${name}`, text])),
+    'assignment-address.txt': `#view=code&assignment=${await encodeAssignment(opened)}\n`,
+  };
+}
+
+const sheetTask = sheetTasks.find(({ task }) => task === 'task-1');
+const input = { clocks: '3:00,3:10,2:53' };
+
+async function describeQuestion(): Promise<object> {
+  const command = ['exercise', sheetTask.exercise, `--clocks=${input.clocks}`];
+  return { command, result: JSON.parse(await print(...command, '--json')).result };
+}
+
+async function writeExerciseUrl(): Promise<Files> {
+  const url = `#view=exercises&${formatExerciseUrl({ exercise: sheetTask.exercise, input })}`;
+  return { 'exercise/urls.jsonl': `${JSON.stringify({ url, ...(await describeQuestion()) })}\n` };
+}
+
+/** Opens the work that 0.14.0 stored, changes a task, and saves it. */
+async function writeWork(): Promise<Files> {
+  const stored = new Map(Object.entries(JSON.parse(readReleased('9ab0245d/sheet-local-storage.json'))));
+  const browser = browserOn(storageOf(stored));
+  browser.remembered.remember(sheetTask, input, browser.remembered.inputOf(sheetTask));
+  return {
+    'sheet-local-storage.json': `${JSON.stringify(Object.fromEntries(stored), null, 1)}\n`,
+    'lab-record/tasks.jsonl': `${JSON.stringify({ task: sheetTask.task, ...(await describeQuestion()) })}\n`,
+    'lab-record/work.zip': await zipWork(browser),
+  };
+}
+
+function readWorkVersion(zip: Buffer): number {
+  const files = unzipSync(zip);
+  const list = files['lockstep-work.json'] ?? files['.lockstep-work.json'];
+  return list === undefined ? 1 : readMarker(strFromU8(list));
+}
+
+export const formats: readonly StoredFormat[] = [
+  {
+    name: 'history',
+    pattern: 'history-*.jsonl',
+    versionOf: (content) => readMarker(`${content}`.split('\n')[0]),
+    write: writeHistory,
+  },
+  { name: 'node state', pattern: 'state-*.json', versionOf: readMarker, write: writeState },
+  { name: 'saved run and shared URL', pattern: 'saved-run*.json', versionOf: readMarker, write: writeRun },
+  {
+    name: 'scenario file',
+    pattern: 'scenario-*',
+    versionOf: (content) => parse(`${content}`).lockstep,
+    write: async () => ({ 'scenario-printed-lab-sheet-average.yaml': await print('scenarios', 'lab-sheet-average') }),
+  },
+  {
+    name: 'assignment folder',
+    pattern: 'assignments/*/assignment.yaml',
+    versionOf: (content) => parse(`${content}`)['lockstep-assignment'],
+    write: writeAssignment,
+  },
+  {
+    name: 'URL of an assignment',
+    pattern: 'assignment-address.txt',
+    versionOf: matchVersion(/assignment=(\d+)\./),
+    write: writeAssignment,
+  },
+  {
+    name: 'URL of an exercise',
+    pattern: 'exercise/urls.jsonl',
+    versionOf: matchVersion(/&v=(\d+)/),
+    write: writeExerciseUrl,
+  },
+  {
+    name: 'remembered numbers',
+    pattern: 'sheet-local-storage.json',
+    versionOf: (content) => readMarker(JSON.parse(`${content}`)['lockstep.sheet']),
+    write: writeWork,
+  },
+  { name: 'saved work', pattern: 'lab-record/*.zip', versionOf: readWorkVersion, write: writeWork },
+];
