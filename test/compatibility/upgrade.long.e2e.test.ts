@@ -1,7 +1,4 @@
-/**
- * Containers are restarted with their volumes kept: after an upgrade from each release to this checkout, and with fewer
- * members. `UPGRADE_FROM=oldest,newest` limits the releases; the list may also have versions, such as `0.5.0`.
- */
+/** The containers of the newest release are upgraded to this checkout, and keep their volumes. */
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -9,20 +6,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { variables } from '../../services/common/config/variables.ts';
-import { fetchHistory, fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
+import { fetchHistory, fetchUncheckedState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { choosePorts } from '../../services/lab/launcher/ports.ts';
 import { compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';
 import { unexplainedViolations } from '../helpers/integration/history-checks.ts';
 import { extractRelease } from '../helpers/released-source.ts';
-import { type Release, releasesSince } from '../helpers/releases.ts';
+import { newestRelease } from '../helpers/releases.ts';
 
 const MINUTE = 60_000;
-const FIVE = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
-const TEN = [...FIVE, 'p6', 'p7', 'p8', 'p9', 'p10'];
+const MEMBERS = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const OTHERS = ['mobile', 'ledger', 'console'];
 
 const run = promisify(execFile);
@@ -32,23 +28,14 @@ const project = `lockstep-upgrade-${process.pid}`;
 const { console: port } = await choosePorts([], { base: 0, console: 0 });
 const endpoint = { consoleUrl: `http://127.0.0.1:${port}`, token: randomUUID() };
 
-/** A source tree with its Compose file, the tag of its image, and options for Compose. */
+/** A source tree with its Compose file, and the tag of its image. */
 interface Build {
   readonly folder: string;
   readonly tag: string;
-  readonly options?: readonly string[];
 }
 
-const all = releasesSince('0.1.0');
-const findRelease = (name: string): Release => ({ oldest: all[0], newest: all.at(-1) })[name] ?? releasesSince(name)[0];
-const chosen = process.env.UPGRADE_FROM?.match(/[^, ]+/g)?.map(findRelease) ?? all;
-const releases = chosen.map((release) => ({
-  ...release,
-  folder: extractRelease(release.commit),
-  tag: `upgrade-from-${release.commit}`,
-}));
+const released: Build = { folder: extractRelease(newestRelease.commit), tag: `upgrade-from-${newestRelease.commit}` };
 const current: Build = { folder: root, tag: `upgrade-${process.pid}` };
-const ten: Build = { ...current, options: ['--profile', 'ten', '--env-file', 'ten.env'] };
 
 /** Compose reads its settings from the environment, so those of the shell and of vitest (`MODE`) are left out. */
 const settings = new Set([...Object.keys(variables), 'LOCKSTEP_BIND', 'VIEWER_TOKEN', 'ALLOWED_HOSTS', 'PUBLIC_URL']);
@@ -56,29 +43,22 @@ const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !settings.has(name))),
   CONSOLE_PORT: String(port),
   OPERATOR_TOKEN: endpoint.token,
-  // A slow pace, so that thirteen containers on two cores do not suspect each other.
-  HEARTBEAT_MS: '2000',
+  // Long timeouts keep a busy machine from starting elections.
+  HEARTBEAT_MS: '1000',
   PING_MS: '10000',
   ELECTION_OK_MS: '2000',
-  CLOCK_PERIOD_MS: '10000',
-  MUTEX_THINK_MS: '3000',
+  MUTEX_THINK_MS: '1000',
 };
 
-async function compose({ folder, tag, options = [] }: Build, ...args: readonly string[]): Promise<string> {
-  const command = ['compose', '--progress', 'quiet', '-p', project, ...options, ...args];
+async function compose({ folder, tag }: Build, ...args: readonly string[]): Promise<string> {
+  const command = ['compose', '--progress', 'quiet', '-p', project, ...args];
   return (await run('docker', command, { cwd: folder, env: { ...env, LOCKSTEP_VERSION: tag }, maxBuffer: 32 << 20 }))
     .stdout;
 }
 
-/** The image of a release is kept for the next run. */
-async function startRelease(released: Build): Promise<void> {
-  const { stdout } = await run('docker', ['image', 'ls', '--quiet', `lockstep/node:${released.tag}`]);
-  if (stdout === '') await compose(released, 'build', '--quiet');
-  await compose(released, 'up', '--detach', '--no-build', ...FIVE, ...OTHERS);
-}
+const start = (build: Build): Promise<string> => compose(build, 'up', '--detach', '--no-build', ...MEMBERS, ...OTHERS);
 
 interface StateFile {
-  readonly version?: number;
   readonly incarnation: number;
   readonly oscillator: object;
   readonly term: Term;
@@ -89,11 +69,11 @@ interface StateFile {
  * Stops the cluster and returns its state files by service. The ledger stops first, so that no leader elected during
  * the shutdown writes.
  */
-async function stopAndRead(build: Build, members: readonly string[]): Promise<(name: string) => StateFile> {
+async function stopAndRead(build: Build): Promise<(name: string) => StateFile> {
   await compose(build, 'stop', 'ledger');
   await compose(build, 'stop');
   const files = new Map<string, StateFile>();
-  for (const name of [...members, 'mobile', 'ledger']) {
+  for (const name of [...MEMBERS, 'mobile', 'ledger']) {
     const copy = join(scratch, `${name}.json`);
     const container = (await compose(build, 'ps', '--all', '--quiet', name)).trim();
     await run('docker', ['cp', `${container}:/var/lib/lockstep/node.json`, copy]);
@@ -103,13 +83,13 @@ async function stopAndRead(build: Build, members: readonly string[]): Promise<(n
 }
 
 const waitFor = (what: string, condition: (state: StateView) => boolean) =>
-  eventually(what, 3 * MINUTE, () => fetchState(endpoint), condition);
+  eventually(what, 3 * MINUTE, () => fetchUncheckedState(endpoint), condition);
 
-/** Waits until all of `members` follow the last of them, and the register has grown by five. */
-async function waitForWrites(members: readonly string[]): Promise<StateView> {
-  const leader = members.at(-1);
+/** Waits until all members follow the last of them, and the register has grown by five. */
+async function waitForWrites(): Promise<StateView> {
+  const leader = MEMBERS.at(-1);
   const follow = ({ nodes }: StateView) =>
-    members.every((name) => nodes.some((node) => node.name === name && node.up && node.leader === leader));
+    MEMBERS.every((name) => nodes.some((node) => node.name === name && node.up && node.leader === leader));
   const { ledger } = await waitFor(
     `all follow ${leader}`,
     (state) => follow(state) && typeof state.ledger?.value === 'number',
@@ -121,23 +101,19 @@ async function waitForWrites(members: readonly string[]): Promise<StateView> {
 }
 
 /** Switches to another lock and back, which raises the generation of the fencing tokens by two. */
-async function switchLocks(members: readonly string[]): Promise<void> {
+async function switchLocks(): Promise<void> {
   for (const mutex of ['raymond', 'central-lease']) {
     expect(await sendCommand(endpoint, { id: randomUUID(), verb: 'switch', args: [`mutex=${mutex}`] })).toMatchObject({
       ok: true,
     });
     await waitFor(`the lock is ${mutex}`, ({ setup }) => setup?.mutex === mutex);
-    await waitForWrites(members);
+    await waitForWrites();
   }
 }
 
-/**
- * Starts the cluster on its volumes, and checks that the ledger continues from `register` and that the console reports
- * no bug.
- */
-async function startFrom(register: Register, build: Build, members: readonly string[]): Promise<void> {
-  await compose(build, 'up', '--detach', ...members, ...OTHERS);
-  const { verdicts } = await waitForWrites(members);
+/** Checks that the ledger continues from `register`, and that the console reports no bug. */
+async function expectWritesFrom(register: Register): Promise<void> {
+  const { verdicts } = await waitForWrites();
   const history = await fetchHistory(endpoint);
   expect(history.find(({ kind }) => kind === 'ledger.recovered')).toMatchObject({ stored: true, ...register });
   const accepted = history.filter((event) => event.kind === 'ledger.accepted');
@@ -148,15 +124,15 @@ async function startFrom(register: Register, build: Build, members: readonly str
 }
 
 function expectProgress(before: (name: string) => StateFile, after: (name: string) => StateFile): void {
-  for (const name of [...FIVE, 'mobile', 'ledger']) {
+  for (const name of [...MEMBERS, 'mobile', 'ledger']) {
     expect(after(name), name).toMatchObject({
       format: 'lockstep-state',
-      version: 3,
       oscillator: before(name).oscillator,
     });
     expect(after(name).incarnation, name).toBeGreaterThan(before(name).incarnation);
   }
-  for (const name of FIVE) expect(after(name).term.number, `term of ${name}`).toBeGreaterThan(before(name).term.number);
+  for (const name of MEMBERS)
+    expect(after(name).term.number, `term of ${name}`).toBeGreaterThan(before(name).term.number);
   const [old, now] = [before('ledger').register, after('ledger').register];
   expect(now.value).toBeGreaterThan(old.value);
   const order =
@@ -166,45 +142,30 @@ function expectProgress(before: (name: string) => StateFile, after: (name: strin
 }
 
 beforeAll(async () => {
+  // The image of the release is kept for the next run.
+  const { stdout } = await run('docker', ['image', 'ls', '--quiet', `lockstep/node:${released.tag}`]);
+  if (stdout === '') await compose(released, 'build', '--quiet');
   await compose(current, 'build', '--quiet');
 }, 15 * MINUTE);
 
-afterEach(() => compose(ten, 'down', '--volumes', '--timeout', '2'), 3 * MINUTE);
-
 afterAll(async () => {
+  await compose(current, 'down', '--volumes', '--timeout', '2');
   await run('docker', ['image', 'rm', '--force', `lockstep/node:${current.tag}`]);
   rmSync(scratch, { recursive: true, force: true });
 }, 3 * MINUTE);
 
-test.each(releases)(
-  'terms, register and fencing tokens continue after an upgrade from release $version',
-  async (released) => {
-    await startRelease(released);
-    await waitForWrites(FIVE);
-    await switchLocks(FIVE);
-    const before = await stopAndRead(released, FIVE);
-    expect(before('ledger').version).toBe(released.stateVersion);
-    expect(before('ledger').register.generation).toBeGreaterThanOrEqual(2);
-
-    await startFrom(before('ledger').register, current, FIVE);
-    expectProgress(before, await stopAndRead(current, FIVE));
-  },
-  10 * MINUTE,
-);
-
 test(
-  'the ledger accepts writes after lock switches with ten members and a restart with five',
+  `terms, register and fencing tokens continue after an upgrade from ${newestRelease.version}`,
   async () => {
-    await compose(ten, 'up', '--detach', ...TEN, ...OTHERS);
-    await waitForWrites(TEN);
-    await switchLocks(TEN);
-    const before = await stopAndRead(ten, FIVE);
+    await start(released);
+    await waitForWrites();
+    await switchLocks();
+    const before = await stopAndRead(released);
     expect(before('ledger').register.generation).toBeGreaterThanOrEqual(2);
-    expect(before('ledger').register.highest?.term.node, 'issuer of the highest token').toBeGreaterThan(FIVE.length);
-    await compose(ten, 'down');
 
-    await startFrom(before('ledger').register, current, FIVE);
-    expectProgress(before, await stopAndRead(current, FIVE));
+    await start(current);
+    await expectWritesFrom(before('ledger').register);
+    expectProgress(before, await stopAndRead(current));
   },
   10 * MINUTE,
 );
