@@ -267,6 +267,38 @@ describe('a Berkeley coordinator', () => {
     expect([coordinator.events, coordinator.state.gathering?.incarnations.get(one)]).toEqual([[], incarnation(3)]);
   });
 
+  it.each(['offset', 'strip'] as const)(
+    'reads a peer that restarts during a round from its new incarnation alone: %s',
+    (discipline) => {
+      start({ discipline, probes: 2 }, [one, five]);
+      round();
+      /** The raw clock of each incarnation is ahead by its own amount. A message takes 10 ms each way. */
+      function answer(probe: number, from: number, ms: number): void {
+        const arrived = (now + 10_000 + milliseconds(ms)) as RawTime;
+        const message: Report = {
+          kind: 'berkeley.report',
+          term: own,
+          round: 1,
+          probe,
+          incarnation: incarnation(from),
+          ...zeroReportFields,
+          origin: now as RawTime,
+          arrived,
+          clock: arrived as number as ClockTime,
+          inStep: null,
+        };
+        coordinator.step({ kind: 'message', from: one, message, departed: arrived }, now + 20_000);
+      }
+      answer(0, 1, 0);
+      answer(1, 2, 6);
+      // The new incarnation has answered only one of the two probes.
+      expect(coordinator.events).toEqual([]);
+      coordinator.fireTimer('berkeley.gather', now + 250_000);
+      // Together, the two reports would give 3 ms.
+      expect(coordinator.event('berkeley.sampled')).toMatchObject({ of: one, offset: 6_000 });
+    },
+  );
+
   it('leaves out a peer whose clock jumped in the middle of the round', () => {
     start({ probes: 2 }, [one, two, five]);
     round();
