@@ -1,14 +1,13 @@
 /**
- * Runs the fixed seeds of every swarm, and further seeds for a given time (`--budget 5m`), of which every test gets an
- * equal share. `--seed 17` repeats one seed, and `--full` chooses the large sizes. Other arguments go to vitest.
- * With `--hours`, the clusters under a nemesis run until their simulated time adds up to that many hours. With
- * `--files`, that many random scenario files run from `--seed` on, and are counted.
+ * Runs the fixed seeds of every swarm. Unless the budget is `0s`, the tests have their large sizes, and run further seeds
+ * for that time (`--budget 5m`), of which every test gets an equal share. `--seed 17` repeats one seed. Other arguments go
+ * to vitest. With `--files`, that many random scenario files run from `--seed` on, and are counted.
  */
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 
 const usage =
-  'usage: npm run test:swarm -- [--budget 5m | --seed 17] [--full] [--hours 300] [test files, or other options of vitest]\n' +
+  'usage: npm run test:swarm -- [--budget 5m | --seed 17] [test files, or other options of vitest]\n' +
   '       npm run test:swarm -- --files 5000 [--seed 1]';
 const millisecondsIn = { s: 1_000, m: 60_000, h: 3_600_000 } as const;
 
@@ -28,26 +27,23 @@ function runVitest(
   env: Readonly<Record<string, string>>,
   stdout: 'inherit' | 'pipe' = 'inherit',
 ) {
-  const all = { ...process.env, SWARM_FULL: `${isFull}`, ...env };
   return spawnSync('vitest', args, {
-    env: all,
+    env: { ...process.env, ...env },
     encoding: 'utf8',
     stdio: ['ignore', stdout, 'inherit'],
     shell: process.platform === 'win32',
   });
 }
 
-const isFull = process.argv.includes('--full');
-const args = process.argv.slice(2).filter((arg) => arg !== '--full');
+const args = process.argv.slice(2);
 const [, seed] = takeOption('--seed', args, /^(\d{1,10})$/) ?? [];
 const [, count = '5', unit = 'm'] = takeOption('--budget', args, /^(\d+)([smh])$/) ?? [];
-const [, hours = '0'] = takeOption('--hours', args, /^(\d{1,5})$/) ?? [];
 const [, files] = takeOption('--files', args, /^([1-9]\d{0,6})$/) ?? [];
 if (files !== undefined) {
   const { surveyFiles } = await import('../helpers/swarm/scenario-survey.ts');
   process.exit((await surveyFiles(Number(seed ?? 1), Number(files))) ? 0 : 1);
 }
-const swarm = ['--project', 'swarm', ...(hours === '0' ? [] : ['--testTimeout=0']), ...args];
+const swarm = ['--project', 'swarm', ...args];
 
 /**
  * Returns the time per test in milliseconds. It loads the files to count their tests, because each row of a table is a
@@ -67,8 +63,6 @@ function timePerTest(): string {
 }
 
 process.exit(
-  runVitest(
-    ['run', ...swarm],
-    seed === undefined ? { SWARM_SHARE_MS: timePerTest(), SWARM_HOURS: hours } : { SWARM_SEED: seed },
-  ).status ?? 1,
+  runVitest(['run', ...swarm], seed === undefined ? { SWARM_SHARE_MS: timePerTest() } : { SWARM_SEED: seed }).status ??
+    1,
 );

@@ -4,42 +4,45 @@
  */
 import { relative } from 'node:path';
 import { expect } from 'vitest';
-import { firstSeedOfDay } from '../../tools/long/date.ts';
+import { firstSeedOfDay, shareOfDay } from '../../tools/long/date.ts';
 
 /** Set by `test/tools/swarm.ts`. The share is each test's time for further seeds. */
-const { SWARM_SHARE_MS, SWARM_SEED, SWARM_HOURS, SWARM_FULL } = process.env;
-/** True with `--full`, which chooses large sizes and tight tolerances, however long they take. */
-export const isFull = SWARM_FULL === 'true';
-export const isLong = SWARM_SHARE_MS !== undefined;
-/** False with `--budget 0s`, which runs only the fixed seeds. */
+const { SWARM_SHARE_MS, SWARM_SEED } = process.env;
+/** False with `--budget 0s`, which runs only the fixed seeds, at the small sizes. */
 export const hasBudget = Number(SWARM_SHARE_MS ?? 0) > 0;
-/** The minimum number of cluster-hours to run at the default pace, however long that takes. */
-export const hoursAsked = Number(SWARM_HOURS ?? 0);
+
+/** The last of the seeds that take turns. */
+const lastKnownSeed = 200;
 
 /**
- * Runs seeds 1 to `minSeeds`. While another seed fits into the time, it continues with further seeds:
+ * Runs seeds 1 to `minSeeds`. If there is a budget, it continues with further seeds:
  * - `of-the-day` are new every day. They suit a property that must hold for every seed.
  * - `next` follow `minSeeds`. They suit a test that relies on what nearly every seed happens to do.
+ * - `in-turn` suit such a test if it is slow. Each day takes `minFurther` of the seeds up to `lastKnownSeed`.
  *
- * `runSeed` throws if its check fails.
+ * The first two go on while another seed fits into the test's time. A slow test would get almost none, so `minFurther`
+ * of them run however long they take. `runSeed` throws if its check fails.
  */
 export function swarm<T>(
   minSeeds: number,
   runSeed: (seed: number) => T,
-  furtherSeeds: 'of-the-day' | 'next' | 'none' = 'next',
+  furtherSeeds: 'of-the-day' | 'next' | 'in-turn' | 'none' = 'next',
+  minFurther: number = furtherSeeds === 'of-the-day' ? 1 : 0,
 ): readonly T[] {
   if (SWARM_SEED !== undefined) return [runSeed(Number(SWARM_SEED))];
   const beganMs = performance.now();
   const results = Array.from({ length: minSeeds }, (_, i) => runOrNameSeed(runSeed, i + 1));
   if (!hasBudget || furtherSeeds === 'none') return results;
+  if (furtherSeeds === 'in-turn') {
+    const known = Array.from({ length: lastKnownSeed - minSeeds }, (_, i) => minSeeds + i + 1);
+    return [...results, ...shareOfDay(known, minFurther).map((seed) => runOrNameSeed(runSeed, seed))];
+  }
 
   const deadlineMs = performance.now() + Number(SWARM_SHARE_MS);
   const meanMs = (): number => (performance.now() - beganMs) / results.length;
   const offset = furtherSeeds === 'of-the-day' ? firstSeedOfDay : 0;
-  const runNext = () => results.push(runOrNameSeed(runSeed, offset + results.length + 1));
-  // One seed may take longer than the share, and a day must still try a new one.
-  if (furtherSeeds === 'of-the-day') runNext();
-  while (performance.now() + meanMs() < deadlineMs) runNext();
+  while (results.length < minSeeds + minFurther || performance.now() + meanMs() < deadlineMs)
+    results.push(runOrNameSeed(runSeed, offset + results.length + 1));
   return results;
 }
 
@@ -55,11 +58,11 @@ function runOrNameSeed<T>(runSeed: (seed: number) => T, seed: number): T {
 /** True if only one seed runs. Assertions about totals over all seeds do not apply then. */
 export const isReplay = SWARM_SEED !== undefined;
 
-/** Chooses a size or a tolerance. */
-export const amount = (usual: number, full: number): number => (isFull ? full : usual);
+/** Chooses a size or a tolerance: the large or tight one if there is a budget. */
+export const amount = (usual: number, large: number): number => (hasBudget ? large : usual);
 
 function replayCommand(seed: number): string {
   const { testPath = '', currentTestName = '' } = expect.getState();
   const name = currentTestName.replaceAll(/[^\w ]/g, '.').replaceAll(' . ', '.+');
-  return `npm run test:swarm -- ${isFull ? '--full ' : ''}--seed ${seed} ${relative(process.cwd(), testPath)} -t '${name}'`;
+  return `npm run test:swarm -- --seed ${seed} ${relative(process.cwd(), testPath)} -t '${name}'`;
 }

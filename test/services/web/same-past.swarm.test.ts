@@ -17,7 +17,7 @@ import { recordProcessFault } from '../../../shared/monitor/commands/process-com
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { deliverRequest } from '../../../shared/simulation/simulator/inject.ts';
 import { compareViews, viewsAt } from '../../helpers/swarm/shown-past.ts';
-import { swarm } from '../../helpers/swarm/swarm.ts';
+import { amount, swarm } from '../../helpers/swarm/swarm.ts';
 import { Page, startConsoleWithStream } from '../../helpers/swarm/viewers.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
@@ -232,7 +232,7 @@ function play(seed) {
 }
 
 it('pages that open late, return or are hidden show the same past as one that watched', { timeout: 0 }, () => {
-  swarm(Number(process.env.SEEDS ?? 20), play, 'of-the-day');
+  swarm(Number(process.env.SEEDS ?? amount(10, 20)), play, 'of-the-day', 5);
 });
 
 it('no page counts the messages of an entry while one is in transit to a paused node', () => void play(196));

@@ -2,15 +2,16 @@
 import { expect, it } from 'vitest';
 import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
 import { verdictsAtEntryPoints } from '../../helpers/sim/entry-points.ts';
-import { amount, swarm } from '../../helpers/swarm/swarm.ts';
+import { swarm } from '../../helpers/swarm/swarm.ts';
 
 it('run, replay and the web UI agree', { timeout: 0 }, () => {
   swarm(
-    amount(4, 200),
+    4,
     (seed) => {
       const { run, replay, web } = verdictsAtEntryPoints(randomCluster(seed));
       expect({ replay, web }).toEqual({ replay: run, web: run });
     },
     'of-the-day',
+    15,
   );
 });

@@ -4,7 +4,7 @@ import { stream } from '../../../shared/core/random.ts';
 import { compareAnswers } from '../../helpers/swarm/answers.ts';
 import { nodesOf, ownerFaults } from '../../helpers/swarm/owner-faults.ts';
 import { compareRounds, connectStore } from '../../helpers/swarm/page.ts';
-import { amount, swarm } from '../../helpers/swarm/swarm.ts';
+import { swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
 function playAndCompare(seed, members = 5) {
@@ -48,5 +48,5 @@ it.each([3, 5, 10, 20])('the Clocks view shows what each round of %i members rec
 it('the views, status and the replay of a saved history give the same answers', { timeout: 0 }, () => {
   // A large cluster is slow to simulate, so only every fourth run can have more than six members.
   const membersOf = (seed) => 3 + (seed % 4 === 0 ? ((7 * seed) / 4) % 18 : seed % 4);
-  swarm(Number(process.env.SEEDS ?? amount(20, 200)), (seed) => playAndCompare(seed, membersOf(seed)));
+  swarm(Number(process.env.SEEDS ?? 20), (seed) => playAndCompare(seed, membersOf(seed)), 'in-turn', 20);
 });

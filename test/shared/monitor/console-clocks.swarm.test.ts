@@ -4,7 +4,7 @@ import { stream } from '../../../shared/core/random.ts';
 import { watchClockAnswers } from '../../helpers/swarm/clock-answers.ts';
 import { nodesOf, ownerFaults } from '../../helpers/swarm/owner-faults.ts';
 import { connectStore } from '../../helpers/swarm/page.ts';
-import { amount, isReplay, swarm } from '../../helpers/swarm/swarm.ts';
+import { isReplay, swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
 const withSign = (pick, sizesUs) => pick([1, -1]) * pick(sizesUs);
@@ -63,7 +63,7 @@ function playAndAskAboutClocks(seed) {
 }
 
 it('the page, status and the log say what is true of the clocks', { timeout: 0 }, () => {
-  const answers = swarm(Number(process.env.SEEDS ?? amount(20, 200)), playAndAskAboutClocks);
+  const answers = swarm(Number(process.env.SEEDS ?? 20), playAndAskAboutClocks, 'in-turn', 20);
   const kinds = ['agree', 'alone', 'apart', 'converging', 'frozen', 'jumping', 'refuses'];
   if (!isReplay) expect([...new Set(answers.flat())]).toEqual(expect.arrayContaining(kinds));
 });

@@ -9,7 +9,7 @@ import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../shared/core/random.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { nodeFaults } from '../../helpers/swarm/owner-faults.ts';
-import { amount, swarm } from '../../helpers/swarm/swarm.ts';
+import { swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
 
 const { observe } = RunChecker.prototype;
@@ -119,5 +119,5 @@ function play(seed) {
 it('a node that is found running still runs the old lock when the others switch', () => play(1205));
 
 it('the console agrees with the true history', { timeout: 0 }, () => {
-  swarm(Number(process.env.SEEDS ?? amount(20, 200)), play, 'of-the-day');
+  swarm(Number(process.env.SEEDS ?? 20), play, 'of-the-day', 30);
 });

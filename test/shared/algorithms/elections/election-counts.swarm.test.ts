@@ -1,5 +1,5 @@
 /**
- * Tries every cluster of up to ten nodes (seven with a small budget), every set of up to three crashed nodes, and every
+ * Tries every cluster of up to ten nodes (seven without a budget), every set of up to three crashed nodes, and every
  * initiator. The message cost must match the closed form, and the highest live node must win.
  */
 import { describe, expect, it } from 'vitest';

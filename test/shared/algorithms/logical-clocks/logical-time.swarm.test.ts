@@ -1,6 +1,6 @@
 /**
  * Compares logical clocks with the happened-before relation. The relation is computed independently of any clock, from
- * process order and message deliveries. Then all pairs of more than ten thousand events are compared (with a small
+ * process order and message deliveries. Then all pairs of more than ten thousand events are compared (without a
  * budget, every tenth event is compared with all others).
  */
 import { describe, expect, it } from 'vitest';

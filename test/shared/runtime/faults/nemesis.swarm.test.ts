@@ -13,8 +13,8 @@ import type { Scenario } from '../../../../shared/simulation/scenario/scenario.t
 import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { Coverage, goalOptions } from '../../../helpers/swarm/coverage.ts';
-import { bugsIn, runClusterHours } from '../../../helpers/swarm/hours.ts';
-import { hoursAsked, isFull, isLong, isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
+import { bugsIn } from '../../../helpers/swarm/hours.ts';
+import { hasBudget, isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
 
 /** Shrinks the timeline to the faults that the first bug needs, and returns a message that says how to reproduce it. */
 function describeFailure(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
@@ -39,7 +39,7 @@ const faultCommands = [
 ];
 const clockFaults = ['step', 'strobe', 'freeze', 'wander', 'sine', 'flip'];
 
-it('a swarm of random clusters finds no bug under any fault, and reaches every coverage goal', () => {
+it('a swarm of random clusters finds no bug under any fault, and reaches every coverage goal', { timeout: 0 }, () => {
   const coverage = new Coverage();
   const injected = new Set<string>();
   const runAndCheck = (scenario: Scenario): void => {
@@ -47,22 +47,14 @@ it('a swarm of random clusters finds no bug under any fault, and reaches every c
     const bugs = bugsIn(scenario, coverage);
     if (bugs.size > 0) expect.fail(describeFailure(scenario, bugs));
   };
-  swarm(isLong ? 16 : 5, (seed) => runAndCheck(randomCluster(seed)), 'of-the-day');
-  if (!isLong || isReplay) return;
+  // A cluster runs for a minute, so a day's seeds are nearly seven cluster-hours.
+  swarm(16, (seed) => runAndCheck(randomCluster(seed)), 'of-the-day', 400);
+  if (isReplay) return;
   for (const [goal, { timeline, ...options }] of Object.entries(goalOptions))
     for (let seed = 1; seed <= 30 && coverage.missing.includes(goal); seed += 1)
       runAndCheck({ ...randomCluster(seed, options), ...(timeline === undefined ? {} : { timeline }) });
   expect(coverage.missing).toEqual([]);
   expect([...faultCommands, ...clockFaults].filter((fault) => !injected.has(fault))).toEqual([]);
-});
-
-it.runIf(hoursAsked > 0)(`a swarm of ${hoursAsked} cluster-hours at the default pace finds no bug`, async () => {
-  const { hours, failed } = await runClusterHours(hoursAsked);
-  expect(
-    failed,
-    `to run and shrink the first failure: npm run test:swarm -- --seed ${failed[0]} nemesis -t 'of random clusters'`,
-  ).toEqual([]);
-  expect(hours).toBeGreaterThanOrEqual(hoursAsked);
 });
 
 /** Regression seeds, in which a checker reported a bug, rightly or wrongly. */
@@ -95,13 +87,14 @@ it.each(paces)(
   'a swarm of clusters that run $slowdown times slower finds no bug in hours of simulated time',
   ({ slowdown, hours }) => {
     const clusters = Math.ceil((hours * 3_600e6) / randomCluster(1, { slowdown }).span);
-    const spans = swarm(isFull ? clusters : 2, (seed) => {
+    const spans = swarm(hasBudget ? clusters : 2, (seed) => {
       const scenario = randomCluster(seed, { slowdown });
       const bugs = bugsIn(scenario);
       if (bugs.size > 0) expect.fail(describeFailure(scenario, bugs));
       return scenario.span;
     });
-    if (isFull && !isReplay) expect(spans.reduce((sum, span) => sum + span, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
+    if (hasBudget && !isReplay)
+      expect(spans.reduce((sum, span) => sum + span, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
   },
 );
 

@@ -27,7 +27,7 @@ it.runIf(hasBudget || isReplay)(
   'no random scenario file of the day has a bug, and every run recovers or says that it did not',
   () => {
     const problemsOf = (seed) => runSeed(seed).problems.filter(({ kind }) => kind !== 'inconclusive');
-    swarm(0, (seed) => expect(problemsOf(seed), randomScenarioFile(seed).toText()).toEqual([]), 'of-the-day');
+    swarm(0, (seed) => expect(problemsOf(seed), randomScenarioFile(seed).toText()).toEqual([]), 'of-the-day', 100);
   },
 );
 
