@@ -11,7 +11,7 @@ import { checkRun, finalClocks } from '../../../../shared/simulation/scenario/sc
 import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { bugsIn } from '../../../helpers/swarm/hours.ts';
+import { bugsIn } from '../../../helpers/swarm/bugs.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
 function randomTuning(seed) {

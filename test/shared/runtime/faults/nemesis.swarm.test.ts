@@ -12,8 +12,8 @@ import { linkCommandNames } from '../../../../shared/runtime/faults/types.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
+import { bugsIn } from '../../../helpers/swarm/bugs.ts';
 import { Coverage, goalOptions } from '../../../helpers/swarm/coverage.ts';
-import { bugsIn } from '../../../helpers/swarm/hours.ts';
 import { hasBudget, isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
 
 /** Shrinks the timeline to the faults that the first bug needs, and returns a message that says how to reproduce it. */
