@@ -57,7 +57,7 @@ const suites: readonly Suite[] = [
 ];
 
 /**
- * Some unit tests need Vite for the web UI's sources, but Node can load `shared/` (see `native`). In watch mode Vite
+ * Some unit and endurance tests need Vite for the web UI's sources, but Node can load `shared/` (see `native`). In watch mode Vite
  * loads it too, to know which tests a change affects.
  */
 const layers = /(?<!\/test)\/shared\/(?:core|algorithms|runtime|checkers|simulation|monitor|teaching)\/.*\.ts$/;
@@ -82,7 +82,7 @@ export default defineConfig({
         maxWorkers: workers,
         isolate,
         experimental: native ? { viteModuleRunner: false, nodeLoader: false } : {},
-        server: { deps: { external: name === 'unit' ? loadedByNode : [] } },
+        server: { deps: { external: name === 'unit' || name === 'endurance' ? loadedByNode : [] } },
         sequence: { groupOrder: group },
         testTimeout: limit * 1_000,
         hookTimeout: limit * 1_000,
