@@ -121,10 +121,6 @@ export const messes: Readonly<Record<string, Mess>> = {
 };
 
 /** The ids start at 100. `sourceOf` returns the program of a student. */
-export function createClass(sourceOf: (index: number) => string): { readonly messy: Files; readonly tidy: Files } {
-  const all = Object.values(messes);
-  return {
-    messy: Object.assign({}, ...all.map((mess, index) => mess(100 + index, sourceOf(index)))),
-    tidy: Object.assign({}, ...all.map((_, index) => tidy(sourceOf(index), `s${100 + index}/`))),
-  };
-}
+export const createClass = (sourceOf: (index: number) => string): { readonly messy: Files } => ({
+  messy: Object.assign({}, ...Object.values(messes).map((mess, index) => mess(100 + index, sourceOf(index)))),
+});

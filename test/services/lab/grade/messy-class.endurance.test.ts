@@ -1,34 +1,31 @@
-/** A class of 30, in which each student hands in another kind of mess, gets the same scores as its tidy copy. */
+/** A class of 30, in which each student hands in another kind of mess, gets the scores that its programs earn. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { assignments } from '../../../../shared/teaching/assignments/index.ts';
 import { createClass, readTree, writeFiles, zipFiles } from '../../../programs/messy-class.ts';
-import { createWorkspace, prototypeSource, silentBully } from '../../../programs/workspace.ts';
+import { programOf, twoStages } from '../../../programs/whole-submissions.ts';
+import { createWorkspace } from '../../../programs/workspace.ts';
 import { zipRecords } from '../../../programs/zip.ts';
 
-const correct = prototypeSource('bully.py');
-const failsAfterRestart = correct.replace(
-  /^( +)def on_init\(self\):\n/m,
-  '$&$1    assert not self.stored\n$1    self.store(True)\n',
-);
+/** The messes need a task with this name, but its real stages would take minutes for so many students. */
+const assignment = twoStages.replace('name: lab', 'name: bully');
+const [wrong, partly, correct] = [0, 1, 2].map((stages) => programOf(stages, 'bully.py', 'own'));
 /** A mess that is not undone gives 0 points, so most programs earn points. */
-const sourceOf = (index: number): string => (index === 0 ? silentBully : index % 4 === 1 ? failsAfterRestart : correct);
+const sourceOf = (index: number): string => (index === 0 ? wrong : index % 4 === 1 ? partly : correct);
 
 const unreadable = {
   's130/': '',
   's131.zip': 'not a zip file',
   's132.zip': zipRecords([{ name: 'bully.py', content: correct, flags: 1 }]),
   's133/one/bully.py': correct,
-  's133/two/bully.py': silentBully,
+  's133/two/bully.py': wrong,
 };
 
-test('a messy class gets the scores of its tidy copy, from a folder and from a zip file', {
+test('a messy class gets the scores of its programs, from a folder and from a zip file', {
   timeout: 1_800_000,
 }, async () => {
-  const { messy, tidy } = createClass(sourceOf);
-  const { folder, lockstep } = createWorkspace();
-  writeFiles(join(folder, 'tidy'), tidy);
+  const { messy } = createClass(sourceOf);
+  const { folder, lockstep } = createWorkspace({ 'bully.yaml': assignment });
   writeFiles(join(folder, 'messy'), { ...messy, ...unreadable });
   writeFileSync(join(folder, 'messy.zip'), zipFiles({ ...messy, ...unreadable }));
   const readOriginals = () => [readTree(join(folder, 'messy')), readFileSync(join(folder, 'messy.zip'))];
@@ -38,11 +35,9 @@ test('a messy class gets the scores of its tidy copy, from a folder and from a z
     const { code, out, err } = await lockstep(
       'grade',
       '--trust',
-      'bully',
+      'bully.yaml',
       path,
       '--seed',
-      '1',
-      '--seeds',
       '1',
       '--timeout',
       '60s',
@@ -61,13 +56,13 @@ test('a messy class gets the scores of its tidy copy, from a folder and from a z
     return JSON.parse(out).submissions.map(describe).toSorted();
   }
 
-  const expected = await grade('tidy');
-  const scores = expected.map((row) => Number(row.split(' ')[1]));
-  const points = assignments.bully.stages.length;
-  expect(scores).toHaveLength(30);
-  expect(scores.map((score) => score === points)).toEqual(scores.map((_, index) => sourceOf(index) === correct));
-  expect(Math.min(...scores.slice(1))).toBeGreaterThan(0);
-  const notRun = [130, 131, 132, 133].map((id) => `${id} 0 ${Array(points).fill('not-run')}`);
+  const rows = new Map([
+    [wrong, '0 failed,failed'],
+    [partly, '3 passed,failed'],
+    [correct, '6 passed,passed'],
+  ]);
+  const expected = Array.from({ length: 30 }, (_, index) => `${100 + index} ${rows.get(sourceOf(index))}`);
+  const notRun = [130, 131, 132, 133].map((id) => `${id} 0 not-run,not-run`);
   for (const path of ['messy', 'messy.zip']) expect(await grade(path), path).toEqual([...expected, ...notRun]);
   expect(readOriginals()).toEqual(before);
 });
