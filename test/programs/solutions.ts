@@ -11,18 +11,20 @@ export interface Solution {
   readonly name: string;
   readonly command: readonly string[];
   readonly cwd: string;
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 const cwd = fileURLToPath(new URL('.', import.meta.url));
 const library = fileURLToPath(new URL('../../services/starter/python', import.meta.url));
-/** The interpreter behind any version manager, which `env` would hide from the launcher. */
+/** The interpreter behind any version manager. */
 export const python = planSpawn(['python3'], { cwd }).file;
 
 /** Python prefers a module beside the script, so the prototype's programs use their own library. */
 export const toSolution = (name: string): Solution => ({
   name,
-  command: name.endsWith('.py') ? ['env', `PYTHONPATH=${library}`, python, name] : [process.execPath, name],
+  command: [name.endsWith('.py') ? python : process.execPath, name],
   cwd,
+  env: { ...process.env, PYTHONPATH: library },
 });
 
 const files: Readonly<Record<AssignmentName, readonly string[]>> = {

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { createProgramLauncher } from '../../services/common/program/launcher.ts';
+import { createProgramLauncher, type ProgramLauncher } from '../../services/common/program/launcher.ts';
 import type { Launch } from '../../shared/runtime/program/process.ts';
 import { assignments, runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
 import type { AssignmentName, Failure } from '../../shared/teaching/assignments/types.ts';
@@ -80,12 +80,22 @@ export function prepareSubmission(name: string): Solution {
 }
 
 /** The programs end with the test. */
-export function launchSubmission(name: string): Launch {
-  const { command, cwd } = prepareSubmission(name);
-  const { launch, close } = createProgramLauncher(command, { cwd });
-  onTestFinished(close);
-  return launch;
+function createLauncher({ command, ...context }: Omit<Solution, 'name'>): ProgramLauncher {
+  const launcher = createProgramLauncher(command, context);
+  onTestFinished(launcher.close);
+  return launcher;
 }
+
+export const launchProgram = (program: Omit<Solution, 'name'>): Launch => createLauncher(program).launch;
+
+/** A fork takes half the time of an ordinary start, but does not explain a crash. */
+export function forkProgram(program: Omit<Solution, 'name'>): Launch {
+  const { fork, launch } = createLauncher(program);
+  return fork ?? launch;
+}
+
+export const launchSubmission = (name: string): Launch => launchProgram(prepareSubmission(name));
+export const forkSubmission = (name: string): Launch => forkProgram(prepareSubmission(name));
 
 /** The time for an answer is the only limit that depends on the machine, and it is not what these tests check. */
 export const answerMs = 60_000;

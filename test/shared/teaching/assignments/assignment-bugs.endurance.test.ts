@@ -1,14 +1,22 @@
 /**
  * Every bug in test/programs/bugs.ts fails with the default number of seeds, under its invariant. Grading uses secret
  * seeds, so this holds for five first seeds. A bug may escape from a rare first seed, so these are fixed, and each day
- * plays one of them. `FIRST_SEEDS=5,600` chooses others, and plays the subtle bugs from all their first seeds.
+ * plays one of them. `FIRST_SEEDS=5,600` chooses others. It also plays the subtle bugs from all their first seeds, and
+ * every wrong submission instead of the day's three.
  */
 import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { createProgramLauncher } from '../../../../services/common/program/launcher.ts';
 import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { bugs, writeBug } from '../../../programs/bugs.ts';
-import { answerMs, failuresOf, launchSubmission, subtleBugs, wrongSubmissions } from '../../../programs/submissions.ts';
+import {
+  answerMs,
+  failuresOf,
+  forkProgram,
+  forkSubmission,
+  launchProgram,
+  subtleBugs,
+  wrongSubmissions,
+} from '../../../programs/submissions.ts';
 import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const chosenSeeds = process.env.FIRST_SEEDS?.split(',').map(Number);
@@ -28,12 +36,11 @@ vi.setConfig({ testTimeout: 900_000 });
 it.each(bugs.map((bug) => [bug.assignment, bug.name, bug.invariant, bug]))(
   '%s: a program that %s violates %s',
   (name, _, invariant, bug) => {
-    const { command, cwd } = writeBug(bug);
-    const { launch, close } = createProgramLauncher(command, { cwd });
-    onTestFinished(() => {
-      close();
-      rmSync(cwd, { recursive: true });
-    });
+    const program = writeBug(bug);
+    onTestFinished(() => rmSync(program.cwd, { recursive: true }));
+    // Forks share their memory addresses, and do not say why a program ended.
+    const needsStarts = ['program.determinism', 'program.protocol'].includes(invariant);
+    const launch = needsStarts ? launchProgram(program) : forkProgram(program);
     for (const firstSeed of firstSeeds) {
       const failure = findFirstFailure(assignments[name], firstSeed, launch, invariant === 'program.determinism');
       expect(failure?.invariant, `${failure?.message}; ${howToRepeatSeed(firstSeed)}`).toBe(invariant);
@@ -42,7 +49,7 @@ it.each(bugs.map((bug) => [bug.assignment, bug.name, bug.invariant, bug]))(
 );
 
 it.each(subtleBugs)('%s: %s fails the stage %s from every first seed', (assignment, name, stage, invariant) => {
-  const launch = launchSubmission(name);
+  const launch = forkSubmission(name);
   const allSeeds = Array.from({ length: 50 }, (_, i) => 1 + 67 * i);
   const seeds = chosenSeeds === undefined ? shareOfDay(allSeeds, 5) : allSeeds;
   expect(
@@ -51,9 +58,11 @@ it.each(subtleBugs)('%s: %s fails the stage %s from every first seed', (assignme
   ).toEqual([]);
 });
 
-it.each(wrongSubmissions)('%s: %s gets at most %d points', (assignment, name, points) => {
-  const launch = launchSubmission(name);
-  // assignment-scores.test.ts checks the exact score for the first seed 1.
+const submissions = chosenSeeds === undefined ? shareOfDay(wrongSubmissions, 3) : wrongSubmissions;
+
+it.each(submissions)('%s: %s gets at most %d points', (assignment, name, points) => {
+  const launch = forkSubmission(name);
+  // assignment-scores.endurance.test.ts checks the exact score for the first seed 1.
   for (const firstSeed of firstSeeds.filter((seed) => seed !== 1)) {
     const score = assignments[assignment].stages.length - failuresOf(assignment, launch, { firstSeed }).length;
     expect(score, howToRepeatSeed(firstSeed)).toBeLessThanOrEqual(points);

@@ -5,13 +5,16 @@ import { expect, test } from 'vitest';
 import { assignmentNames } from '../../../../shared/teaching/assignments/types.ts';
 import { waitForExit } from '../../../helpers/integration/lab/command-line.ts';
 import { createWorkspace, prototypeSource, suggestedCommand } from '../../../programs/workspace.ts';
+import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const timeout = 600_000;
+/** `test/services/lab/check/assignment.test.ts` compares every assignment with its folder, so a day plays only one. */
+const names = process.env.SEEDS === undefined ? shareOfDay(assignmentNames) : assignmentNames;
 
 /** Programs that pass some or all stages. The other assignments get their skeleton, which fails every stage. */
 const partlyRight = { berkeley: 'cristian.py', ring: 'bully.py', mutex: 'ricart_agrawala.py' };
 
-test.each(assignmentNames)('%s and its printed folder give the same reports', { timeout }, async (name) => {
+test.each(names)('%s and its printed folder give the same reports', { timeout }, async (name) => {
   const program = `${name.replaceAll('-', '_')}.py`;
   const source = partlyRight[name];
   const { folder, lockstep, read } = createWorkspace(
@@ -46,7 +49,7 @@ test.each(assignmentNames)('%s and its printed folder give the same reports', { 
   const builtIn = await reportsOf(name);
   expect(Object.keys(builtIn)).toEqual(expect.arrayContaining(['junit.xml', 'results.json', 'scores.csv', 'amal.txt']));
   expect(builtIn['amal.txt']).not.toContain('not run');
-  expect(await reportsOf('printed')).toEqual(builtIn);
+  expect(await reportsOf('printed'), howToRepeat).toEqual(builtIn);
 });
 
 test('the assignment on the page for lecturers grades three submissions', { timeout }, async () => {

@@ -1,4 +1,4 @@
-/** Each Python program gets the same results with forks as with ordinary starts. */
+/** Each Python program gets the same results with forks as with ordinary starts. A day plays eight, unless `SEEDS` is set. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
@@ -10,6 +10,7 @@ import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { python, solutions } from '../../../programs/solutions.ts';
 import { answerMs, correctSubmissions, subtleBugs, wrongSubmissions } from '../../../programs/submissions.ts';
+import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const files = [
   ...Object.entries(solutions).flatMap(([assignment, all]) => all.map(({ name }) => [assignment, name])),
@@ -27,7 +28,9 @@ const programs = [
   ...bugs.map((bug) => [bug.assignment, bug.name, applyEdits(bug)]),
 ];
 
-it.runIf(hasPython).each(programs)('%s: %s', { timeout: 900_000 }, async (name, _, source) => {
+const chosen = process.env.SEEDS === undefined ? shareOfDay(programs, 8) : programs;
+
+it.runIf(hasPython).each(chosen)('%s: %s', { timeout: 900_000 }, async (name, _, source) => {
   const [assignment, cwd] = [loadAssignment(name), temporaryFolder()];
   writeFiles(cwd, { 'mine.py': source, 'lockstep.py': readFileSync('services/starter/python/lockstep.py', 'utf8') });
   // After a failure, no stage uses forks.
@@ -45,5 +48,5 @@ it.runIf(hasPython).each(programs)('%s: %s', { timeout: 900_000 }, async (name, 
     return results.map(({ status, failure }) => [status, failure?.trial.seed, failure?.invariant]);
   }
   // A command with an option for Python is never forked.
-  expect(await check('mine.py')).toEqual(await check('-S', 'mine.py'));
+  expect(await check('mine.py'), howToRepeat).toEqual(await check('-S', 'mine.py'));
 });

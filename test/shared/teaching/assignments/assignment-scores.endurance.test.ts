@@ -3,13 +3,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
 import { hasPython } from '../../../programs/released.ts';
-import { answerMs, failuresOf, launchSubmission, wrongSubmissions } from '../../../programs/submissions.ts';
+import { answerMs, failuresOf, forkSubmission, wrongSubmissions } from '../../../programs/submissions.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
 describe.skipIf(!hasPython)('a submission', () => {
   it.each(wrongSubmissions)('as %s, %s gets %d points and violates %s', (assignment, name, points, invariant) => {
-    const failures = failuresOf(assignment, launchSubmission(name));
+    const failures = failuresOf(assignment, forkSubmission(name));
     expect(assignments[assignment].stages.length - failures.length).toBe(points);
     expect(failures.map((failure) => failure.invariant)).toContain(invariant);
   });
@@ -20,7 +20,7 @@ describe.skipIf(!hasPython)('a submission', () => {
     ['bully', 'should-not-score/bully_roll_call.py', 5],
     ['chang-roberts', 'should-not-score/chang_roberts_no_ids.py', 10],
   ])('as %s, %s gets %d points', (name, path, points) => {
-    const [assignment, launch] = [loadAssignment(name), launchSubmission(path)];
+    const [assignment, launch] = [loadAssignment(name), forkSubmission(path)];
     const passed = assignment.stages.filter((stage) =>
       trialsOf(assignment, stage).every(
         (trial) => runTrial({ ...trial, repeat: false }, launch, { answerMs }).failure === undefined,

@@ -1,7 +1,9 @@
 /**
  * A correct program gets full marks. By default, each stage plays one of its public seeds, in turn, and one seed of the
- * day. `SEEDS=20` plays all public seeds, and the whole check from each of 20 first seeds of the day. These are
- * consecutive, so their runs overlap, and each run is played once. The test prints a table of what it played.
+ * day. Only Python can be forked, so a process in another language plays the seed of the day alone.
+ *
+ * `SEEDS=20` plays all public seeds, and the whole check from each of 20 first seeds of the day. These are consecutive, so
+ * their runs overlap, and each run is played once. The test prints a table of what it played.
  */
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
@@ -24,17 +26,18 @@ if (firstSeeds !== undefined && (!Number.isInteger(firstSeeds) || firstSeeds < 1
 const timeout = 900_000 + (firstSeeds ?? 0) * 120_000;
 const rows = [['assignment', 'program', 'runs passed', 'seconds']];
 
-function chooseTrials(assignment, stage) {
+function chooseTrials(assignment, stage, startsSlowly) {
   const publicTrials = trialsOf(assignment, stage);
   const trialsOfDay = (seeds) => trialsOf(assignment, stage, { firstSeed: firstSeedOfDay, seeds });
   if (firstSeeds !== undefined) return [...publicTrials, ...trialsOfDay(stage.seeds + firstSeeds - 1)];
+  const ofDay = trialsOfDay(1).map((trial) => ({ ...trial, repeat: false }));
   // The first public trial is played twice when it is its turn, which checks that the program is deterministic.
-  return [...shareOfDay(publicTrials), ...trialsOfDay(1).map((trial) => ({ ...trial, repeat: false }))];
+  return startsSlowly ? ofDay : [...shareOfDay(publicTrials), ...ofDay];
 }
 
-async function expectPass(assignment, name, player) {
+async function expectPass(assignment, name, player, startsSlowly = false) {
   const started = performance.now();
-  const trials = assignment.stages.flatMap((stage) => chooseTrials(assignment, stage));
+  const trials = assignment.stages.flatMap((stage) => chooseTrials(assignment, stage, startsSlowly));
   const failures = (await Promise.all(trials.map((trial) => player.play(trial)))).filter(Boolean);
   const elapsed = ((performance.now() - started) / 1_000).toFixed(0);
   rows.push([assignment.name, name, `${trials.length - failures.length} of ${trials.length}`, elapsed]);
@@ -46,10 +49,11 @@ async function expectPass(assignment, name, player) {
   );
 }
 
-async function expectProgramToPass(assignment, { name, command, cwd }) {
-  const pool = createPool({ command, cwd, answerMs }, availableParallelism());
+async function expectProgramToPass(assignment, { name, ...program }) {
+  // Each thread needs a second to start, which only pays off with many seeds.
+  const pool = createPool({ ...program, answerMs }, firstSeeds === undefined ? 1 : availableParallelism());
   onTestFinished(() => pool.close());
-  await expectPass(assignment, name, pool);
+  await expectPass(assignment, name, pool, !program.command.at(-1).endsWith('.py'));
 }
 
 function expectToPassInProcess(assignment, name, launch) {
