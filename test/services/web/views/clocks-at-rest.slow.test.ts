@@ -16,7 +16,7 @@ function openAfter(lab, seconds) {
   const store = createStore();
   const frames = {
     hello: lab.hello,
-    past: recentCurves.frame(),
+    past: { ...recentCurves.frame(), setups: [] },
     backlog: backlog.view(),
     state: { atUs, state },
     highlights,
