@@ -22,8 +22,8 @@ export interface EarlierRun {
 }
 
 /**
- * For a submission that gets no mark now. If its program has run, only full marks are certain, because releases before
- * 0.6.0 entered the points so far of a check that they could not finish.
+ * For a submission that gets no mark now. If its program has run, only full marks are certain, because a gradebook
+ * does not show whether a lower mark comes from a check that was not finished.
  */
 export const keepsEarlierMark = ({ hasRun }: { readonly hasRun: boolean }, isFull: boolean): boolean =>
   !hasRun || isFull;

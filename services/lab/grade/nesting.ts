@@ -162,7 +162,7 @@ function isSavedWork(entries: readonly Entry[]): boolean {
   return entries.some(({ name }) => name === savedWorkNames.list) && entries.every(belongs);
 }
 
-/** Saved work up to version 2 has a program for each assignment, and no student has the name of one. */
+/** Saved work without a visible list has a program for each assignment, and no student has the name of one. */
 function hasProgramsOfAssignments(entries: readonly Entry[]): boolean {
   const own = entries.filter((entry) => !isWrittenByLockstep(entry));
   const isProgram = ({ kind, name }: Entry): boolean =>
