@@ -90,7 +90,7 @@ it('reports all errors together, and hides tokens', () => {
     CLUSTER: '1=kmc',
     KEY_FILE: join(folder, 'none'),
     CONSOLE_PORT: '99999',
-    WORLD: 'mars',
+    RUNTIME: 'mars',
     RHO_PPM: '-1',
     OPERATOR_TOKEN: 'too short',
   });
@@ -99,7 +99,7 @@ it('reports all errors together, and hides tokens', () => {
   const message = read.errors.join('\n');
   for (const part of [
     'CONSOLE_PORT=99999 is invalid: expected a port, 1 to 65535',
-    'WORLD=mars',
+    'RUNTIME=mars',
     'RHO_PPM=-1',
     'OPERATOR_TOKEN=...',
     'CLUSTER entry "1=kmc"',
@@ -172,11 +172,8 @@ it('records LINKS for replay', () =>
     { verb: 'lose', links: { from: ['kmc'], to: ['mit'] } },
   ]));
 
-it.each([{ RUNTIME: 'processes' }, { WORLD: 'processes' }, { RUNTIME: 'processes', WORLD: 'docker' }])(
-  'reads the runtime from %o',
-  (env) =>
-    expect(readConfig({ CLUSTER, KEY_FILE, ...env })).toMatchObject({ ok: true, config: { runtime: 'processes' } }),
-);
+it('reads the runtime', () =>
+  expect(readConfig({ CLUSTER, KEY_FILE, RUNTIME: 'processes' })).toMatchObject({ config: { runtime: 'processes' } }));
 
 it.each([
   [{}, undefined, 'http://127.0.0.1:3000'],

@@ -114,7 +114,6 @@ export function registerSearch(program: Command): void {
       parseQuorumsOption,
     )
     .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
-    .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
     .option('--unfenced', 'the ledger accepts every write, without checking fencing tokens')
     .addOption(
       new Option('--mode <mode>', 'classic is the textbook Bully election; safe needs a majority')
@@ -126,8 +125,7 @@ export function registerSearch(program: Command): void {
     )
     .option('--scenario <file>', 'write the counterexample to this file, as a scenario for `lockstep run`')
     .option('--json', 'print one JSON object')
-    .action(async (name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
-      const flags = planted === undefined ? given : { ...given, mutant: planted };
+    .action(async (name: string, flags: Flags, command: Command) => {
       const search = startSearch(name, flags);
       if (flags.scenario !== undefined) openOutput(flags.scenario, counterexampleFile);
       const { outcome, stop } = await withSmallHeap(() =>
