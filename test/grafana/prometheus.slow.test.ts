@@ -354,7 +354,8 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       'lockstep_clock_true_offset_from_leader_seconds{node="mit"}': '-0.75x25',
     };
     const graph = queryOf('Offset from the leader (above zero: ahead of the leader)');
-    expect(checkResults(graph, scrapes, { '3s': { '{node="kmc"}': 0.5, '{node="mit"}': -0.75 } })).toBe('ok');
+    const [kmc, mit] = Object.keys(scrapes);
+    expect(checkResults(graph, scrapes, { '3s': { [kmc]: 0.5, [mit]: -0.75 } })).toBe('ok');
     expect(checkResults(queryOf('Furthest ahead in the graph'), scrapes, { '20s': { '{node="kmc"}': 0.5 } })).toBe(
       'ok',
     );
