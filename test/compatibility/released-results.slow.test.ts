@@ -1,6 +1,7 @@
 /**
  * The digest and the verdicts of every stored history, scenario file and shared run. A change to a reader must leave
- * test/golden/released/ as it is. Only a change to an algorithm, the simulator or a checker is a reason for `--update`.
+ * test/golden/released/ as it is. Run it with `--update` only for a new sample, or after a change to an algorithm, the
+ * simulator or a checker.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
