@@ -63,7 +63,9 @@ async function runPrograms(folder: string): Promise<Outputs> {
 const topLevelOf = (answer: object): object => Object.fromEntries(Object.keys(answer).map((key) => [key, null]));
 
 async function askCluster(): Promise<Outputs> {
-  const cluster = await launch({ seed: 1, nodes: clusterOf(2), ports: { base: 0, console: 0 } });
+  // Vitest sets MODE to `test`.
+  const env = { MODE: 'classic' };
+  const cluster = await launch({ env, seed: 1, nodes: clusterOf(2), ports: { base: 0, console: 0 } });
   const { consoleUrl, nodes, ports, workspace } = cluster;
   const headers = { authorization: `Bearer ${workspace.token}`, 'content-type': 'application/json' };
   const ask = async (url: string, options = {}) => topLevelOf(await (await fetch(url, { headers, ...options })).json());
