@@ -43,7 +43,7 @@ export class FaultTracker<N> {
     for (const one of this.#active) if (ends(action, one.action)) one.until = Math.min(one.until, now);
     this.#active = this.#active.filter((one) => !ends(action, one.action));
     if (!isLasting(action)) return { action, from: now, until: now };
-    const added = { ...overlapOf(action), action, from: now, until: endTime(action, now) };
+    const added = { action, from: now, until: endTime(action, now), ...overlapOf(action) };
     this.#active = [...this.#active, added];
     return added;
   }
@@ -130,7 +130,10 @@ export function expandTimeline<E extends PlannedEntry>(timeline: readonly E[]): 
     intervals.push(faults.record(entry as PlannedEntry as FaultAction<string>, at));
     if ((verb === 'kill' && isDown) || (verb === 'pause' && isPaused)) repeats.add(intervals.at(-1));
   }
-  return intervals.map((one) => ({ ...one, isRepeat: repeats.has(one) }) as TimelineInterval<E>);
+  return intervals.map((one) => {
+    const { action, from, until } = one as TimelineInterval<E>;
+    return { action, from, until, isRepeat: repeats.has(one) };
+  });
 }
 
 /**

@@ -13,7 +13,8 @@ const check = (nodes, span, timeline, ...settings) =>
   );
 const bully = 'election: bully';
 
-it.each([3, 4, 5, 6, 7, 8])('says only what is true in the run of seed %i', (seed) => {
+// Seed 15 has a short stall within a long one.
+it.each([3, 4, 5, 6, 7, 8, 15])('says only what is true in the run of seed %i', (seed) => {
   expect(checkStatements(drawChapterScenario(seed)).lines).not.toEqual([]);
 });
 
