@@ -128,7 +128,7 @@ describe('the end', () => {
   it('names a stalled node after the end of a shorter stall', () => {
     const mutex = 'mutex: { algorithm: ricart-agrawala, think: off }';
     const { end } = check('a, b', '5s', '1s stall a 20s, 2s stall a 1s, 4s enter b', mutex);
-    expect(end).toMatch(/b waits for REPLY from a, which is paused/);
+    expect(end).toMatch(/b is waiting for REPLY from a, which is paused/);
   });
 
   it('names a paused holder', () => {
