@@ -60,8 +60,8 @@ export function startChild(
       process.off('exit', stop);
       resolve({ code, ...output, seconds: (performance.now() - startMs) / 1_000 });
     };
-    child.once('close', finish).once('error', (error) => {
-      output.stderr += `${program} does not start: ${reasonOf(error)}`;
+    child.once('close', finish).once('error', (error: NodeJS.ErrnoException) => {
+      output.stderr += `${program} ${error.code === 'ENOENT' ? 'is not installed' : `does not start: ${reasonOf(error)}`}`;
       finish(null);
     });
   });

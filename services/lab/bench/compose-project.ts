@@ -1,4 +1,4 @@
-/** A Compose project that exists only during a benchmark. */
+/** A Compose project that exists only during a run or a benchmark. */
 import { spawnSync } from 'node:child_process';
 import { ownGroup } from '../../common/platform.ts';
 import { cannotStart } from '../failure.ts';
@@ -13,6 +13,8 @@ interface ProjectSettings {
   readonly env: NodeJS.ProcessEnv;
   /** An image that is removed with the project. */
   readonly image?: string;
+  /** Kills the command that is running. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface TemporaryProject {
@@ -24,7 +26,14 @@ export interface TemporaryProject {
 
 const removeTimeoutMs = 180_000;
 
-export function createTemporaryProject({ name, folder: cwd, options, env, image }: ProjectSettings): TemporaryProject {
+export function createTemporaryProject({
+  name,
+  folder: cwd,
+  options,
+  env,
+  image,
+  signal,
+}: ProjectSettings): TemporaryProject {
   const prefix = ['compose', '-p', name, '-f', 'docker-compose.yml', ...options];
   let isRunningCommand = false;
 
@@ -43,8 +52,10 @@ export function createTemporaryProject({ name, folder: cwd, options, env, image 
 
   async function compose(...args: readonly string[]): Promise<string> {
     isRunningCommand = true;
-    const result = await startChild('docker', [...prefix, ...args], { cwd, env, stopSignal: 'SIGKILL' }).result;
-    isRunningCommand = false;
+    const child = startChild('docker', [...prefix, ...args], { cwd, env, stopSignal: 'SIGKILL' });
+    signal?.addEventListener('abort', child.stop);
+    const result = await child.result;
+    isRunningCommand = signal?.aborted === true;
     if (result.code !== 0) throw cannotStart(`docker compose ${args[0]} failed: ${explainExit(result)}`);
     return result.stdout;
   }

@@ -6,14 +6,17 @@
 
 import type { NodeId, Term } from '../../../shared/core/protocol.ts';
 import { type HistoryEvent, isElectionEvent } from '../../../shared/runtime/history.ts';
-import { type ConsoleEndpoint, fetchHistory } from '../client/console-client.ts';
-import { Failure } from '../failure.ts';
+import { bootId } from '../../common/clock.ts';
+import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
+import { runDocker } from '../client/docker.ts';
+import { formatClusterVariable } from '../compose/compose-file.ts';
+import { cannotStart, Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
-import { launch } from '../launcher/launcher.ts';
+import type { Environment } from '../launcher/environment.ts';
 import { liveElectionTimeout } from '../launcher/scaled-intervals.ts';
-import type { RealCluster, RealRuntime } from '../runner/runtimes.ts';
+import { type RealCluster, startContainers, startProcesses } from '../runner/real-cluster.ts';
+import type { RealRuntime } from '../runner/runtimes.ts';
 import { agreementChanges, findSuccessor } from './agreement.ts';
-import { startContainers } from './containers.ts';
 import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';
 
 /**
@@ -50,13 +53,27 @@ async function startCluster({ on, mode, settings: timing, seed }: BenchSetup): P
     SETTLE_MS: '',
     CLOCK_PERIOD_MS: '',
   };
-  if (on === 'docker') return startContainers(`${mode}-${timing}`, nodes, env);
-  const launcher = await launch({ nodes, seed, env, ports: { base: 0, console: 0 } });
-  return {
-    console: { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token },
-    control: (command, name) => launcher.control(command, name),
-    stop: () => launcher.stop(),
-  };
+  return on === 'docker' ? startInContainers(`${mode}-${timing}`, env) : startProcesses({ nodes, seed, env });
+}
+
+/** Resolves when the console answers. `label` distinguishes the clusters of this process. */
+async function startInContainers(label: string, env: Environment): Promise<RealCluster> {
+  const environment = { ...env, CLUSTER: formatClusterVariable(nodes) };
+  const services = Object.fromEntries([...nodes.map(({ name }) => name), 'console'].map((name) => [name, environment]));
+  const cluster = await startContainers({ project: `lockstep-bench-${process.pid}-${label}`, services });
+
+  // This process reads the start time of a measurement and a node reads the end time. Both need the same monotonic
+  // clock, so they must run on one kernel.
+  const consoleId = cluster.containers.find(({ service }) => service === 'console')?.id ?? '';
+  const kernel = runDocker(['exec', consoleId, 'cat', '/proc/sys/kernel/random/boot_id']);
+  if (!kernel.ok) throw cannotStart(`the console's container is not running: ${kernel.output.trim()}`);
+  if (kernel.output.trim() !== bootId())
+    throw cannotStart(
+      "--on docker needs a Docker engine on this machine's own kernel; this one runs in a virtual machine or on another host",
+    );
+
+  await pollUntil('waiting for the console', () => fetchState(cluster.console).catch(() => undefined), 200);
+  return cluster;
 }
 
 export async function startLockstep(setup: BenchSetup): Promise<BenchSubject> {

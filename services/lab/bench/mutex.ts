@@ -9,7 +9,7 @@ import { formatTable } from '../../../shared/core/text/table.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
-import { launch } from '../launcher/launcher.ts';
+import { startProcesses } from '../runner/real-cluster.ts';
 import { measureEtcdLock } from './etcd-lock.ts';
 import { type BenchObserver, pollUntil, type TimedSection } from './subject.ts';
 import { summariseTimes } from './summary.ts';
@@ -93,23 +93,16 @@ async function measureLockstepLock(
     HEARTBEAT_MS: '1000',
     MUTEX_THINK_MS: 'saturated',
     MUTEX_HOLD_MS: '0:0',
+    LINK_DELAY: 'none',
+    LINK_LOSS: '0',
   };
-  const launcher = await launch({
-    nodes: members,
-    mutex,
-    linkDelay: 'none',
-    linkLoss: 0,
-    seed,
-    env,
-    ports: { base: 0, console: 0 },
-  });
-  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
+  const cluster = await startProcesses({ nodes: members, mutex, seed, env });
   try {
     const history: HistoryEvent[] = [];
     return await pollUntil(
       `waiting for ${entries} entries with ${mutex}`,
       async () => {
-        const newEvents = await fetchHistory(endpoint, history.at(-1)?.seq ?? 0);
+        const newEvents = await fetchHistory(cluster.console, history.at(-1)?.seq ?? 0);
         for (const event of newEvents) history.push(event);
         const sections = sectionsOf(history);
         return sections.length >= entries ? sections.slice(0, entries) : undefined;
@@ -117,7 +110,7 @@ async function measureLockstepLock(
       pollIntervalMs,
     );
   } finally {
-    await launcher.stop();
+    await cluster.stop();
   }
 }
 

@@ -37,10 +37,10 @@ interface Inspected {
 export const composeLabel = 'com.docker.compose';
 
 export function listContainers(timeoutMs?: number): readonly Container[] {
-  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${composeLabel}.project`], {}, timeoutMs);
+  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${composeLabel}.project`], timeoutMs);
   const ids = listed.ok ? listed.output.split('\n').filter((id) => id !== '') : [];
   if (ids.length === 0) return [];
-  const { ok, output } = runDocker(['inspect', '--type', 'container', ...ids], {}, timeoutMs);
+  const { ok, output } = runDocker(['inspect', '--type', 'container', ...ids], timeoutMs);
   return ok ? parseContainers(output) : [];
 }
 
@@ -95,7 +95,14 @@ async function runCommand(container: Container, command: ProcessCommandName): Pr
   return result;
 }
 
-export async function controlContainer(container: Container, command: ProcessCommandName): Promise<Result> {
+/** `containers` are those of one project. */
+export async function controlService(
+  containers: readonly Container[],
+  service: string,
+  command: ProcessCommandName,
+): Promise<Result> {
+  const container = containers.find((each) => each.service === service);
+  if (container === undefined) return { ok: false, error: `there is no container for ${service}` };
   const { ok, output } = await runCommand(container, command);
   if (ok) return { ok };
   const lastLine = output.trim().split('\n').at(-1)?.replaceAll(container.id, container.service);

@@ -1,44 +1,10 @@
 /** Runs the `docker` command on the host. No Lockstep container has access to the Docker engine. */
 import { execFile, spawnSync } from 'node:child_process';
-import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { dockerFolder } from '../../common/package.ts';
 
 const defaultTimeoutMs = 30_000;
 /** A console's log can be long, and the token is at its start. */
 const maxOutputBytes = 64 * 2 ** 20;
-
-const composeTimeoutMs = 180_000;
-
-/** Without this option, `docker compose down` would not stop the containers of the Compose profile `ten`. */
-const everyProfile = ['--profile', 'ten'] as const;
-
-/**
- * Returns a function that runs `docker compose` under the project name `project`, with Lockstep's Compose file and the
- * files in `overrides`.
- */
-export function composeProject(
-  project: string,
-  overrides: readonly string[],
-  env: Readonly<Record<string, string>>,
-): (...args: readonly string[]) => Result {
-  return (...args) => {
-    const { ok, output, code } = runDocker(
-      [
-        'compose',
-        '-p',
-        project,
-        ...everyProfile,
-        ...['docker-compose.yml', ...overrides].flatMap((file) => ['-f', file]),
-        ...args,
-      ],
-      env,
-      composeTimeoutMs,
-    );
-    if (ok) return { ok };
-    const fallback = code === 'ENOENT' ? 'docker is not installed' : `docker failed (${code ?? 'no message'})`;
-    return { ok, error: output.trim().split('\n').at(-1) || fallback };
-  };
-}
 
 export interface DockerResult {
   readonly ok: boolean;
@@ -56,17 +22,12 @@ const messageOf = (stdout: string | null, stderr: string | null): string =>
     .join('\n');
 
 /** Runs `docker` in the project's folder. If Docker is not installed, the result is a failure. */
-export function runDocker(
-  args: readonly string[],
-  env: Readonly<Record<string, string>> = {},
-  timeoutMs: number = defaultTimeoutMs,
-): DockerResult {
+export function runDocker(args: readonly string[], timeoutMs: number = defaultTimeoutMs): DockerResult {
   const { status, stdout, stderr, error } = spawnSync('docker', args, {
     cwd: dockerFolder,
     encoding: 'utf8',
     timeout: timeoutMs,
     maxBuffer: maxOutputBytes,
-    env: { ...process.env, ...env },
   });
   return {
     ok: status === 0,

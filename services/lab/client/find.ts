@@ -13,7 +13,7 @@ import { Failure, usageFailure } from '../failure.ts';
 import { loopback, readPortVariable } from '../launcher/ports.ts';
 import { clusterOfService } from './compose-service.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
-import { type Container, controlContainer, listContainers, readOperatorToken } from './containers.ts';
+import { type Container, controlService, listContainers, readOperatorToken } from './containers.ts';
 import { findRuns, isAlive, type RunFile } from './run-file.ts';
 import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
 
@@ -185,17 +185,11 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
   const nodes = (): readonly Container[] =>
     all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
   const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
-  const controlNode: RunProcessCommand = async (command, node) => {
-    const container = containerOf(node);
-    return container === undefined
-      ? { ok: false, error: `there is no container for ${node}` }
-      : controlContainer(container, command);
-  };
   const loadControl = async (): Promise<ProcessControl> => {
     const { createTimedFaults } = await import('./timed-faults.ts');
     const { createFileUndoStore } = await import('./undo-files.ts');
     return createTimedFaults(
-      controlNode,
+      (command, node) => controlService(all, node, command),
       createFileUndoStore((node) => containerOf(node)?.id ?? 'none'),
     );
   };

@@ -37,7 +37,7 @@ export interface Workspace {
   readonly token: string;
 }
 
-type Environment = Readonly<Record<string, string>>;
+export type Environment = Readonly<Record<string, string>>;
 
 export const keyFileIn = (folder: string): string => join(folder, 'cluster.key');
 export const stateDirIn = (folder: string, name: string): string => join(folder, `${name}-state`);

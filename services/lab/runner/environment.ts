@@ -6,8 +6,7 @@ import { formatDelay } from '../../../shared/runtime/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-
-type Environment = Readonly<Record<string, string>>;
+import type { Environment } from '../launcher/environment.ts';
 
 const inMs = (us: number): string => `${us / milliseconds(1)}`;
 const onOrOff = (enabled: boolean): string => (enabled ? 'on' : 'off');

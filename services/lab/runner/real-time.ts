@@ -150,7 +150,7 @@ async function attemptRun(
   startUpWait: Duration,
   { program, interrupt, onStart }: RealTimeOptions,
 ): Promise<Recorded | undefined> {
-  const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait), program);
+  const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait), { program, interrupt });
   const watch = program && watchProgram(cluster.console);
   const signal = AbortSignal.any([watch?.signal, interrupt].filter((each) => each !== undefined));
   const sorter = new EventSorter(JSON.parse);

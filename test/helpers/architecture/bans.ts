@@ -23,7 +23,7 @@ const writersOfOwnFiles = [
   'grade/copy.ts',
   'grade/saved-work.ts',
   'launcher/',
-  'runner/runtimes.ts',
+  'runner/real-cluster.ts',
   'spool.ts',
 ];
 

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { type Container, controlContainer } from '../../../../services/lab/client/containers.ts';
+import { type Container, controlService } from '../../../../services/lab/client/containers.ts';
 
 const kmc: Container = {
   id: 'c0ffee',
@@ -30,9 +30,9 @@ function fakeDocker(script: string): void {
 
 it.skipIf(process.platform === 'win32')('resumes a container that Docker or the console has paused', async () => {
   fakeDocker('test "$1" = unpause');
-  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
+  expect(await controlService([kmc], 'kmc', 'resume')).toEqual({ ok: true });
   fakeDocker('test "$1 $2 $3 $4" = "exec c0ffee sh -c"');
-  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
+  expect(await controlService([kmc], 'kmc', 'resume')).toEqual({ ok: true });
 });
 
 it.skipIf(process.platform === 'win32')(
@@ -41,7 +41,7 @@ it.skipIf(process.platform === 'win32')(
     fakeDocker(
       'if [ "$1" = unpause ]; then echo "Container $2 is not paused"; else echo "kill -l [exitstatus]"; fi >&2; exit 1',
     );
-    expect(await controlContainer(kmc, 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
+    expect(await controlService([kmc], 'kmc', 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
   },
 );
 
@@ -53,5 +53,5 @@ it.skipIf(process.platform === 'win32').each([
   ['kill', 'true', /kill failed for kmc/],
 ])('empties the volume only for a wipe of a container that has ended: %s, %s', async (command, kill, error) => {
   fakeDocker(`case $1 in kill) ${kill};; exec) exit 0;; *) echo "$@";; esac >&2; exit 1`);
-  expect(await controlContainer(kmc, command)).toEqual({ ok: false, error: expect.stringMatching(error) });
+  expect(await controlService([kmc], 'kmc', command)).toEqual({ ok: false, error: expect.stringMatching(error) });
 });
