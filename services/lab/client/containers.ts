@@ -34,7 +34,7 @@ interface Inspected {
   readonly NetworkSettings: { readonly Ports: Readonly<Record<string, readonly Binding[] | null>> | null };
 }
 
-export const composeLabel = 'com.docker.compose';
+const composeLabel = 'com.docker.compose';
 
 export function listContainers(timeoutMs?: number): readonly Container[] {
   const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${composeLabel}.project`], timeoutMs);

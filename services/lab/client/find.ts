@@ -182,8 +182,6 @@ function projectsIn(all: readonly Container[]): readonly Project[] {
 
 function containerCluster({ name, port, containers: all }: Project): RunningCluster {
   const console = all.find(({ service }) => service === 'console');
-  const nodes = (): readonly Container[] =>
-    all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
   const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
   const loadControl = async (): Promise<ProcessControl> => {
     const { createTimedFaults } = await import('./timed-faults.ts');
@@ -194,7 +192,9 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
     );
   };
   const listNodes = (): readonly NamedNode[] =>
-    nodes().map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service }));
+    all
+      .filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console')
+      .map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service }));
   return {
     runtime: 'docker',
     name: `Compose project ${name}`,

@@ -3,7 +3,7 @@
  * context.
  */
 import { usageFailure } from '../failure.ts';
-import { type Candidates, findCluster, type RunningCluster } from './find.ts';
+import { findCluster, type RunningCluster } from './find.ts';
 
 /** The options that select a cluster. */
 export interface ClusterFlags {
@@ -16,10 +16,9 @@ export interface ClusterFlags {
 export async function openCluster(
   { project, kubernetes }: ClusterFlags,
   env: NodeJS.ProcessEnv = process.env,
-  containers?: Candidates['containers'],
 ): Promise<RunningCluster> {
   const context = kubernetes ?? (env.LOCKSTEP_KUBERNETES || undefined);
-  if (context === undefined) return findCluster(project, env, containers);
+  if (context === undefined) return findCluster(project, env);
   // kubectl replaces an empty context or namespace with the current one.
   if (context === '')
     throw usageFailure('--kubernetes needs the name of a context: kubectl config get-contexts lists them');

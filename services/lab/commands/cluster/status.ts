@@ -5,7 +5,6 @@ import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import { fetchState } from '../../client/console-client.ts';
-import { listContainerSummaries } from '../../client/container-summaries.ts';
 import { openCluster } from '../../client/open.ts';
 import { exitCodes } from '../../failure.ts';
 import { formatStatus, formatStatusTable } from '../../terminal/table.ts';
@@ -53,7 +52,7 @@ export function registerStatus(program: Command): void {
 }
 
 async function status({ json, watch, details = false, ...selection }: Flags): Promise<void> {
-  const cluster = await openCluster(selection, process.env, listContainerSummaries);
+  const cluster = await openCluster(selection);
   const heading = `${cluster.runtime}, ${cluster.name}`;
   const print = (state: StateView): void =>
     console.log(
