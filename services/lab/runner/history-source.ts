@@ -12,6 +12,8 @@ export interface HistorySource {
   readonly name: string;
   /** In bytes. Lines that are appended after the file was opened are not read. */
   readonly size: number;
+  /** A chunk is valid only until the next one is requested. */
+  chunks(): Iterable<Uint8Array>;
   lines(): Iterable<string>;
   close(): void;
 }
@@ -42,7 +44,7 @@ export function openHistorySource(path: string): HistorySource {
       yield buffer.subarray(0, length);
     }
   }
-  return { name: path, size, lines: () => decodeLines(chunks(), maxLineLength), close: () => closeSync(file) };
+  return { name: path, size, chunks, lines: () => decodeLines(chunks(), maxLineLength), close: () => closeSync(file) };
 }
 
 function copyPipe(pipe: number, path: string, name: string): HistorySource {
@@ -72,14 +74,14 @@ function copyPipe(pipe: number, path: string, name: string): HistorySource {
     copy.close();
     throw error instanceof LineError ? usageFailure(error.describe(name)) : error;
   }
-  return { name, size: copy.size, lines: () => copy.lines(), close: () => copy.close() };
+  return { name, size: copy.size, chunks: () => copy.chunks(), lines: () => copy.lines(), close: () => copy.close() };
 }
 
 /**
  * Returns 0 at the end of the file. Standard input can be a non-blocking pipe, which fails with EAGAIN while its writer
  * is behind.
  */
-export function readWhenReady(file: number, buffer: Uint8Array): number {
+function readWhenReady(file: number, buffer: Uint8Array): number {
   for (;;) {
     try {
       return readSync(file, buffer);
