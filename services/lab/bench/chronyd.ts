@@ -5,13 +5,15 @@
  * The benchmark reads each client and the server over NTP, without the relay. A client's error is its offset minus the
  * server's offset. The host's clock and the error of the reading itself cancel out in this subtraction.
  */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { removePath } from '../../common/held-files.ts';
 import { privateFolder } from '../client/run-file.ts';
 import { Failure } from '../failure.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
+import { type Child, explainExit, startChild } from './child.ts';
 import { NtpClient } from './ntp-client.ts';
 import { type LinkDelays, type Relay, startRelay } from './relay.ts';
 
@@ -44,11 +46,11 @@ const clientCount = 3;
 /** If `delays` is `undefined`, the clients connect directly to the server. */
 export async function startChrony(delays: LinkDelays | undefined, seed: number): Promise<Chrony> {
   const folder = mkdtempSync(join(privateFolder(), `cluster-${process.pid}-chrony-`));
-  const daemons: ChildProcess[] = [];
+  const daemons: Child[] = [];
   /** Why the first daemon that has ended did so. */
   let failure: string | undefined;
   const cleanUp = (): void => {
-    for (const daemon of daemons) daemon.kill('SIGKILL');
+    for (const daemon of daemons) daemon.stop();
     removePath(folder);
   };
   process.once('exit', cleanUp);
@@ -65,17 +67,8 @@ export async function startChrony(delays: LinkDelays | undefined, seed: number):
     ];
     writeFileSync(file, `${[...common, ...lines].join('\n')}\n`, { mode: 0o600 });
     const asRoot = process.getuid?.() === 0 ? ['-u', 'root'] : ['-U'];
-    const daemon = spawn('chronyd', ['-x', '-d', ...asRoot, '-f', file], {
-      env,
-      stdio: ['ignore', 'ignore', 'pipe'],
-      detached: true,
-    });
-    let lastOutput = '';
-    daemon.stderr.setEncoding('utf8').on('data', (text: string) => (lastOutput = (lastOutput + text).slice(-1_000)));
-    daemon.once('error', (error) => (failure ??= error.message));
-    daemon.once('close', (code, signal) => {
-      failure ??= lastOutput.trim().split('\n').at(-1) || `it ended with ${signal ?? `code ${code}`}`;
-    });
+    const daemon = startChild('chronyd', ['-x', '-d', ...asRoot, '-f', file], { env, stopSignal: 'SIGKILL' });
+    void daemon.result.then((result) => (failure ??= explainExit(result)));
     daemons.push(daemon);
   }
 

@@ -3,10 +3,12 @@
  * each lock and unlock costs one HTTP request. Before etcd grants the lock, it replicates the decision and writes it to
  * disk; Lockstep does neither.
  */
+
 import { parseJson } from '../../../shared/core/json.ts';
-import { sendRequest as request } from '../client/request.ts';
+import { trueNow } from '../../common/clock.ts';
 import { startEtcd } from './etcd.ts';
-import { type TimedSection, trueNow } from './subject.ts';
+import { postToEtcd } from './etcd-status.ts';
+import type { TimedSection } from './subject.ts';
 
 /** Longer than the benchmark, because the lease is never renewed. */
 const leaseSeconds = 600;
@@ -14,8 +16,8 @@ const leaseSeconds = 600;
 const lockTimeoutMs = 600_000;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-export async function measureEtcdLock(version: string, entries: number): Promise<readonly TimedSection[]> {
-  const cluster = await startEtcd(version);
+export async function measureEtcdLock(entries: number): Promise<readonly TimedSection[]> {
+  const cluster = await startEtcd();
   try {
     await cluster.ready();
     const sections: TimedSection[] = [];
@@ -28,15 +30,8 @@ export async function measureEtcdLock(version: string, entries: number): Promise
 
 /** One client, which takes and releases the lock until `sections` has enough entries. */
 export async function contend(port: number, sections: TimedSection[], entries: number): Promise<void> {
-  const post = async (path: string, body: object): Promise<Readonly<Record<string, string>>> => {
-    const answer = await request(`http://127.0.0.1:${port}/v3/${path}`, {
-      method: 'POST',
-      body: JSON.stringify(body),
-      sendsBodyAtOnce: true,
-      timeoutMs: lockTimeoutMs,
-    });
-    return parseJson(answer.body) as Readonly<Record<string, string>>;
-  };
+  const post = async (path: string, body: object): Promise<Readonly<Record<string, string>>> =>
+    parseJson(await postToEtcd(port, path, body, lockTimeoutMs)) as Readonly<Record<string, string>>;
   const { ID: lease } = await post('lease/grant', { TTL: leaseSeconds });
   while (sections.length < entries) {
     const { key } = await post('lock/lock', { name: base64('section'), lease });

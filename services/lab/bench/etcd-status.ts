@@ -1,5 +1,6 @@
 /** Reads the status of an etcd member, and tracks when its leader changed. */
-import { Agent, request } from 'node:http';
+import { parseJson } from '../../../shared/core/json.ts';
+import { sendRequest } from '../client/request.ts';
 import { loopback } from '../launcher/ports.ts';
 
 export interface EtcdStatus {
@@ -19,44 +20,23 @@ export interface LeaderReport {
   readonly polledAt: number;
 }
 
-const agent = new Agent({ keepAlive: true });
-const timeoutMs = 1_000;
-
 /** Returns `undefined` if the member does not answer. */
-export function fetchEtcdStatus(port: number): Promise<EtcdStatus | undefined> {
-  return new Promise((resolve) => {
-    const giveUp = (): void => resolve(undefined);
-    const poll = request(
-      { host: loopback, port, path: '/v3/maintenance/status', method: 'POST', agent, timeout: timeoutMs },
-      (response) => {
-        let text = '';
-        response.setEncoding('utf8').on('data', (chunk: string) => {
-          text += chunk;
-        });
-        response.once('end', () => resolve(parseStatus(text)));
-        response.once('error', giveUp);
-      },
-    );
-    poll.once('timeout', () => poll.destroy());
-    poll.once('error', giveUp);
-    poll.end('{}');
-  });
+export const fetchEtcdStatus = (port: number): Promise<EtcdStatus | undefined> =>
+  postToEtcd(port, 'maintenance/status', {}, 1_000).then(parseStatus, () => undefined);
+
+/** Calls a member through its JSON gateway, and returns the text of the answer. */
+export async function postToEtcd(port: number, path: string, body: object, timeoutMs: number): Promise<string> {
+  const options = { method: 'POST', body: JSON.stringify(body), sendsBodyAtOnce: true, timeoutMs } as const;
+  return (await sendRequest(`http://${loopback}:${port}/v3/${path}`, options)).body;
 }
 
 /** etcd encodes 64-bit numbers as strings, and omits those that are zero. */
 export function parseStatus(text: string): EtcdStatus | undefined {
-  try {
-    const { header, leader, raftIndex, raftTerm } = JSON.parse(text) as {
-      readonly header?: { readonly member_id?: string };
-      readonly leader?: string;
-      readonly raftIndex?: string;
-      readonly raftTerm?: string;
-    };
-    if (header?.member_id === undefined || raftIndex === undefined || raftTerm === undefined) return undefined;
-    return { self: header.member_id, leader: leader === '0' ? undefined : leader, raftIndex, raftTerm };
-  } catch {
-    return undefined;
-  }
+  const { header, leader, raftIndex, raftTerm } = (parseJson(text) ?? {}) as Partial<EtcdStatus> & {
+    readonly header?: { readonly member_id?: string };
+  };
+  if (header?.member_id === undefined || raftIndex === undefined || raftTerm === undefined) return undefined;
+  return { self: header.member_id, leader: leader === '0' ? undefined : leader, raftIndex, raftTerm };
 }
 
 export function updateLeaderReport(

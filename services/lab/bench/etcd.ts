@@ -7,7 +7,7 @@
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { removePath } from '../../common/held-files.ts';
@@ -25,7 +25,6 @@ interface Member {
 }
 
 export interface Etcd extends BenchSubject {
-  readonly version: string;
   /**
    * The measurement's uncertainty: the longest time between the poll before a change of leader and the poll after it.
    */
@@ -46,7 +45,7 @@ export function etcdVersion(): string | undefined {
   return status === 0 ? (/etcd Version: (\S+)/.exec(stdout)?.[1] ?? 'of unknown version') : undefined;
 }
 
-export async function startEtcd(version: string): Promise<Etcd> {
+export async function startEtcd(): Promise<Etcd> {
   const folder = mkdtempSync(join(privateFolder(), `cluster-${process.pid}-etcd-`));
   const members: Member[] = [];
   for (const name of names)
@@ -62,7 +61,6 @@ export async function startEtcd(version: string): Promise<Etcd> {
   function startMember(member: Member): void {
     const { name, client, peer } = member;
     const urls = { client: `http://${loopback}:${client}`, peer: `http://${loopback}:${peer}` };
-    const log = openSync(join(folder, `${name}.log`), 'a', 0o600);
     const flags = {
       name,
       'data-dir': join(folder, name),
@@ -80,12 +78,11 @@ export async function startEtcd(version: string): Promise<Etcd> {
       Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`),
       {
         detached: true,
-        stdio: ['ignore', log, log],
+        stdio: 'ignore',
         env: Object.fromEntries(Object.entries(process.env).filter(([variable]) => !variable.startsWith('ETCD_'))),
       },
     );
     member.child.once('error', () => undefined);
-    closeSync(log);
   }
 
   /** Resolves when all five members follow one leader and have the same log. */
@@ -124,16 +121,14 @@ export async function startEtcd(version: string): Promise<Etcd> {
   }
 
   for (const member of members) startMember(member);
-  const stop = (): Promise<void> => {
+  const stop = async (): Promise<void> => {
     process.off('exit', cleanUp);
     cleanUp();
-    return Promise.resolve();
   };
   return {
     system: 'etcd',
     mode: null,
     settings: 'default',
-    version,
     trial,
     stop,
     resolutionMs: () => maxPollGapUs / 1_000,

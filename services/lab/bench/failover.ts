@@ -48,7 +48,7 @@ export async function runFailoverBench(
       for (const mode of modes)
         subjects.push(await startLockstep({ on: plan.on, mode, settings, seed: plan.seed, restMs: plan.restMs }));
     }
-    const etcdCluster: Etcd | undefined = plan.etcd === undefined ? undefined : await startEtcd(plan.etcd);
+    const etcdCluster: Etcd | undefined = plan.etcd === undefined ? undefined : await startEtcd();
     if (etcdCluster !== undefined) subjects.push(etcdCluster);
     const summarise = (cases: readonly FailoverCase[]): FailoverResult => ({
       cases: compareWithEtcd(cases),

@@ -41,7 +41,7 @@ export async function runMutexBench(
 ): Promise<readonly LockResult[]> {
   const locks = [
     ...benchmarkedLocks.map((system) => ({ system, measure: () => measureLockstepLock(system, entries, seed) })),
-    ...(etcd === undefined ? [] : [{ system: 'etcd', measure: () => measureEtcdLock(etcd, entries) }]),
+    ...(etcd === undefined ? [] : [{ system: 'etcd', measure: () => measureEtcdLock(entries) }]),
   ];
   const measured: Omit<LockResult, 'ofEtcd'>[] = [];
   for (const { system, measure } of locks) {

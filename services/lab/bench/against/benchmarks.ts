@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { etcdVersion } from '../etcd.ts';
-import { runCommand, runJsonCommand } from './checkout.ts';
+import { runJsonCommand } from './checkout.ts';
 import type { Measurement, MeasurementContext } from './measurement.ts';
 
 const simulatorOutput = z.object({ clusterHoursPerCpuMinute: z.number(), eventsPerSecond: z.number() });
@@ -61,7 +61,6 @@ const failoverOutput = z.object({
       system: z.string(),
       mode: z.string().nullable(),
       settings: z.string(),
-      fault: z.string(),
       medianMs: z.number(),
     }),
   ),
@@ -73,25 +72,15 @@ export const failover: Measurement = {
   quotients: ['classic', 'safe'].map(toEtcd),
   async measure(context) {
     const args = [
-      'bench',
-      'failover',
-      '--trials',
-      '1',
+      ...['bench', 'failover', '--fault', 'pause', '--trials', '1'],
       ...baselineArgs(context),
       ...(context.quick ? ['--rest', '0'] : []),
     ];
     for (const { checkout, show, record } of context.turns()) {
       show('bench failover');
-      // A checkout without `--fault` also kills its leaders, which doubles the time. The same clusters run in both
-      // cases.
-      const canSelect = (await runCommand(checkout, ['bench', 'failover', '--help'])).stdout.includes('--fault ');
-      const { cases } = await runJsonCommand(
-        checkout,
-        [...args, ...(canSelect ? ['--fault', 'pause'] : [])],
-        failoverOutput,
-      );
-      for (const { system, mode, settings, fault, medianMs } of cases) {
-        if (fault === 'pause' && settings === 'default') record(mode ?? system, 'ms', medianMs);
+      const { cases } = await runJsonCommand(checkout, args, failoverOutput);
+      for (const { system, mode, settings, medianMs } of cases) {
+        if (settings === 'default') record(mode ?? system, 'ms', medianMs);
       }
     }
   },

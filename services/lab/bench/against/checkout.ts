@@ -79,12 +79,8 @@ export const commandFailure = ({ folder }: Checkout, args: readonly string[], re
   new Failure(`lockstep ${args.join(' ')} failed in ${folder}: ${explainExit(result)}`);
 
 /** Throws if the command fails, because the figure of a failed command means nothing. */
-export async function runCommand(
-  checkout: Checkout,
-  args: readonly string[],
-  options?: CommandOptions,
-): Promise<ChildResult> {
-  const result = await startCommand(checkout, args, options).result;
+export async function runCommand(checkout: Checkout, args: readonly string[]): Promise<ChildResult> {
+  const result = await startCommand(checkout, args).result;
   if (result.code !== 0) throw commandFailure(checkout, args, result);
   return result;
 }

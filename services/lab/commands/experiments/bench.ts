@@ -43,6 +43,9 @@ interface Flags {
   readonly json?: boolean;
 }
 
+const createBaselineOption = (): Option =>
+  new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd');
+
 export function registerBench(program: Command): void {
   const bench = program
     .command('bench')
@@ -66,11 +69,7 @@ export function registerBench(program: Command): void {
       ).choices(leaderFaults),
     )
     .option('--trials <n>', 'trials per cluster and fault', integerIn(1, 100), 10)
-    .addOption(
-      new Option('--with <system>', 'system to compare with, if it is installed')
-        .choices(['etcd', 'none'])
-        .default('etcd'),
-    )
+    .addOption(createBaselineOption())
     .option(
       '--rest <seconds>',
       'time without elections before each trial; below 20, backoff delays the election that is measured',
@@ -85,11 +84,7 @@ export function registerBench(program: Command): void {
     .description('measure the entries per second and the handover time of five contenders for the critical section')
     .addHelpText('before', examples)
     .option('--entries <n>', 'entries per lock', integerIn(100, 20_000), 2_000)
-    .addOption(
-      new Option('--with <system>', 'system to compare with, if it is installed')
-        .choices(['etcd', 'none'])
-        .default('etcd'),
-    )
+    .addOption(createBaselineOption())
     .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', parseSeedOption)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchMutex);
