@@ -51,6 +51,7 @@ export function createTemporaryProject({
   }
 
   async function compose(...args: readonly string[]): Promise<string> {
+    signal?.throwIfAborted();
     isRunningCommand = true;
     const child = startChild('docker', [...prefix, ...args], { cwd, env, stopSignal: 'SIGKILL' });
     signal?.addEventListener('abort', child.stop);
