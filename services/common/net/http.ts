@@ -4,7 +4,7 @@
  *
  * No browser should connect here, so every WebSocket upgrade with an `Origin` header is rejected.
  */
-import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import type { IncomingMessage, RequestListener } from 'node:http';
 import type { Duplex } from 'node:stream';
 import helmet from 'helmet';
 import { type WebSocket, WebSocketServer } from 'ws';
@@ -16,10 +16,6 @@ import { socketLimits } from './socket-limits.ts';
 export interface RouteSources {
   /** The conditions for readiness that are not met yet; empty once the program is ready. */
   missing(): readonly string[];
-  /** Extra fields for the body of `/readyz`. */
-  readiness?(): object;
-  /** Extra fields for the body of an error response. */
-  readonly errorFields?: object;
   /** The body of `/state`, which only a node serves. */
   state?(): unknown;
   readonly metrics?: Scrape;
@@ -85,15 +81,13 @@ export function rejectUpgrade(socket: Duplex, status: string): void {
  */
 export function createRoutes(
   isKnownHost: HostCheck,
-  { missing, readiness, errorFields, state, metrics, targets }: RouteSources,
+  { missing, state, metrics, targets }: RouteSources,
 ): RequestListener {
-  const headers = securityHeaders();
-  const failure = (status: number, error: string): Answer => json({ ...errorFields, error }, status);
   const ready = (): Answer => {
     const unmet = missing();
-    return json({ ready: unmet.length === 0, missing: unmet, ...readiness?.() }, unmet.length === 0 ? 200 : 503);
+    return json({ ready: unmet.length === 0, missing: unmet }, unmet.length === 0 ? 200 : 503);
   };
-  const routes = new Map<string, Route | undefined>([
+  const routes = new Map<string | undefined, Route | undefined>([
     ['/healthz', () => json({ ok: true })],
     ['/readyz', ready],
     ['/state', state && (() => json(state()))],
@@ -103,7 +97,8 @@ export function createRoutes(
 
   function answer({ method, url = '', headers: { host } }: IncomingMessage): ReturnType<Route> {
     if (!isKnownHost(host)) return failure(403, 'the Host header is not a name of this cluster');
-    const route = method === 'GET' || method === 'HEAD' ? (routes.get(url) ?? routes.get(routeNameOf(url))) : undefined;
+    const route =
+      method === 'GET' || method === 'HEAD' ? routes.get(URL.parse(url, 'http://node')?.pathname) : undefined;
     return route === undefined ? failure(404, 'not found') : route(host);
   }
 
@@ -114,10 +109,9 @@ export function createRoutes(
     } catch (error) {
       result = failure(500, `internal error: ${error instanceof Error ? error.message : error}`);
     }
-    const body = Buffer.from(result.body);
-    response
-      .writeHead(result.status, [...headers, 'Content-Type', result.type, 'Content-Length', `${body.length}`])
-      .end(body);
+    securityHeaders(request, response, () => undefined);
+    const length = Buffer.byteLength(result.body);
+    response.writeHead(result.status, { 'Content-Type': result.type, 'Content-Length': length }).end(result.body);
   };
 }
 
@@ -136,25 +130,9 @@ const json = (value: unknown, status = 200): Answer => ({
   body: JSON.stringify(value),
 });
 
-/**
- * The path of a request target, in lower case and without a final slash. A proxy may send a whole URL as the target.
- */
-const routeNameOf = (url: string): string =>
-  url
-    .toLowerCase()
-    .replace(/^https?:\/\/[^/]*/, '')
-    .replace(/\/?([?#].*)?$/, '');
+const failure = (status: number, error: string): Answer => json({ error }, status);
 
-/** Helmet's headers, as names and values in turn. They are the same for every response. */
-function securityHeaders(): readonly string[] {
-  const headers: string[] = [];
-  const response = {
-    setHeader: (name: string, value: string) => headers.push(name, value),
-    removeHeader: () => undefined,
-  };
-  helmet({
-    contentSecurityPolicy: { useDefaults: false, directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] } },
-    strictTransportSecurity: false,
-  })({} as IncomingMessage, response as unknown as ServerResponse, () => undefined);
-  return headers;
-}
+const securityHeaders = helmet({
+  contentSecurityPolicy: { useDefaults: false, directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] } },
+  strictTransportSecurity: false,
+});

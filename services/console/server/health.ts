@@ -28,11 +28,8 @@ export function createHealthPort(
     targetsOf(cluster, namespaceSuffixOf(host, namespace));
   const missing = (): readonly string[] =>
     monitor.snapshot.up.size > 0 ? [] : [`a node: none of the ${monitor.nodes.length} nodes is reporting`];
-  const readiness = (): object => ({
-    ok: missing().length === 0,
-    up: monitor.snapshot.up.size,
-    nodes: monitor.nodes.length,
-  });
-  const answers = { missing, readiness, errorFields: { ok: false }, metrics, targets };
-  return openPort(createRoutes(createHostCheck(cluster, namespace), answers), maxAnonymousConnections);
+  return openPort(
+    createRoutes(createHostCheck(cluster, namespace), { missing, metrics, targets }),
+    maxAnonymousConnections,
+  );
 }

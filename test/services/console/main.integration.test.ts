@@ -138,9 +138,7 @@ describe('the console', () => {
     expect(await sendRequest(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
     await expect.poll(async () => (await sendRequest(metrics, '/readyz')).status).toBe(200);
     const readiness = async () => JSON.parse((await sendRequest(metrics, '/readyz')).text);
-    await expect
-      .poll(readiness, { timeout: 30_000 })
-      .toEqual({ ready: true, missing: [], ok: true, up: nodes.length, nodes: nodes.length });
+    await expect.poll(readiness, { timeout: 30_000 }).toEqual({ ready: true, missing: [] });
     for (const path of ['/healthz', '/metrics']) {
       expect(await sendRequest(metrics, path, { method: 'HEAD' })).toMatchObject({ status: 200, text: '' });
       expect((await sendRequest(metrics, `${path}?probe=1`)).status).toBe(200);
@@ -159,7 +157,7 @@ describe('the console', () => {
       await expect.poll(async () => (await sendRequest(metrics, '/metrics')).text).toContain(line);
     expect(text).toMatch(/^lockstep_build_info\{version="[\d.]+",wire="\d+",node_version="24\.[\d.]+"\} 1$/m);
     const unknown = await sendRequest(metrics, '/api/state');
-    expect([unknown.status, JSON.parse(unknown.text)]).toEqual([404, { ok: false, error: 'not found' }]);
+    expect([unknown.status, JSON.parse(unknown.text)]).toEqual([404, { error: 'not found' }]);
   });
 
   it('is not ready while no node is up, and reports how many it expects', async () => {
@@ -168,7 +166,10 @@ describe('the console', () => {
     const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.workspace, ports: absent });
     await startConsole({ ...env, CLUSTER }).waitForLine(/started, monitoring/);
     const { status, text } = await sendRequest(metrics, '/readyz');
-    expect([status, JSON.parse(text)]).toMatchObject([503, { ready: false, ok: false, up: 0, nodes: nodes.length }]);
+    expect([status, JSON.parse(text)]).toEqual([
+      503,
+      { ready: false, missing: [`a node: none of the ${nodes.length} nodes is reporting`] },
+    ]);
   });
 
   it('does not start with an invalid environment, and lists every error', async () => {
