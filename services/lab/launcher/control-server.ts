@@ -3,7 +3,7 @@
  * restart processes, even if the console is the target or is down. Every request needs the operator token, the secret
  * in the URL that `lockstep up` prints.
  */
-import type { Server } from 'node:http';
+import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { Duration } from '../../../shared/core/time.ts';
@@ -64,7 +64,7 @@ export async function openControlServer(
       .then((result) => respond(200, result))
       .catch(() => respond(400, { ok: false, error: 'this is not a valid request' }));
   }, maxUnauthenticated);
-  await listen(server);
+  await once(server.listen(0, loopback), 'listening');
   return {
     url: `http://${loopback}:${(server.address() as AddressInfo).port}`,
     close: () => {
@@ -73,12 +73,6 @@ export async function openControlServer(
     },
   };
 }
-
-const listen = (server: Server): Promise<void> =>
-  new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(0, loopback, resolve);
-  });
 
 const isLauncherRequest = (body: unknown): body is LauncherRequest =>
   typeof body === 'object' &&

@@ -12,6 +12,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
 import { processErrorsOf, type Result } from '../../../shared/monitor/commands/results.ts';
@@ -103,7 +104,7 @@ export class Launcher {
     for (const { logFile } of this.#programs.values()) rotateLog(logFile);
   }, rotateEveryMs).unref();
   readonly #key = randomBytes(32);
-  readonly #timedFaults = createTimedFaults((command, name) => this.#enqueue(command, name));
+  readonly #timedFaults = createTimedFaults((command, name) => this.#run(command, name));
   /** Kills, pauses or restarts a process from outside. Commands for the same process run in order. */
   readonly control = this.#timedFaults.control;
   #controlServer: ControlServer | undefined;
@@ -180,14 +181,10 @@ export class Launcher {
     );
   }
 
-  #enqueue(command: ProcessCommandName, name: string): Promise<Result> {
+  async #run(command: ProcessCommandName, name: string): Promise<Result> {
     const program = this.#programs.get(name);
-    if (program === undefined) return Promise.resolve(refusal(`there is no node ${name}`));
-    const pending = program.queue
-      .then(() => this.#execute(program, command))
-      .catch((error) => refusal(`${command} ${name}: ${reasonOf(error)}`));
-    program.queue = pending;
-    return pending;
+    if (program === undefined) return refusal(`there is no node ${name}`);
+    return this.#execute(program, command).catch((error) => refusal(`${command} ${name}: ${reasonOf(error)}`));
   }
 
   /**
@@ -269,7 +266,7 @@ export class Launcher {
     try {
       await waitUntilListening(program);
     } catch (error) {
-      return refusal(error instanceof Error ? error.message : String(error));
+      return refusal(reasonOf(error));
     }
     this.#publishRunFile();
     return { ok: true };
@@ -303,7 +300,6 @@ export class Launcher {
       start: spawnChild,
       child: spawnChild(),
       isExitExpected: false,
-      queue: Promise.resolve(),
     };
     return program;
   }
@@ -360,20 +356,15 @@ interface ManagedProcess {
   isExitExpected: boolean;
   /** Resumes a paused process after the maximum fault duration. */
   resumeTimer?: NodeJS.Timeout;
-  queue: Promise<unknown>;
 }
 
 const refusal = (error: string): Result => ({ ok: false, error });
 
 /** Waits until the process listens. If it exits instead, throws a `Failure` with its last log lines. */
 async function waitUntilListening({ name, child }: ManagedProcess): Promise<void> {
-  const timeout = AbortSignal.timeout(readyWithinMs);
-  const timedOut = new Promise<never>((_, reject) => {
-    timeout.addEventListener('abort', () =>
-      reject(cannotStart(`${name} did not start listening within ${readyWithinMs / 1_000} s`)),
-    );
-  });
-  if (await Promise.race([child.ready, timedOut])) return;
+  const isReady = await Promise.race([child.ready, sleep(readyWithinMs, undefined, { ref: false })]);
+  if (isReady === undefined) throw cannotStart(`${name} did not start listening within ${readyWithinMs / 1_000} s`);
+  if (isReady) return;
   const { code } = await child.exited;
   const why = (await child.explainExit(3)).join(' | ');
   const message = `${name} could not start: ${why === '' ? `it exited with code ${code}` : why}`;

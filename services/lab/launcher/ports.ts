@@ -5,8 +5,10 @@
  * All ports are tested before any process starts, so that a cluster never starts only in part. The error for an
  * unavailable port gives the reason. It also suggests a port that was tested and works.
  */
+
 import { createSocket } from 'node:dgram';
-import { createServer } from 'node:net';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { consoleId } from '../../common/cluster.ts';
 import { cannotStart, reasonOf, usageFailure } from '../failure.ts';
 
@@ -133,15 +135,16 @@ const portOwners = (nodes: readonly PortOwner[]): readonly PortOwner[] => [
 const probeNodePort = async (port: number): Promise<string | undefined> =>
   (await probeTcpPort(port)) ?? (await probeUdpPort(port));
 
-export const findFreePort = (): Promise<number> =>
-  new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen({ port: 0, host: loopback }, () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : defaultConsolePort));
-    });
-  });
+/** Opens a TCP port and closes it again. Resolves to its number. */
+async function tryPort(port: number): Promise<number> {
+  const server = createServer().listen({ port, host: loopback, exclusive: true });
+  await once(server, 'listening');
+  const address = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return address.port;
+}
+
+export const findFreePort = (): Promise<number> => tryPort(0);
 
 /**
  * Returns the first free port after `port` that no node needs. If `port` is below 1024, the search starts at the
@@ -172,13 +175,8 @@ async function findFreeBase(nodes: readonly PortOwner[], near?: number): Promise
 }
 
 /** Returns why the port cannot be opened, or `undefined` if it can. */
-function probeTcpPort(port: number): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', (error) => resolve(describeListenError(error)));
-    server.listen({ port, host: loopback, exclusive: true }, () => server.close(() => resolve(undefined)));
-  });
-}
+const probeTcpPort = (port: number): Promise<string | undefined> =>
+  tryPort(port).then(() => undefined, describeListenError);
 
 function probeUdpPort(port: number): Promise<string | undefined> {
   return new Promise((resolve) => {

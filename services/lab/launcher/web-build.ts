@@ -4,7 +4,7 @@
  * Vite is a development dependency and is not in the Docker image, so it is spawned instead of imported. A failed build
  * must not prevent the cluster from starting.
  */
-import { spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { globSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -43,22 +43,14 @@ export async function buildWebUi(): Promise<string | undefined> {
 async function runVite(): Promise<string | undefined> {
   const vite = findVite();
   if (vite === undefined) return 'the build tools are not installed';
+  const args = [vite, 'build', 'services/web', '--logLevel', 'error', '--configLoader', 'native'];
   return new Promise((resolve) => {
-    const builder = spawn(
-      process.execPath,
-      [vite, 'build', 'services/web', '--logLevel', 'error', '--configLoader', 'native'],
-      {
-        cwd: root,
-        stdio: ['ignore', 'ignore', 'pipe'],
-      },
-    );
-    let output = '';
-    builder.stderr.setEncoding('utf8').on('data', (text: string) => {
-      output += text;
-    });
-    builder.once('error', (error) => resolve(error.message));
-    builder.once('close', (code) =>
-      resolve(code === 0 ? undefined : (summariseBuildError(output) ?? `the build exited with code ${code}`)),
+    execFile(process.execPath, args, { cwd: root }, (error, _, output) =>
+      resolve(
+        error === null
+          ? undefined
+          : (summariseBuildError(output) ?? `the build ended with ${error.signal ?? `code ${error.code}`}`),
+      ),
     );
   });
 }
