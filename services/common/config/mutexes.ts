@@ -6,24 +6,11 @@ import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
 import { delaysOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { quorumsOf } from '../../../shared/runtime/wire/wire.ts';
 import { type Cluster, ledgerOf, membersOf } from '../cluster.ts';
-import { type NetworkValues, networkOf } from './network.ts';
+import { networkOf } from './network.ts';
 import type { VariableValues } from './variables.ts';
 
-export type MutexValues = NetworkValues &
-  Pick<
-    VariableValues,
-    | 'MUTEX'
-    | 'MUTEX_THINK_MS'
-    | 'MUTEX_HOLD_MS'
-    | 'MUTEX_LEASE_MS'
-    | 'MUTEX_ON_CRASH'
-    | 'MUTEX_QUORUMS'
-    | 'MUTEX_YIELDS'
-    | 'MUTEX_TREE'
-  >;
-
 /** Returns `undefined` for MUTEX=off. */
-export function mutexConfig(values: MutexValues, cluster: Cluster): MutexConfig | undefined {
+export function mutexConfig(values: VariableValues, cluster: Cluster): MutexConfig | undefined {
   const { workload, ...defaults } = mutexConfigOf({}, delaysOf(networkOf(values)));
   const { MUTEX: algorithm = defaults.algorithm, MUTEX_HOLD_MS: holdRange } = values;
   if (algorithm === 'off') return undefined;
@@ -52,7 +39,7 @@ export function mutexConfig(values: MutexValues, cluster: Cluster): MutexConfig 
 const planeSizes: readonly number[] = [7, 13];
 
 /** Returns an error if MUTEX_QUORUMS does not fit the members of the cluster. */
-export function validateQuorums({ MUTEX_QUORUMS }: MutexValues, cluster: Cluster | undefined): readonly string[] {
+export function validateQuorums({ MUTEX_QUORUMS }: VariableValues, cluster: Cluster | undefined): readonly string[] {
   const ids = membersOf(cluster ?? []);
   if (cluster !== undefined && typeof MUTEX_QUORUMS === 'object') {
     const fits = MUTEX_QUORUMS.length === ids.length && MUTEX_QUORUMS.flat().every((id) => ids.includes(id));

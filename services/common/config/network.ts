@@ -23,8 +23,6 @@ import { nameResolverOf } from '../../../shared/simulation/scenario/fault-comman
 import type { Cluster } from '../cluster.ts';
 import type { VariableValues } from './variables.ts';
 
-export type NetworkValues = Pick<VariableValues, 'LINK_DELAY' | 'LINKS'>;
-
 function parseLinks(text: string, names: NameResolver): readonly ParsedFault<LinkFault<string>>[] {
   const entries = text.split(';').filter((entry) => entry.trim() !== '');
   return entries.map((entry) => {
@@ -40,7 +38,7 @@ function parseLinks(text: string, names: NameResolver): readonly ParsedFault<Lin
  * Returns the link delays. Node names are not checked here, and malformed entries are skipped: `readConfig` reports
  * both kinds of error.
  */
-export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
+export function networkOf({ LINK_DELAY, LINKS = '' }: VariableValues): Network {
   const links = parseLinks(LINKS, { node: (name) => name }).flatMap((entry) =>
     entry.ok && entry.fault.verb === 'delay' ? [entry.fault] : [],
   );
@@ -49,7 +47,7 @@ export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
 
 /** The faults of LINKS, or an error message. */
 export function linkFaultsOf(
-  { LINKS = '' }: NetworkValues,
+  { LINKS = '' }: VariableValues,
   cluster: Cluster,
 ): readonly LastingLinkFault<string>[] | string {
   const entries = parseLinks(LINKS, nameResolverOf({ nodes: cluster, messages: messageKinds }));
@@ -62,7 +60,7 @@ export function linkFaultsOf(
 }
 
 /** The link rules of LINKS, or an error message. */
-export function linkRulesOf(values: NetworkValues, cluster: Cluster): readonly LinkRule[] | string {
+export function linkRulesOf(values: VariableValues, cluster: Cluster): readonly LinkRule[] | string {
   const faults = linkFaultsOf(values, cluster);
   return typeof faults === 'string'
     ? faults

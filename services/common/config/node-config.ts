@@ -96,41 +96,28 @@ export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
     typeof links === 'string'
   )
     return { ok: false, errors };
-  const {
-    LISTEN_HOST,
-    STATE_DIR,
-    OFFSET_MS,
-    DRIFT_PPM,
-    WANDER_PPM,
-    MODE,
-    SEED,
-    PING_MS,
-    NTP_PORT,
-    TRUE_TIME,
-    LOG_LEVEL,
-    LOG_FORMAT,
-  } = values as Required<VariableValues>;
-  const oscillator = { offset: OFFSET_MS, drift: DRIFT_PPM, wander: WANDER_PPM };
-  const seed = SEED ?? randomInt(2 ** 32);
+  const valid = values as Required<VariableValues>;
+  const oscillator = { offset: valid.OFFSET_MS, drift: valid.DRIFT_PPM, wander: valid.WANDER_PPM };
+  const seed = valid.SEED ?? randomInt(2 ** 32);
   const config = {
     cluster,
     self,
     key,
-    listenHost: LISTEN_HOST,
+    listenHost: valid.LISTEN_HOST,
     namespace: values.KUBERNETES_NAMESPACE,
-    stateDir: STATE_DIR,
+    stateDir: valid.STATE_DIR,
     oscillator,
     node,
     program: self.role === 'member' ? programConfig(values) : undefined,
-    mode: MODE,
+    mode: valid.MODE,
     rules: buildLinkRules(values, links),
     seed,
-    pingMs: PING_MS,
-    ntpPort: NTP_PORT,
-    trueTime: TRUE_TIME,
+    pingMs: valid.PING_MS,
+    ntpPort: valid.NTP_PORT,
+    trueTime: valid.TRUE_TIME,
     waitForPrometheus: values.WAIT_FOR_PROMETHEUS ?? null,
-    logLevel: LOG_LEVEL,
-    logFormat: LOG_FORMAT,
+    logLevel: valid.LOG_LEVEL,
+    logFormat: valid.LOG_FORMAT,
   };
   return { ok: true, config };
 }
