@@ -1,5 +1,7 @@
 /** Validates the frames that the web UI sends to the console. */
+
 import { z } from 'zod';
+import { parseJson } from '../../../shared/core/json.ts';
 import type { ViewerFrame } from '../../../shared/monitor/frames/live-frames.ts';
 
 const viewerFrame = z.discriminatedUnion('type', [
@@ -15,11 +17,5 @@ const viewerFrame = z.discriminatedUnion('type', [
 ]);
 
 /** Returns `undefined` if the text is not a valid frame. */
-export function decodeViewerFrame(text: string): ViewerFrame | undefined {
-  try {
-    const parsed = viewerFrame.safeParse(JSON.parse(text));
-    return parsed.success ? (parsed.data as ViewerFrame) : undefined;
-  } catch {
-    return undefined;
-  }
-}
+export const decodeViewerFrame = (text: string): ViewerFrame | undefined =>
+  viewerFrame.safeParse(parseJson(text)).data as ViewerFrame | undefined;

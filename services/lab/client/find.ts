@@ -79,7 +79,6 @@ export function selectCluster(
   checkout: string,
   composeFolder: string = checkout,
 ): RunningCluster {
-  const isThisCheckout = (folder: string): boolean => realPath(folder) === realPath(checkout);
   if (project !== undefined) {
     const [named] = projectsIn(found.containers()).filter(({ name }) => name === project);
     if (named === undefined)
@@ -87,7 +86,7 @@ export function selectCluster(
     return containerCluster(named);
   }
   const runs = found.runs.filter((run) => port === undefined || portOf(run) === port);
-  const own = runs.filter((run) => isThisCheckout(run.checkout));
+  const own = runs.filter((run) => realPath(run.checkout) === realPath(checkout));
   if (own.length > 1)
     throw new Failure(
       `several clusters were started from this folder: set CONSOLE_PORT to one of ${own.map(portOf).join(', ')}`,

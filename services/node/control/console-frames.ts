@@ -1,5 +1,7 @@
 /** Validates the frames (WebSocket messages) that a console sends to a node over `/history`. */
+
 import { z } from 'zod';
+import { parseJson } from '../../../shared/core/json.ts';
 
 const frame = z.discriminatedUnion('type', [
   /**
@@ -16,10 +18,5 @@ const frame = z.discriminatedUnion('type', [
 ]);
 
 /** Returns `undefined` for an invalid frame. */
-export function decodeConsoleFrame(text: string): z.infer<typeof frame> | undefined {
-  try {
-    return frame.safeParse(JSON.parse(text)).data;
-  } catch {
-    return undefined;
-  }
-}
+export const decodeConsoleFrame = (text: string): z.infer<typeof frame> | undefined =>
+  frame.safeParse(parseJson(text)).data;
