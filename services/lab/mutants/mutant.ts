@@ -44,15 +44,8 @@ export interface MutantResult {
 export const findBugs = ({ baseline, mutated = baseline, mutate, mutateEvent }: Mutant): readonly Verdict[] =>
   checkScenario(mutated, mutate, mutateEvent);
 
-/** Many mutants share a baseline scenario, so its verdicts are cached. */
-const baselineAlarms = new WeakMap<Scenario, readonly Verdict[]>();
-
 /** Runs the scenario without the bug, and returns its `bug` verdicts. */
-export function findAlarms({ baseline }: Mutant): readonly Verdict[] {
-  const alarms = baselineAlarms.get(baseline) ?? checkScenario(baseline);
-  baselineAlarms.set(baseline, alarms);
-  return alarms;
-}
+export const findAlarms = ({ baseline }: Mutant): readonly Verdict[] => checkScenario(baseline);
 
 export function toMutantResult(
   { name, says, rule }: Mutant,
@@ -68,8 +61,6 @@ export function toMutantResult(
     isCaught: alarms.length === 0 && caughtBy.some((verdict) => verdict.rule === rule),
   };
 }
-
-export const runMutant = (mutant: Mutant): MutantResult => toMutantResult(mutant, findBugs(mutant), findAlarms(mutant));
 
 /** Returns the `bug` verdicts. The run retains no event and has no vector clocks, because no checker reads them. */
 function checkScenario(

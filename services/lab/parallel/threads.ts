@@ -21,8 +21,6 @@ export interface WorkSize {
   readonly parts: number;
   /** The estimated number of simulator steps of all parts. */
   readonly steps: number;
-  /** The memory that one part needs, if it is much. */
-  readonly bytesPerPart?: number;
 }
 
 /**
@@ -37,12 +35,8 @@ const usableShareOfMemory = 0.5;
 /** The memory of the machine, or the limit of the container. */
 export const memoryLimit = (): number => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 
-export function chooseThreadCount(
-  { parts, steps, bytesPerPart = 0 }: WorkSize,
-  jobs: number,
-  memoryBytes = memoryLimit(),
-): number {
-  const fitInMemory = (usableShareOfMemory * memoryBytes) / (bytesPerThread + bytesPerPart);
+export function chooseThreadCount({ parts, steps }: WorkSize, jobs: number, memoryBytes = memoryLimit()): number {
+  const fitInMemory = (usableShareOfMemory * memoryBytes) / bytesPerThread;
   return Math.max(1, Math.floor(Math.min(jobs, parts, steps / minStepsPerThread, fitInMemory)));
 }
 

@@ -97,13 +97,8 @@ export interface Recorded {
 }
 
 /** Like `recordInRealTime`, with the whole history in memory. */
-export async function runInRealTime(
-  scenario: Scenario,
-  on: RealRuntime,
-  seed: number,
-  program?: OwnProgram,
-): Promise<Run> {
-  const { run, events } = await recordInRealTime(scenario, on, seed, { program });
+export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number): Promise<Run> {
+  const { run, events } = await recordInRealTime(scenario, on, seed, {});
   return { ...run, history: [...events] };
 }
 

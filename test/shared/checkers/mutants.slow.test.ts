@@ -1,15 +1,20 @@
 /** In a whole cluster, every mutant is caught by its invariant. The same cluster without the mutant shows no bug. */
 import { expect, it } from 'vitest';
 import { mutants } from '../../../services/lab/mutants/index.ts';
-import { runMutant } from '../../../services/lab/mutants/mutant.ts';
+import { findAlarms, findBugs } from '../../../services/lab/mutants/mutant.ts';
 import { electionNames } from '../../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 
 it.each(mutants)('$name: $says', (mutant) => {
-  const { caughtBy, alarms } = runMutant(mutant);
-  expect(alarms).toEqual([]);
-  expect(caughtBy.map(({ rule }) => rule)).toContain(mutant.rule);
+  expect(findBugs(mutant).map(({ rule }) => rule)).toContain(mutant.rule);
 });
+
+it.each([...new Map(mutants.map((mutant) => [mutant.baseline, mutant])).values()])(
+  '$name has no false alarm',
+  (mutant) => {
+    expect(findAlarms(mutant)).toEqual([]);
+  },
+);
 
 it('each clock algorithm, election and lock has at least three mutants', () => {
   const parts = mutants.map(({ name }) => name.split('/')[0]);

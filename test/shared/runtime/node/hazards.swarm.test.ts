@@ -8,7 +8,7 @@
 import { expect, it } from 'vitest';
 import { singleElectionScenario } from '../../../../services/lab/mutants/clusters.ts';
 import { mutants } from '../../../../services/lab/mutants/index.ts';
-import { runMutant } from '../../../../services/lab/mutants/mutant.ts';
+import { findAlarms, findBugs } from '../../../../services/lab/mutants/mutant.ts';
 import {
   isTimer,
   type Mutation,
@@ -208,7 +208,9 @@ it.each(Object.entries(hazards))('%s', (_, { without, hardened, rule, mutate, ca
 
 it.each(['node/follows-the-past', 'detector/misses-a-restart', 'node/numbers-terms-anew'])('%s', (name) => {
   const bug = mutants.find((mutant) => mutant.name === name) ?? expect.fail(`no ${name}`);
-  swarm(1, (seed) =>
-    expect(runMutant({ ...bug, baseline: { ...bug.baseline, seed } })).toMatchObject({ isCaught: true, alarms: [] }),
-  );
+  swarm(1, (seed) => {
+    const seeded = { ...bug, baseline: { ...bug.baseline, seed } };
+    expect(findBugs(seeded).map(({ rule }) => rule)).toContain(bug.rule);
+    expect(findAlarms(seeded)).toEqual([]);
+  });
 });
