@@ -40,8 +40,6 @@ import { faultRetention, lateShare, toleratedShare, toleratedTimerDrift } from '
 import { describeInferredStart, PresumedCrashes } from './presumed-crashes.ts';
 import { type ClusterSettings, findSettingsConflicts, type SettingsConflict } from './settings.ts';
 
-export type { PlannedEntry };
-
 /** What is known about a cluster's links and faults before its first event. */
 export interface FaultPlan {
   readonly nodes: readonly { readonly id: NodeId; readonly name: string }[];

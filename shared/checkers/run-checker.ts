@@ -7,6 +7,7 @@ import { type ElectionConfig, fixedLeaderConfig } from '../algorithms/elections/
 import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
 import { notedState } from '../core/node-state.ts';
 import { type Duration, none, type TrueTime } from '../core/time.ts';
+import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import { type HistoryEvent, isNote } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
 import { type ClockAssumptions, ClockChecker } from './clock.ts';
@@ -15,7 +16,7 @@ import { Dispatcher } from './dispatcher.ts';
 import { verdictOnSeries } from './election/counts.ts';
 import type { FinishedElection, Setting } from './election/tracker.ts';
 import { ElectionChecker } from './election.ts';
-import type { FaultPlan, PlannedEntry } from './faults.ts';
+import type { FaultPlan } from './faults.ts';
 import { MutexChecker, type MutexCheckerConfig } from './mutex.ts';
 import type { Observer } from './observer.ts';
 import { Silences } from './silences.ts';

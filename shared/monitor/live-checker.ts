@@ -9,7 +9,6 @@
  */
 
 import type { ClockChecker } from '../checkers/clock.ts';
-import type { PlannedEntry } from '../checkers/faults.ts';
 import { type CheckedCluster, RunChecker } from '../checkers/run-checker.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import type { Assumption } from '../core/assumptions.ts';
@@ -17,6 +16,7 @@ import { isSilent, type NodeState, type SilentState } from '../core/node-state.t
 import type { NodeId } from '../core/protocol.ts';
 import { describeDuration } from '../core/text/duration.ts';
 import { type Duration, later, type TrueTime } from '../core/time.ts';
+import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
 import { ElectionRecorder } from './election-steps.ts';
 import { EventMerger } from './event-merger.ts';

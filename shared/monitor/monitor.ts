@@ -10,11 +10,12 @@
 import type { ElectionConfig } from '../algorithms/elections/config.ts';
 import type { MutexConfig } from '../algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../checkers/clock.ts';
-import type { FaultPlan, PlannedEntry } from '../checkers/faults.ts';
+import type { FaultPlan } from '../checkers/faults.ts';
 import type { MutexCheckerConfig } from '../checkers/mutex.ts';
 import { isSilent, notedState } from '../core/node-state.ts';
 import type { Incarnation, NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import type { HistoryEvent, Note } from '../runtime/history.ts';
 import type { RunningAlgorithms } from '../runtime/metrics/kinds.ts';
 import { heartbeatTimeoutOf, mutexConfigOf } from '../runtime/tuning.ts';

@@ -12,7 +12,7 @@ import { type CheckedCluster, RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { Text } from '../../core/text/clause.ts';
-import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../../core/time.ts';
+import { type Duration, later, longest, none, type Ppm, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
 import type { LinkRule } from '../../runtime/faults/link-rules.ts';
 import type { FaultAction, LastingLinkFault } from '../../runtime/faults/types.ts';
@@ -70,23 +70,6 @@ export const logicalVerbs = ['local', 'send', 'recall'] as const satisfies reado
 
 export const isLogicalRequest = <A extends { readonly verb: string }>(action: A): action is A & LogicalRequest =>
   logicalVerbs.some((verb) => verb === action.verb);
-
-/** The end of a timed node fault. Its effect depends on the node's other faults (`ActiveNodeFaults`). */
-export interface Expiry {
-  readonly at: Duration;
-  readonly verb: 'expire';
-  readonly node: string;
-}
-
-/**
- * Adds an expiry for each node fault that has a duration. A link fault needs none, because the `Links` object ends it.
- */
-export const withExpiries = (timeline: readonly TimelineEntry[]): readonly (TimelineEntry | Expiry)[] =>
-  timeline.flatMap((entry): readonly (TimelineEntry | Expiry)[] =>
-    'node' in entry && 'lasts' in entry && entry.lasts !== undefined
-      ? [entry, { at: sum(entry.at, entry.lasts), verb: 'expire', node: entry.node }]
-      : [entry],
-  );
 
 /** If the members run a user's program, a node that is killed at time zero does not start until that fault ends. */
 export const isLateStart = (

@@ -25,13 +25,14 @@ import {
   verdictOnSeries,
 } from '../../checkers/election/counts.ts';
 import { ElectionChecker, settlingTimeOf } from '../../checkers/election.ts';
-import type { FaultPlan, PlannedEntry } from '../../checkers/faults.ts';
+import type { FaultPlan } from '../../checkers/faults.ts';
 import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { type NodeId, nodeId, type Protocol } from '../../core/protocol.ts';
 import { type Duration, milliseconds, none, ppm, seconds, type TrueTime } from '../../core/time.ts';
 import type { Delay } from '../../runtime/faults/delay.ts';
+import type { PlannedEntry } from '../../runtime/faults/intervals.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
 import { electionConfigOf } from '../../runtime/tuning.ts';

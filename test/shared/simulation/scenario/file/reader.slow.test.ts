@@ -1,13 +1,15 @@
 /** Scenario files: which fields they accept, and that all errors of a file are reported together. */
+
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../../../../shared/algorithms/locks/index.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { none, seconds } from '../../../../../shared/core/time.ts';
+import { withExpiries } from '../../../../../shared/runtime/faults/intervals.ts';
 import { nemesisKinds, planNemesis } from '../../../../../shared/runtime/faults/nemesis.ts';
 import { checkReplay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
 import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
 import { readScenario } from '../../../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun, type Scenario, withExpiries } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { commandOf } from '../../../../../shared/simulation/scenario/text.ts';
 import { parseTimelineLine } from '../../../../../shared/simulation/scenario/timeline.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
