@@ -46,5 +46,3 @@ export function releasesSince(version: string): readonly Release[] {
 }
 
 export const commitsSince = (version: string): readonly string[] => releasesSince(version).map(({ commit }) => commit);
-
-export const isSince = (commit: string, version: string): boolean => commitsSince(version).includes(commit);

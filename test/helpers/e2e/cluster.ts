@@ -191,7 +191,7 @@ export const since = (start: number): string => `${((performance.now() - start) 
  * Waits until every container of the cluster is healthy, and the job that writes the key has succeeded. `up --wait`
  * would give up as soon as a container is marked unhealthy, which a slow start is enough for.
  */
-export async function waitUntilHealthy(here: Cluster): Promise<void> {
+async function waitUntilHealthy(here: Cluster): Promise<void> {
   const list = async () =>
     (await here.compose('ps', '--all', '--format', '{{.Service}} {{.State}} {{.ExitCode}} {{.Health}}'))
       .trim()

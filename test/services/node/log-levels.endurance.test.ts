@@ -1,7 +1,4 @@
-/**
- * The routine log entries of a real cluster. Release 0.1.0 logged them by default, so the JSON format keeps them. The
- * text format leaves them out.
- */
+/** The routine log entries of a real cluster. The JSON format has them, and the text format leaves them out. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
