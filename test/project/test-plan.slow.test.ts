@@ -143,7 +143,7 @@ describe('test:long', () => {
   });
 
   it('has each part in docs/contributing/testing.md, and the nightly limit leaves three times its minutes', () => {
-    const rows = read('docs/contributing/testing.md').matchAll(/^\| `([\w-]+)` \| (\d+) \|/gm);
+    const rows = read('docs/contributing/testing.md').matchAll(/^\| `([\w-]+)`(?: \*)? \| (\d+) \|/gm);
     const minutes = new Map(Array.from(rows, ([, name, text]) => [name, Number(text)]));
     expect([...minutes.keys()]).toEqual(parts.map(({ name }) => name));
     const { jobs } = parse(read('.github/workflows/nightly.yml'));
