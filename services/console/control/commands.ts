@@ -11,13 +11,7 @@ import { z } from 'zod';
 import { recordNodeFault } from '../../../shared/monitor/commands/fault-records.ts';
 import { holderWord, meansHolder } from '../../../shared/monitor/commands/holder.ts';
 import { isProcessCommand, processCommands } from '../../../shared/monitor/commands/process-commands.ts';
-import {
-  checkTerm,
-  invalidCommand,
-  noMemberUp,
-  switchConflict,
-  type TermGuard,
-} from '../../../shared/monitor/commands/refusals.ts';
+import { checkTerm, invalidCommand, noMemberUp, switchConflict } from '../../../shared/monitor/commands/refusals.ts';
 import type { CommandOutcome, Result } from '../../../shared/monitor/commands/results.ts';
 import { scramble } from '../../../shared/monitor/commands/scramble.ts';
 import { isTimelineCommand, timelineCommands } from '../../../shared/monitor/commands/timeline-plans.ts';
@@ -40,15 +34,6 @@ import { createHolderKiller } from './kill-holder.ts';
 import type { NodeReply, ProcessControl, SendCommand } from './process-control.ts';
 import { Timelines } from './timelines.ts';
 
-export interface Command {
-  readonly id: string;
-  readonly verb: string;
-  readonly args: readonly (string | number)[];
-  readonly when?: TermGuard | undefined;
-  /** The sender has executed the command on the host, so the console only records it. */
-  readonly done?: boolean | undefined;
-}
-
 /** Applies a link command to the whole cluster. Here and below, `verb` is the name of a command, as in the HTTP API. */
 export type ApplyLinkCommand = (verb: LinkCommandName | 'drop', args: Command['args']) => Promise<CommandOutcome>;
 
@@ -58,10 +43,14 @@ const command = z.strictObject({
   args: z
     .array(z.union([z.string().max(256), z.number()]))
     .max(8)
-    .default([]),
+    .default([])
+    .readonly(),
   when: z.strictObject({ term: z.string().max(64).nullable() }).optional(),
+  /** The sender has executed the command on the host, so the console only records it. */
   done: z.boolean().optional(),
 });
+
+export type Command = Readonly<z.infer<typeof command>>;
 
 export type CommandParseResult =
   { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly error: string };

@@ -1,13 +1,9 @@
 /** Updates the mutual exclusion metrics: this node's lock state, and its number of entries under each algorithm. */
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { mutexStates } from '../../../shared/runtime/metrics/metrics.ts';
 import type { Meters } from '../../common/metrics.ts';
 
 type MutexState = (typeof mutexStates)[number];
-
-/** The part of an event that this meter reads. */
-interface ObservedEvent {
-  readonly kind: string;
-}
 
 export class MutexMeter {
   readonly #meters: Pick<Meters, 'add' | 'set'>;
@@ -37,7 +33,7 @@ export class MutexMeter {
     this.#setState('idle');
   }
 
-  observe({ kind }: ObservedEvent): void {
+  observe({ kind }: Pick<HistoryEvent, 'kind'>): void {
     switch (kind) {
       case 'mutex.requested':
         this.#setState('wanted');

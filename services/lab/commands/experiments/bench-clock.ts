@@ -43,17 +43,11 @@ interface Flags {
   readonly json?: boolean;
 }
 
-const exponential = (distribution: 'exponential' | 'shifted'): BenchLink =>
-  symmetricLink(
-    distribution === 'exponential'
-      ? { distribution, mean: milliseconds(10) }
-      : { distribution, least: milliseconds(10), mean: milliseconds(10) },
-  );
 const defaultLinks: readonly BenchLink[] = [
   directLink,
   symmetricLink(uniformDelay(milliseconds(5), milliseconds(15))),
-  exponential('exponential'),
-  exponential('shifted'),
+  symmetricLink({ distribution: 'exponential', mean: milliseconds(10) }),
+  symmetricLink({ distribution: 'shifted', least: milliseconds(10), mean: milliseconds(10) }),
   asymmetricLink,
 ];
 
