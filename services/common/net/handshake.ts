@@ -9,9 +9,11 @@
  * Each side is a function from a frame to a reply, and `runHandshake` runs it over a socket. Ids come from the
  * membership list, never from a network address.
  */
+
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
+import { parseJson } from '../../../shared/core/json.ts';
 import { wireVersion } from '../../../shared/runtime/wire/wire.ts';
 import { computeProof, type ProofInput, verifyProof } from './proof.ts';
 
@@ -79,8 +81,8 @@ const accept = z.object({
 });
 const proofFrame = z.object({ type: z.literal('proof'), proof: bytes32 });
 
-export function createDialler(self: Identity, to: number, role: ConnectionRole, nonce = createNonce()): HandshakeSide {
-  const helloFrame = {
+export function createDialler(self: Identity, to: number, role: ConnectionRole): HandshakeSide {
+  const firstFrame = JSON.stringify({
     type: 'hello',
     role,
     versions: { least: wireVersion, most: wireVersion },
@@ -88,24 +90,14 @@ export function createDialler(self: Identity, to: number, role: ConnectionRole, 
     from: self.id,
     to,
     incarnation: self.incarnation,
-    nonce,
-  };
+    nonce: createNonce(),
+  });
   return {
-    firstFrame: JSON.stringify(helloFrame),
+    firstFrame,
     receive(text) {
       const answer = parse(accept, text);
       if (answer === undefined) return reject('malformed', 'expected an accept frame');
-      const proofInput: ProofInput = {
-        role,
-        version: wireVersion,
-        cluster: self.cluster,
-        dialler: self.id,
-        acceptor: to,
-        diallerIncarnation: self.incarnation,
-        acceptorIncarnation: answer.incarnation,
-        diallerNonce: nonce,
-        acceptorNonce: answer.nonce,
-      };
+      const proofInput: ProofInput = { hello: firstFrame, incarnation: answer.incarnation, nonce: answer.nonce };
       if (!verifyProof(answer.proof, self.key, 'acceptor', proofInput))
         return reject('bad_proof', 'it does not have the key of this cluster');
       return {
@@ -123,10 +115,10 @@ export function createAcceptor(
   seen: SeenNonces,
   nonce = createNonce(),
 ): HandshakeSide {
-  let proofInput: ProofInput | undefined;
+  let greeting: { readonly proofInput: ProofInput; readonly session: Session } | undefined;
   return {
     receive(text) {
-      if (proofInput !== undefined) return conclude(text, proofInput);
+      if (greeting !== undefined) return conclude(text, greeting.proofInput, greeting.session);
       const helloFrame = parse(hello, text);
       if (helloFrame === undefined) return reject('malformed', 'expected a hello frame');
       if (helloFrame.versions.most !== wireVersion) return reject('version', otherVersionDetail);
@@ -134,29 +126,20 @@ export function createAcceptor(
       if (helloFrame.to !== self.id || !admits(helloFrame.from, helloFrame.role))
         return reject('peer', `${helloFrame.from} may not dial ${helloFrame.to} as ${helloFrame.role}`);
       if (!seen.add(helloFrame.nonce)) return reject('replay', 'it replayed an earlier hello');
-      proofInput = {
-        role: helloFrame.role,
-        version: wireVersion,
-        cluster: self.cluster,
-        dialler: helloFrame.from,
-        acceptor: self.id,
-        diallerIncarnation: helloFrame.incarnation,
-        acceptorIncarnation: self.incarnation,
-        diallerNonce: helloFrame.nonce,
-        acceptorNonce: nonce,
-      };
       const { incarnation } = self;
+      const proofInput = { hello: text, incarnation, nonce };
+      greeting = { proofInput, session: { peer: helloFrame.from, incarnation: helloFrame.incarnation } };
       const proof = computeProof(self.key, 'acceptor', proofInput);
       return { send: JSON.stringify({ type: 'accept', incarnation, nonce, proof }) };
     },
   };
 
-  function conclude(text: string, agreed: ProofInput): HandshakeStep {
+  function conclude(text: string, agreed: ProofInput, session: Session): HandshakeStep {
     const last = parse(proofFrame, text);
     if (last === undefined) return reject('malformed', 'expected a proof frame');
     if (!verifyProof(last.proof, self.key, 'dialler', agreed))
       return reject('bad_proof', 'it does not have the key of this cluster');
-    return { outcome: { ok: true, session: { peer: agreed.dialler, incarnation: agreed.diallerIncarnation } } };
+    return { outcome: { ok: true, session } };
   }
 }
 
@@ -234,11 +217,5 @@ const reject = (reason: HandshakeFailure, detail: string): HandshakeStep => ({
   outcome: { ok: false, reason, detail },
 });
 
-function parse<T>(schema: z.ZodType<T>, text: string): T | undefined {
-  if (text.length > maxFrameLength) return undefined;
-  try {
-    return schema.safeParse(JSON.parse(text)).data;
-  } catch {
-    return undefined;
-  }
-}
+const parse = <T>(schema: z.ZodType<T>, text: string): T | undefined =>
+  text.length > maxFrameLength ? undefined : schema.safeParse(parseJson(text)).data;

@@ -113,6 +113,12 @@ describe('a handshake', () => {
     expect(reason(dialler.receive(send ?? ''))).toBe('bad_proof');
   });
 
+  it("is rejected if the acceptor's incarnation was modified in transit", () => {
+    const dialler = createDialler(one, 2, 'peer');
+    const { send } = createAcceptor(two, admitAll, new SeenNonces()).receive(dialler.firstFrame ?? '');
+    expect(reason(dialler.receive(changed(send, { incarnation: 23 })))).toBe('bad_proof');
+  });
+
   it.each([
     '',
     'hello',
