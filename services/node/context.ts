@@ -6,7 +6,6 @@ import type { Config } from '../common/config/node-config.ts';
 import type { Logger } from '../common/log.ts';
 import { startProcessMetrics } from '../common/metrics.ts';
 import type { Identity } from '../common/net/handshake.ts';
-import { MutexTracker } from './metrics/mutex-status.ts';
 import { createNodeMetrics, type NodeMetrics } from './metrics/node-metrics.ts';
 import type { NodeRuntime } from './runtime.ts';
 import type { RestoredState } from './state.ts';
@@ -20,7 +19,6 @@ export interface NodeContext {
   readonly log: Logger;
   readonly metrics: NodeMetrics;
   readonly counts: MessageCounter;
-  readonly mutexTracker: MutexTracker;
   nameOf(id: number): string;
   /** It exists once the port is open, and so before any connection or request. */
   runtime(): NodeRuntime;
@@ -47,7 +45,6 @@ export function createContext(
     log,
     metrics,
     counts: new MessageCounter(metrics.kinds, metrics.countMessage),
-    mutexTracker: new MutexTracker(config.node.mutex),
     nameOf,
     runtime,
   };

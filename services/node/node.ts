@@ -153,7 +153,6 @@ export function startNode(
   function record(event: HistoryEvent): void {
     history.record(event);
     logEvent(event);
-    node.mutexTracker.observe(event);
     node.metrics.observe(event, wallNow());
   }
 

@@ -51,10 +51,7 @@ function listMissing({ config: { cluster, self }, runtime }: NodeContext, transp
   ];
 }
 
-function describeState(
-  { config, identity, counts, mutexTracker, nameOf, runtime }: NodeContext,
-  transport: Transport,
-): object {
+function describeState({ config, identity, counts, nameOf, runtime }: NodeContext, transport: Transport): object {
   const { self, seed } = config;
   const snapshot = runtime().snapshot();
   return {
@@ -63,11 +60,8 @@ function describeState(
     name: self.name,
     role: self.role,
     incarnation: identity.incarnation,
-    rule: self.role === 'device' ? 'cristian' : config.node.clock,
-    mode: config.mode,
     seed,
     ntpPort: config.ntpPort,
-    ...(self.role === 'member' ? { mutex: mutexTracker.status(snapshot.state, nameOf) } : {}),
     ...registerOf(snapshot.state, config.node.ledger),
     peers: transport.peers.map(({ id, name }) => ({ id, name, up: transport.isUp(id) })),
     messages: counts.all(),

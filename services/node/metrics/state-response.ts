@@ -3,7 +3,6 @@
 import type { LedgerConfig } from '../../../shared/algorithms/ledger/ledger.ts';
 import { formatTerm, formatToken } from '../../../shared/core/protocol.ts';
 import { type Choice, type State, syncStateOf } from '../../../shared/runtime/node/node.ts';
-import { leaderTimeOf } from '../../../shared/runtime/view.ts';
 import type { LocalSnapshot } from '../runtime.ts';
 
 /** The algorithms that a member currently runs, and the number of the switch that selected them. */
@@ -21,7 +20,6 @@ export const generationOf = ({ state }: Pick<LocalSnapshot, 'state'>): { readonl
 export function describeNodeState(snapshot: LocalSnapshot, nameOf: (id: number) => string) {
   const { line, clock, reading, state } = snapshot;
   const { leader, term } = syncStateOf(state);
-  const now = leaderTimeOf(state, reading);
   return {
     leader: leader === undefined ? null : nameOf(leader),
     term: term === undefined ? null : formatTerm(term),
@@ -37,8 +35,6 @@ export function describeNodeState(snapshot: LocalSnapshot, nameOf: (id: number) 
       pendingUs: line.pendingUs,
       slewing: line.slewing,
     },
-    /** The interval that contains the leader's current clock value. */
-    leaderTime: now === undefined ? null : { earliestUs: now.earliest, latestUs: now.latest },
   };
 }
 
