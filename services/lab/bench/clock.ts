@@ -6,6 +6,7 @@
  * chronyd processes share the host's clock, so they do not drift apart. Lockstep's clocks do drift apart, because each
  * has its own simulated oscillator.
  */
+
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatTable } from '../../../shared/core/text/table.ts';
@@ -13,12 +14,13 @@ import { later, milliseconds, type TrueTime } from '../../../shared/core/time.ts
 import { type Delay, formatDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { type ClockSegment, clockAt, isWithinBound } from '../../../shared/runtime/oracle.ts';
+import { trueNow } from '../../common/clock.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
 import { collectHistory } from '../runner/history-collector.ts';
 import { type Chrony, startChrony } from './chronyd.ts';
 import type { LinkDelays } from './relay.ts';
-import { type BenchObserver, trueNow } from './subject.ts';
+import type { BenchObserver } from './subject.ts';
 import { summariseTimes } from './summary.ts';
 import { startTimesync, type TimesyncPackage } from './timesync.ts';
 

@@ -5,17 +5,20 @@
  * Each member is polled for its leader every few milliseconds. A change of leader happens at an unknown time between
  * two polls. The benchmark uses the time of the earlier poll, so etcd never appears slower than it is.
  */
+
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { trueNow } from '../../common/clock.ts';
 import { removePath } from '../../common/held-files.ts';
 import { privateFolder } from '../client/run-file.ts';
+import { waitForResult } from '../client/wait.ts';
 import { Failure } from '../failure.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
 import { type EtcdStatus, fetchEtcdStatus, type LeaderReport, updateLeaderReport } from './etcd-status.ts';
-import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';
+import type { BenchSubject, FailoverTrial, LeaderFault } from './subject.ts';
 
 interface Member {
   readonly name: string;
@@ -87,10 +90,8 @@ export async function startEtcd(): Promise<Etcd> {
 
   /** Resolves when all five members follow one leader and have the same log. */
   const waitUntilStable = (): Promise<EtcdStatus> =>
-    pollUntil(
-      'waiting for etcd to become stable',
-      async () => commonStatus(await Promise.all(members.map((m) => fetchEtcdStatus(m.client)))),
-      50,
+    waitForResult(60_000, 'etcd did not become stable', async () =>
+      commonStatus(await Promise.all(members.map((m) => fetchEtcdStatus(m.client)))),
     );
 
   async function trial(fault: LeaderFault): Promise<FailoverTrial> {

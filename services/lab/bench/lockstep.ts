@@ -6,9 +6,10 @@
 
 import type { NodeId, Term } from '../../../shared/core/protocol.ts';
 import { type HistoryEvent, isElectionEvent } from '../../../shared/runtime/history.ts';
-import { bootId } from '../../common/clock.ts';
+import { bootId, trueNow } from '../../common/clock.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
 import { runDocker } from '../client/docker.ts';
+import { waitForResult } from '../client/wait.ts';
 import { formatClusterVariable } from '../compose/compose-file.ts';
 import { cannotStart, Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
@@ -17,7 +18,7 @@ import { liveElectionTimeout } from '../launcher/scaled-intervals.ts';
 import { type RealCluster, startContainers, startProcesses } from '../runner/real-cluster.ts';
 import type { RealRuntime } from '../runner/runtimes.ts';
 import { agreementChanges, findSuccessor } from './agreement.ts';
-import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';
+import type { BenchSubject, FailoverTrial, LeaderFault } from './subject.ts';
 
 /**
  * The timing variables of each setting. An empty value overrides a value from the user's shell, and counts as unset.
@@ -36,7 +37,7 @@ export interface BenchSetup {
   readonly restMs: number;
 }
 
-const pollIntervalMs = 50;
+const timeoutMs = 60_000;
 const nodes = clusterOf().filter(({ role }) => role === 'member');
 const memberIds = new Set(nodes.map(({ id }) => id as NodeId));
 const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
@@ -72,7 +73,9 @@ async function startInContainers(label: string, env: Environment): Promise<RealC
       "--on docker needs a Docker engine on this machine's own kernel; this one runs in a virtual machine or on another host",
     );
 
-  await pollUntil('waiting for the console', () => fetchState(cluster.console).catch(() => undefined), 200);
+  await waitForResult(timeoutMs, 'the console did not answer', () =>
+    fetchState(cluster.console).catch(() => undefined),
+  );
   return cluster;
 }
 
@@ -81,27 +84,21 @@ export async function startLockstep(setup: BenchSetup): Promise<BenchSubject> {
   const cluster = await startCluster(setup);
   const fetchElections = createElectionFetcher(cluster.console);
   const highest = Math.max(...memberIds);
-  const timeoutMs = restMs + 60_000;
 
   /**
    * Returns the current term, once all members follow the member with the highest id and no election has started for
    * `restMs`.
    */
   const waitUntilStable = (): Promise<Term> =>
-    pollUntil(
-      `waiting for the ${mode} cluster to become stable`,
-      async () => {
-        const events = await fetchElections();
-        const term = agreementChanges(events, memberIds).at(-1)?.term;
-        const lastStartUs = Math.max(
-          0,
-          ...events.filter(({ kind }) => kind === 'election.started').map(({ trueUs }) => trueUs),
-        );
-        return term?.node === highest && trueNow() - lastStartUs >= restMs * 1_000 ? term : undefined;
-      },
-      pollIntervalMs,
-      timeoutMs,
-    );
+    waitForResult(restMs + timeoutMs, `the ${mode} cluster did not become stable`, async () => {
+      const events = await fetchElections();
+      const term = agreementChanges(events, memberIds).at(-1)?.term;
+      const lastStartUs = Math.max(
+        0,
+        ...events.filter(({ kind }) => kind === 'election.started').map(({ trueUs }) => trueUs),
+      );
+      return term?.node === highest && trueNow() - lastStartUs >= restMs * 1_000 ? term : undefined;
+    });
 
   async function control(command: 'kill' | 'pause' | 'restart' | 'resume', name: string): Promise<void> {
     const { ok, error } = await cluster.control(command, name);
@@ -114,16 +111,12 @@ export async function startLockstep(setup: BenchSetup): Promise<BenchSubject> {
     const live = new Set([...memberIds].filter((id) => id !== before.node));
     const began = trueNow();
     await control(fault, name);
-    const next = await pollUntil(
-      `waiting for a new leader after ${fault} ${name}`,
-      async () => findSuccessor(await fetchElections(), live, before),
-      pollIntervalMs,
+    const next = await waitForResult(timeoutMs, `no node replaced ${name}`, async () =>
+      findSuccessor(await fetchElections(), live, before),
     );
     await control(undo[fault], name);
-    await pollUntil(
-      `waiting for ${name} to lead again`,
-      async () => findSuccessor(await fetchElections(), memberIds, next.term),
-      pollIntervalMs,
+    await waitForResult(timeoutMs, `${name} did not lead again`, async () =>
+      findSuccessor(await fetchElections(), memberIds, next.term),
     );
     // Recompute from the full history, because the events of different nodes can reach the console out of order.
     const { at, term } = findSuccessor(await fetchElections(), live, before) ?? next;

@@ -8,10 +8,11 @@
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { fetchHistory } from '../client/console-client.ts';
+import { waitForResult } from '../client/wait.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { startProcesses } from '../runner/real-cluster.ts';
 import { measureEtcdLock } from './etcd-lock.ts';
-import { type BenchObserver, pollUntil, type TimedSection } from './subject.ts';
+import type { BenchObserver, TimedSection } from './subject.ts';
 import { summariseTimes } from './summary.ts';
 
 const benchmarkedLocks = ['central', 'central-lease', 'token-ring'] as const;
@@ -32,7 +33,6 @@ export interface LockPlan {
   readonly etcd: string | undefined;
 }
 
-const pollIntervalMs = 100;
 const members = clusterOf().filter(({ role }) => role === 'member');
 
 export async function runMutexBench(
@@ -99,16 +99,12 @@ async function measureLockstepLock(
   const cluster = await startProcesses({ nodes: members, mutex, seed, env });
   try {
     const history: HistoryEvent[] = [];
-    return await pollUntil(
-      `waiting for ${entries} entries with ${mutex}`,
-      async () => {
-        const newEvents = await fetchHistory(cluster.console, history.at(-1)?.seq ?? 0);
-        for (const event of newEvents) history.push(event);
-        const sections = sectionsOf(history);
-        return sections.length >= entries ? sections.slice(0, entries) : undefined;
-      },
-      pollIntervalMs,
-    );
+    return await waitForResult(60_000, `${mutex} did not reach ${entries} entries`, async () => {
+      const newEvents = await fetchHistory(cluster.console, history.at(-1)?.seq ?? 0);
+      for (const event of newEvents) history.push(event);
+      const sections = sectionsOf(history);
+      return sections.length >= entries ? sections.slice(0, entries) : undefined;
+    });
   } finally {
     await cluster.stop();
   }

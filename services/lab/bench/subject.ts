@@ -1,7 +1,3 @@
-/** Types and helpers that the benchmarks share. A subject is the system under test: a cluster of five members. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { Failure } from '../failure.ts';
-
 export const leaderFaults = ['kill', 'pause'] as const;
 export type LeaderFault = (typeof leaderFaults)[number];
 
@@ -36,25 +32,4 @@ export interface BenchObserver<T> {
   show(text: string, fraction?: number): void;
   /** Reports the result so far, which is printed if the user interrupts the benchmark. */
   update(partial: T): void;
-}
-
-const defaultTimeoutMs = 60_000;
-
-/** The host's monotonic clock in microseconds, which is the true time of Lockstep's nodes. */
-export const trueNow = (): number => Number(process.hrtime.bigint() / 1_000n);
-
-/** Calls `poll` until it returns a value. `description` begins the error message after a timeout. */
-export async function pollUntil<T>(
-  description: string,
-  poll: () => Promise<T | undefined>,
-  intervalMs: number,
-  timeoutMs = defaultTimeoutMs,
-): Promise<T> {
-  const deadline = performance.now() + timeoutMs;
-  for (;;) {
-    const answer = await poll();
-    if (answer !== undefined) return answer;
-    if (performance.now() > deadline) throw new Failure(`${description}: timed out after ${timeoutMs / 1_000} s`);
-    await sleep(intervalMs);
-  }
 }

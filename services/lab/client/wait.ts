@@ -2,19 +2,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 
-const pollIntervalMs = 100;
-
 /** Polls until the result is neither `undefined` nor `false`. `failureMessage` describes what did not happen. */
 export async function waitForResult<T>(
   timeoutMs: number,
   failureMessage: string,
   poll: () => Promise<T | false | undefined>,
+  intervalMs = 100,
 ): Promise<T> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
     const answer = await poll();
     if (answer !== undefined && answer !== false) return answer;
     if (performance.now() > deadline) throw new Failure(`${failureMessage} within ${timeoutMs / 1_000} s`);
-    await sleep(pollIntervalMs);
+    await sleep(intervalMs);
   }
 }

@@ -10,10 +10,10 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { isLinux } from '../../../common/platform.ts';
 import { type ConsoleEndpoint, fetchUncheckedState } from '../../client/console-client.ts';
 import { runDocker } from '../../client/docker.ts';
+import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
 import { findFreePort, loopback } from '../../launcher/ports.ts';
 import { createTemporaryProject, type TemporaryProject } from '../compose-project.ts';
-import { pollUntil } from '../subject.ts';
 import { readCpuSeconds } from './cgroup.ts';
 import { systemEnvironment } from './checkout.ts';
 import { type Measurement, type MeasurementContext, type Turn, Unmeasurable } from './measurement.ts';
@@ -60,7 +60,7 @@ async function measureCluster(turn: Turn, { rounds, quick, note }: MeasurementCo
     turn.show('building the image and starting the containers');
     await project.compose('up', '--detach', '--build', '--scale', 'grafana=0');
     turn.show('waiting for the clocks to settle');
-    const state = await waitForState('waiting for the clocks to settle', endpoint, isSettled);
+    const state = await waitForState('the clocks did not settle', endpoint, isSettled);
     const containers = await listRunning(project);
     if (containers.every(({ id, pid }) => readCpuSeconds(id, pid) === undefined))
       throw new Unmeasurable(
@@ -72,7 +72,7 @@ async function measureCluster(turn: Turn, { rounds, quick, note }: MeasurementCo
       const percents = await sampleCpu(containers, quick ? quickSampleSeconds : sampleSeconds);
       for (const [name, percent] of groupCpu(percents, state)) turn.record(name, '% of a core', percent);
     }
-    const { term } = await waitForState('waiting for the console', endpoint, () => true);
+    const { term } = await waitForState('the console did not answer', endpoint, () => true);
     if (term !== state.term)
       note(
         `the cluster of the checkout "${turn.side}" held an election, so its figures may be too high; is the machine busy?`,
@@ -86,7 +86,7 @@ const isSettled = ({ leader, nodes, spreadUs }: StateView): boolean =>
   leader !== null && nodes.every(({ up }) => up) && spreadUs !== null && spreadUs < settledSpreadUs;
 
 function waitForState(
-  description: string,
+  failureMessage: string,
   endpoint: ConsoleEndpoint,
   matches: (state: StateView) => boolean,
 ): Promise<StateView> {
@@ -94,7 +94,7 @@ function waitForState(
     const state = await fetchUncheckedState(endpoint).catch(() => undefined);
     return state !== undefined && matches(state) ? state : undefined;
   };
-  return pollUntil(description, poll, 1_000, stateTimeoutMs);
+  return waitForResult(stateTimeoutMs, failureMessage, poll, 1_000);
 }
 
 interface RunningContainer {

@@ -3,9 +3,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseJson } from '../../../../shared/core/json.ts';
 import { isWindows } from '../../../common/platform.ts';
+import { waitForResult } from '../../client/wait.ts';
 import { exitCodes } from '../../failure.ts';
 import { type Child, startChild } from '../child.ts';
-import { pollUntil } from '../subject.ts';
 import { type Checkout, type CommandOptions, commandFailure, startCommand, systemEnvironment } from './checkout.ts';
 import type { Side } from './figures.ts';
 import type { Measurement, MeasurementContext, Turn } from './measurement.ts';
@@ -78,5 +78,5 @@ async function startCluster(checkout: Checkout, clusters: Child[]): Promise<stri
     if (failure !== undefined) throw failure;
     return (parseJson(cluster.stdout()) as { readonly consoleUrl?: string } | undefined)?.consoleUrl;
   };
-  return new URL(await pollUntil(`waiting for the cluster of ${checkout.folder}`, readConsoleUrl, 100)).port;
+  return new URL(await waitForResult(60_000, `the cluster of ${checkout.folder} did not start`, readConsoleUrl)).port;
 }

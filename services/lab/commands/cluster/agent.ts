@@ -6,6 +6,7 @@
  * itself. While the agent runs, the console sends these commands to the agent instead. Then whole containers stop and
  * start, and a paused node can be resumed early.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/core/backoff.ts';
@@ -60,7 +61,9 @@ async function runAgent(flags: ClusterFlags): Promise<void> {
           .then(() => serve(current, control, print, stopSignal))
           .finally(current.close));
       failures = wasConnected ? 0 : failures + 1;
-      if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
+      await sleep(backoffMs(failures, Math.random, clusterBackoff), undefined, { signal: stopSignal }).catch(
+        () => undefined,
+      );
     }
   } finally {
     print('ending timed faults: paused nodes resume and killed nodes restart');
@@ -141,9 +144,3 @@ function serve(
     });
   });
 }
-
-const sleep = (ms: number, stopSignal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    const timer = setTimeout(resolve, ms);
-    stopSignal.addEventListener('abort', () => resolve(clearTimeout(timer)), { once: true });
-  });
