@@ -30,8 +30,6 @@ import { type LogFormat, sanitise } from '../common/log.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
 import { readTokenFile } from './server/token-file.ts';
 
-z.config({ jitless: true });
-
 export interface Config {
   readonly cluster: Cluster;
   readonly key: Buffer;
@@ -135,10 +133,7 @@ export const variables = {
   PUBLIC_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https URL' },
   GRAFANA_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https URL' },
   PROMETHEUS_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https URL' },
-  LOG_LEVEL: {
-    type: choice(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'),
-    allowed: 'trace, debug, info, warn, error, fatal or silent',
-  },
+  LOG_LEVEL: nodeVariables.LOG_LEVEL,
   LOG_FORMAT: nodeVariables.LOG_FORMAT,
 } as const;
 
@@ -185,7 +180,7 @@ function buildConfig(
     nodes: cluster,
     delay: values.LINK_DELAY,
     loss: values.LINK_LOSS,
-    links: links.map(withoutDuration),
+    links,
   };
   const orchestrator = orchestratorOf(values, cluster);
   const isCompose = values.RUNTIME === 'docker' && orchestrator === undefined;
@@ -248,13 +243,6 @@ function orchestratorOf(
       pods: Object.fromEntries(cluster.map(({ name, host }) => [name, podOf(host)])),
     };
   return stack === undefined ? undefined : { name: 'swarm', stack };
-}
-
-/** A node applies the faults of LINKS for as long as it runs, whatever duration they state. */
-function withoutDuration(fault: LastingLinkFault<string>): LastingLinkFault<string> {
-  if (!('lasts' in fault) || fault.verb === 'hold') return fault;
-  const { lasts, ...endless } = fault;
-  return endless;
 }
 
 /** Formats a rejected value for an error message. A token is hidden, because it is secret even if it is invalid. */

@@ -175,9 +175,10 @@ function launchOptions({ clock, discipline, perSecond }: ClockPlan, delays: Link
     ...{ ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', TUNING: '', DISCIPLINE: discipline },
     ...{ CRISTIAN_SAMPLES: samples, BERKELEY_PROBES: clock === 'berkeley' ? samples : '' },
     LINKS: delays === undefined || delays.out === delays.back ? '' : `delay master:all ${formatDelay(delays.back)}`,
+    LINK_DELAY: delays === undefined ? 'none' : formatDelay(delays.out),
+    LINK_LOSS: '0',
   };
-  const linkDelay = delays === undefined ? 'none' : formatDelay(delays.out);
-  return { nodes, clock, mutex: 'off', linkDelay, linkLoss: 0, seed, env, ports: { base: 0, console: 0 } } as const;
+  return { nodes, clock, mutex: 'off', seed, env, ports: { base: 0, console: 0 } } as const;
 }
 
 async function sampleErrors<T>(

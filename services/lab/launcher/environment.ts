@@ -22,10 +22,6 @@ export interface LaunchSettings {
    * whichever is set to `program`.
    */
   readonly program?: string | undefined;
-  /** As in LINK_DELAY: `uniform:2ms:8ms`, or `none`. */
-  readonly linkDelay?: string | undefined;
-  readonly linkLoss?: number | undefined;
-  readonly rhoPpm?: number | undefined;
   readonly seed?: number | undefined;
   /** Additional environment variables for every process. */
   readonly env?: Readonly<Record<string, string>> | undefined;
@@ -80,22 +76,14 @@ export const consoleEnvironment = (
 
 const commonEnvironment = (
   nodes: readonly LabNode[],
-  { clock, election, mode, mutex, rhoPpm, linkDelay, linkLoss }: LaunchSettings,
+  { clock, election, mode, mutex }: LaunchSettings,
   { folder, ports }: Workspace,
 ): Environment => ({
   NODE_ENV: 'production',
   CLUSTER: nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${loopback}:${portOf(ports, id)}`).join(','),
   KEY_FILE: keyFileIn(folder),
   LISTEN_HOST: loopback,
-  ...definedVariables({
-    CLOCK: clock,
-    ELECTION: election,
-    MODE: mode,
-    MUTEX: mutex,
-    RHO_PPM: rhoPpm,
-    LINK_DELAY: linkDelay,
-    LINK_LOSS: linkLoss,
-  }),
+  ...definedVariables({ CLOCK: clock, ELECTION: election, MODE: mode, MUTEX: mutex }),
 });
 
 export const definedVariables = (values: Readonly<Record<string, string | number | undefined>>): Environment =>

@@ -33,7 +33,12 @@ const checkedEntries = ({ verdicts }: StateView): number =>
 it.each(shareOfDay(['suzuki-kasami', 'ricart-agrawala'] as const))(
   'a console that starts late checks a cluster under %s',
   async (mutex) => {
-    const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, mutex, linkDelay: 'none', env: work });
+    const launcher = await launch({
+      nodes,
+      ports: { base: 0, console: 0 },
+      mutex,
+      env: { ...work, LINK_DELAY: 'none' },
+    });
     onTestFinished(() => launcher.stop());
     const before = await until(
       launcher.consoleUrl,

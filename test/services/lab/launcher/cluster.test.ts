@@ -69,7 +69,13 @@ it('gives every process the same cluster, and only the requested settings', () =
   const kmc = nodeEnvironment(
     nodes[0] ?? expect.fail(),
     nodes,
-    { clock: 'cristian', election: 'ring', mode: 'classic', mutex: 'raymond', linkLoss: 0, env: { LOG_LEVEL: 'warn' } },
+    {
+      clock: 'cristian',
+      election: 'ring',
+      mode: 'classic',
+      mutex: 'raymond',
+      env: { LINK_LOSS: '0', LOG_LEVEL: 'warn' },
+    },
     place,
   );
   expect(kmc).toMatchObject({
@@ -88,7 +94,7 @@ it('gives every process the same cluster, and only the requested settings', () =
   });
   for (const absent of ['SEED', 'HEARTBEAT_MS', 'LINK_DELAY', 'RHO_PPM', 'MUTEX_THINK_MS', 'OPERATOR_TOKEN'])
     expect(kmc).not.toHaveProperty(absent);
-  const console = consoleEnvironment(nodes, { rhoPpm: 50 }, place);
+  const console = consoleEnvironment(nodes, { env: { RHO_PPM: '50' } }, place);
   expect(console).toMatchObject({
     CLUSTER: kmc.CLUSTER,
     KEY_FILE: kmc.KEY_FILE,
