@@ -15,7 +15,6 @@ interface ServiceCluster {
   readonly isOnlyCluster: true;
   readonly console: ConsoleEndpoint;
   listNodes(): readonly NamedNode[];
-  nameOf(nameOrId: string): string;
   readonly control: RunProcessCommand;
 }
 
@@ -36,12 +35,6 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
     isOnlyCluster: true,
     console: endpoint,
     listNodes: () => nodes,
-    nameOf(nameOrId) {
-      const found = nodes.find(({ id, name }) => name === nameOrId.toLowerCase() || `${id}` === nameOrId);
-      if (found === undefined)
-        throw usageFailure(`there is no node ${nameOrId}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
-      return found.name;
-    },
     control: (command, node, duration) =>
       sendCommand(endpoint, {
         id: crypto.randomUUID(),

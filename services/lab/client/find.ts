@@ -5,11 +5,11 @@
  * another folder, the user must name them with `--project`.
  */
 import { realpathSync } from 'node:fs';
-import { findNode, type NamedNode } from '../../../shared/core/text/names.ts';
+import type { NamedNode } from '../../../shared/core/text/names.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
-import { Failure, usageFailure } from '../failure.ts';
+import { Failure } from '../failure.ts';
 import { loopback, readPortVariable } from '../launcher/ports.ts';
 import { clusterOfService } from './compose-service.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
@@ -27,8 +27,6 @@ export interface RunningCluster {
   readonly console: ConsoleEndpoint;
   /** The nodes and the console. */
   listNodes(): readonly NamedNode[];
-  /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
-  nameOf(nameOrId: string): string;
   /** Kills, pauses or restarts a node or the console from outside its process. */
   readonly control: RunProcessCommand;
   /**
@@ -148,17 +146,9 @@ const processCluster = (run: RunFile): RunningCluster => {
     name: consoleUrl,
     console: { consoleUrl, token, ended },
     listNodes: () => all,
-    nameOf: (nameOrId) => resolveName(nameOrId, all),
     ...loadOnUse(async () => (await import('./launcher-client.ts')).createLauncherClient(run)),
   };
 };
-
-export function resolveName(nameOrId: string, all: readonly { readonly id: number; readonly name: string }[]): string {
-  const found = findNode(all, nameOrId);
-  if (found === undefined)
-    throw usageFailure(`there is no node ${nameOrId}: use one of ${all.map(({ name }) => name).join(', ')}`);
-  return found.name;
-}
 
 interface Project {
   readonly name: string;
@@ -204,7 +194,6 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
       },
     },
     listNodes,
-    nameOf: (nameOrId) => resolveName(nameOrId, listNodes()),
     ...loadOnUse(loadControl),
   };
 }

@@ -8,7 +8,7 @@ import { consoleId, parseCluster } from '../../common/cluster.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
 import { Failure } from '../failure.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
-import { type RunningCluster, resolveName } from './find.ts';
+import type { RunningCluster } from './find.ts';
 import { forwardPort, type KubectlTarget, runKubectl, runKubectlAsync } from './kubectl.ts';
 import { createTimedFaults } from './timed-faults.ts';
 import { createFileUndoStore } from './undo-files.ts';
@@ -81,7 +81,6 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
       return endpoint;
     },
     listNodes: () => all,
-    nameOf: (nameOrId) => resolveName(nameOrId, all),
     control,
     undoTimedFaults: undoAll,
     close: forward.close,

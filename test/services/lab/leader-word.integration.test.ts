@@ -8,8 +8,7 @@ beforeAll(() => expect(findCluster(undefined).name).toBe('fake'));
 
 const cluster = vi.hoisted(() => ({ nodes: [], sent: [] }));
 
-vi.mock('../../../services/lab/client/find.ts', async (original) => {
-  const { resolveName } = await original<typeof import('../../../services/lab/client/find.ts')>();
+vi.mock('../../../services/lab/client/find.ts', () => {
   const control = async (verb, node) => ({ ok: cluster.sent.push(`${verb} ${node}`) > 0 });
   return {
     findCluster: () => ({
@@ -17,7 +16,6 @@ vi.mock('../../../services/lab/client/find.ts', async (original) => {
       name: 'fake',
       console: {},
       listNodes: () => cluster.nodes,
-      nameOf: (text) => resolveName(text, cluster.nodes),
       control,
     }),
   };

@@ -5,7 +5,6 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findCluster } from '../../../services/lab/client/find.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { findNode } from '../../../shared/core/text/names.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { commandNames } from '../../../shared/simulation/scenario/command-names.ts';
 import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
@@ -33,15 +32,9 @@ function record(words) {
 }
 
 vi.mock('../../../services/lab/client/find.ts', async () => {
-  const { usageFailure } = await import('../../../services/lab/failure.ts');
-  const nameOf = (nameOrId) => {
-    const node = findNode(nodes, nameOrId);
-    if (node === undefined) throw usageFailure(`there is no node ${nameOrId}`);
-    return node.name;
-  };
   const control = async (verb, node, duration) => record([verb, node, duration === undefined ? '' : `${duration}us`]);
   return {
-    findCluster: () => ({ runtime: 'processes', name: 'fake', console: {}, listNodes: () => nodes, nameOf, control }),
+    findCluster: () => ({ runtime: 'processes', name: 'fake', console: {}, listNodes: () => nodes, control }),
   };
 });
 vi.mock('../../../services/lab/client/console-client.ts', () => ({

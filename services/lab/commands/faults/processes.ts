@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import { listChoices } from '../../../../shared/core/text/names.ts';
+import { findNode, listChoices } from '../../../../shared/core/text/names.ts';
 import type { Duration } from '../../../../shared/core/time.ts';
 import { entryWithinUs, holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { ProcessCommandName } from '../../../../shared/monitor/commands/process-commands.ts';
@@ -79,15 +79,15 @@ export function registerProcessCommands(program: Command): void {
  * `pause leader` another node leads, so `restart leader` and `resume leader` would not undo the fault.
  */
 async function resolveTarget(
-  cluster: Pick<RunningCluster, 'nameOf' | 'console'>,
+  cluster: Pick<RunningCluster, 'listNodes' | 'console'>,
   commandName: ProcessCommandName,
   text: string,
 ): Promise<string> {
-  try {
-    return cluster.nameOf(text);
-  } catch (error) {
-    if (!isLeaderWord(text)) throw error;
-  }
+  const nodes = cluster.listNodes();
+  const found = findNode(nodes, text);
+  if (found !== undefined) return found.name;
+  if (!isLeaderWord(text))
+    throw usageFailure(`there is no node ${text}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
   const state = await fetchState(cluster.console);
   const down = state.nodes
     .filter(({ role, up }) => role === 'member' && !up)

@@ -40,8 +40,7 @@ it('sends a timed fault to the console with the token, which only its owner can 
   expect(writeTokenFile(env, 'sixteen-characters')).toBeUndefined();
   if (hasFileModes) expect(statSync(env.TOKEN_FILE).mode & 0o777).toBe(0o600);
   const cluster = clusterOfService(env);
-  expect([cluster?.nameOf('KMC'), cluster?.nameOf('2')]).toEqual(['kmc', 'mit']);
-  expect(() => cluster?.nameOf('sols')).toThrow('there is no node sols: use one of kmc, mit, console');
+  expect(cluster?.listNodes().map(({ id, name }) => `${id}=${name}`)).toEqual(['1=kmc', '2=mit', '100=console']);
   await expect(cluster?.control('pause', 'kmc', seconds(3))).resolves.toEqual({ ok: true });
   expect(requests).toMatchObject([
     { authorization: 'Bearer sixteen-characters', body: { verb: 'pause', args: ['kmc', '3000000us'] } },

@@ -1,4 +1,5 @@
 /** Selection of the cluster for a command. A cluster started from another folder is used only if it is named. */
+
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +10,7 @@ import { type Candidates, type ClusterSelector, selectCluster } from '../../../.
 import { findRuns, type RunFile } from '../../../../services/lab/client/run-file.ts';
 import { requireNodeView } from '../../../../services/lab/commands/live.ts';
 import { writeRunFile } from '../../../../services/lab/launcher/run-file-writer.ts';
+import { findNode } from '../../../../shared/core/text/names.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { hasSymbolicLinks } from '../../../helpers/platform.ts';
 
@@ -94,9 +96,9 @@ it.each([
   ['processes', candidatesOf([{ ...run('/mine', 8080), nodes: [{ id: 2, name: 'mit' }] }])],
   ['containers', candidatesOf([], project('lockstep', '/mine', 8080))],
 ])('a node is found by its name in any letter case, or by its id: %s', (_, candidates) => {
-  const { nameOf } = selectCluster({}, candidates, '/mine');
-  expect(['mit', 'MIT', '2', 'console'].map(nameOf)).toEqual(['mit', 'mit', 'mit', 'console']);
-  expect(() => nameOf('mitt')).toThrow(/^there is no node mitt: use one of .*mit/);
+  const nodes = selectCluster({}, candidates, '/mine').listNodes();
+  const names = ['mit', 'MIT', '2', 'console', 'mitt'].map((text) => findNode(nodes, text)?.name);
+  expect(names).toEqual(['mit', 'mit', 'mit', 'console', undefined]);
   expect(requireNodeView({ nodes: [{ id: 2, name: 'mit', role: 'member' } as NodeView] }, 'MIT').id).toBe(2);
 });
 

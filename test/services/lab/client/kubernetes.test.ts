@@ -1,9 +1,11 @@
 /** The option `--kubernetes`, with a script in place of kubectl. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openCluster } from '../../../../services/lab/client/open.ts';
+import { findNode } from '../../../../shared/core/text/names.ts';
 
 let folder: string;
 const calls = (): readonly string[] => readFileSync(join(folder, 'calls'), 'utf8').split('\n').filter(Boolean);
@@ -61,7 +63,7 @@ describe.skipIf(process.platform === 'win32')('a Kubernetes cluster', () => {
   ])('with %o and %o, is reached with %s', async (flags, env, target) => {
     const cluster = await open(flags, env);
     expect({ ...cluster.console }).toEqual({ consoleUrl: 'http://127.0.0.1:40123', token: 'secret' });
-    expect(await cluster.control('stop', cluster.nameOf('5'))).toEqual({ ok: true });
+    expect(await cluster.control('stop', findNode(cluster.listNodes(), '5').name)).toEqual({ ok: true });
     expect(calls().at(-1)).toBe(`${target} exec node-4 -- /etc/lockstep/control.sh stop`);
     expect(calls().filter((call) => !call.startsWith(`${target} `))).toEqual([]);
   });
