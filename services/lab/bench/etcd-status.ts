@@ -1,6 +1,6 @@
 /** Reads the status of an etcd member, and tracks when its leader changed. */
 import { parseJson } from '../../../shared/core/json.ts';
-import { sendRequest } from '../client/request.ts';
+import { sendRequest } from '../../common/net/request.ts';
 import { loopback } from '../launcher/ports.ts';
 
 export interface EtcdStatus {

@@ -5,9 +5,9 @@
 import { parseJson } from '../../../shared/core/json.ts';
 import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
+import { sendRequest } from '../../common/net/request.ts';
 import { Failure } from '../failure.ts';
 import type { LauncherRequest } from '../launcher/control-server.ts';
-import { sendRequest } from './request.ts';
 import type { RunFile } from './run-file.ts';
 import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
 

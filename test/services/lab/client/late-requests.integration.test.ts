@@ -4,7 +4,7 @@ import { request } from 'node:http';
 import { createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { sendRequest } from '../../../../services/lab/client/request.ts';
+import { sendRequest } from '../../../../services/common/net/request.ts';
 import { openControlServer } from '../../../../services/lab/launcher/control-server.ts';
 
 const body = '{"verb":"kill","node":"kmc"}';
