@@ -7,15 +7,16 @@
  * node's clock or a peer's has been corrected already, so a node that returns to a running cluster does not wait. It
  * also ends if Prometheus makes no progress. The ledger corrects no clock, so it does not wait.
  */
-import { Agent, get } from 'node:http';
-import { json } from 'node:stream/consumers';
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { parseJson } from '../../shared/core/json.ts';
 import type { NodeId, Protocol } from '../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../shared/core/time.ts';
 import type { Node } from '../../shared/runtime/node/node.ts';
 import type { ClockSegment } from '../../shared/runtime/oracle.ts';
 import type { Cluster } from './cluster.ts';
+import { sendRequest } from './net/request.ts';
 
 /** One sample a second. The home dashboard draws ten seconds about 50 pixels wide. */
 const samplesNeeded = 10;
@@ -53,7 +54,7 @@ interface Options {
 
 export class FirstSamples {
   readonly #options: Options;
-  readonly #ended = new AbortController();
+  #isWaiting = true;
 
   constructor(options: Options) {
     this.#options = options;
@@ -62,7 +63,7 @@ export class FirstSamples {
   }
 
   get isWaiting(): boolean {
-    return !this.#ended.signal.aborted;
+    return this.#isWaiting;
   }
 
   /** Returns `protocol` with its clock readings postponed for as long as the wait lasts. */
@@ -97,7 +98,7 @@ export class FirstSamples {
   }
 
   stop(): void {
-    this.#ended.abort();
+    this.#isWaiting = false;
   }
 
   async #poll(url: string): Promise<void> {
@@ -113,9 +114,7 @@ export class FirstSamples {
     await sleep(firstPollMs, undefined, { ref: false });
     while (this.isWaiting) {
       // The window begins at this node's start, which leaves out the samples of an earlier run.
-      const counts = await countSamples(url, performance.now() - started, this.#ended.signal).catch(
-        (error: Error) => error,
-      );
+      const counts = await countSamples(url, performance.now() - started).catch((error: Error) => error);
       if (!this.isWaiting) return;
       let problem: string;
       if (counts instanceof Error) problem = `does not answer (${counts.message})`;
@@ -148,29 +147,17 @@ const series = z.object({
 const queryResult = z.object({ data: z.object({ result: z.array(series) }) });
 
 const answerWithinMs = 3_000;
-/** An HTTP agent that uses no proxy. Node's global agent would use HTTP_PROXY if NODE_USE_ENV_PROXY is set. */
-const direct = new Agent();
 
 /**
  * Returns the number of samples of each node's clock error in the last `windowMs`. Rejects if Prometheus gives no valid
  * answer.
  */
-async function countSamples(url: string, windowMs: number, ended: AbortSignal): Promise<ReadonlyMap<string, number>> {
+async function countSamples(url: string, windowMs: number): Promise<ReadonlyMap<string, number>> {
   const query = `sum by (node) (count_over_time(lockstep_clock_error_seconds[${Math.max(1, Math.floor(windowMs))}ms]))`;
-  const signal = AbortSignal.any([ended, AbortSignal.timeout(answerWithinMs)]);
-  const body = await new Promise((resolve, reject) => {
-    get(
-      `${url.replace(/\/+$/, '')}/api/v1/query?${new URLSearchParams({ query })}`,
-      { agent: direct, signal },
-      (response) => {
-        if (response.statusCode === 200)
-          return void json(response).then(resolve, () => reject(new Error('the answer is not JSON')));
-        response.resume();
-        reject(new Error(`status ${response.statusCode}`));
-      },
-    ).on('error', reject);
-  });
-  const parsed = queryResult.safeParse(body);
+  const target = `${url.replace(/\/+$/, '')}/api/v1/query?${new URLSearchParams({ query })}`;
+  const { status, body } = await sendRequest(target, { timeoutMs: answerWithinMs });
+  if (status !== 200) throw new Error(`status ${status}`);
+  const parsed = queryResult.safeParse(parseJson(body));
   if (!parsed.success) throw new Error('the answer is not a query result');
   return new Map(parsed.data.data.result.map(({ metric, value }) => [metric.node, value[1]]));
 }

@@ -1,5 +1,5 @@
 /**
- * Sends the CLI's HTTP requests. They bypass any proxy, because the server is on this machine and they carry the
+ * Sends HTTP requests. They bypass any proxy, because the server belongs to the cluster, and they may carry the
  * operator token.
  */
 

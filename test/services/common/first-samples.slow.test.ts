@@ -76,7 +76,7 @@ it('keeps waiting while samples arrive, however short the timeout', async () => 
 
 it.each([
   [500, 'does not answer (status 500)'],
-  ['<html>', 'does not answer (the answer is not JSON)'],
+  ['<html>', 'does not answer (the answer is not a query result)'],
   ['{"data":{}}', 'does not answer (the answer is not a query result)'],
   [counts({ kmc: 10, mobile: 2 }), 'has fewer than 10 samples of mit, mobile'],
 ])('gives up with a warning if Prometheus keeps answering %s', async (answer, warning) => {
