@@ -80,11 +80,6 @@ export const commandSources = Object.entries(sources).flatMap(([heading, modules
 
 type Source = (typeof commandSources)[number];
 
-/** Registers all commands in the order of the help. */
-export async function registerAllCommands(program: Command): Promise<void> {
-  for (const source of commandSources) await register(program, source, true);
-}
-
 /**
  * Registers the command that `argv` names. Unless it is the first word, the list of commands may be printed, so the
  * other commands are registered from their summaries. A command that the program already has stays as it is.

@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
-import { registerAllCommands } from '../../../services/lab/commands/index.ts';
+import { commandSources, registerCommands } from '../../../services/lab/commands/index.ts';
 import { createProgram } from '../../../services/lab/program.ts';
 
 /** The Commander program of the command line, with all commands. */
 export const loadProgram = (): Promise<Command> =>
-  createProgram({ out: () => undefined, err: () => undefined }, registerAllCommands);
+  createProgram({ out: () => undefined, err: () => undefined }, async (program) => {
+    for (const { commands } of commandSources) await registerCommands(program, commands);
+  });

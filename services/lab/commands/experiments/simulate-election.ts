@@ -11,7 +11,7 @@ import {
   combineElectionBatches,
   type MeasuredElection,
 } from '../../../../shared/simulation/simulator/measure-election.ts';
-import { exitCodes, Failure } from '../../failure.ts';
+import { usageFailure } from '../../failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
 export interface ElectionFlags extends RunFlags {
@@ -36,15 +36,15 @@ export async function simulateElection(flags: ElectionFlags): Promise<void> {
     runs,
     seed,
   } = flags;
-  if (!isVariant(election, mode)) throw usageError(`--mode safe: ${whichIsSafe}; ${election} has no safe mode`);
+  if (!isVariant(election, mode)) throw usageFailure(`--mode safe: ${whichIsSafe}; ${election} has no safe mode`);
   const alive = Array.from({ length: nodes }, (_, i) => i + 1).filter((id) => !down.includes(id));
   const initiators = flags.initiators ?? alive.slice(0, 1);
   const unknownId = [...down, ...initiators].find((id) => id < 1 || id > nodes);
-  if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
+  if (unknownId !== undefined) throw usageFailure(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
   const downInitiator = initiators.find((id) => down.includes(id));
   if (downInitiator !== undefined)
-    throw usageError(`--initiators: ${downInitiator} is down, so it cannot start an election`);
-  if (initiators.length === 0) throw usageError('--down: at least one member must be running to start the election');
+    throw usageFailure(`--initiators: ${downInitiator} is down, so it cannot start an election`);
+  if (initiators.length === 0) throw usageFailure('--down: at least one member must be running to start the election');
   const experiment = { algorithm: election, mode, nodes, down, initiators, delay, loss, span: flags.for, runs, seed };
   await simulateRuns({ kind: 'election', experiment, steps: estimateElectionSteps(experiment) }, flags, {
     sizeOptions: '--runs, --nodes or --for',
@@ -52,8 +52,6 @@ export async function simulateElection(flags: ElectionFlags): Promise<void> {
     format: (measured) => formatResult(measured, runs),
   });
 }
-
-const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);
 
 function describeEarlyEnd({ runs, neededUs }: NonNullable<MeasuredElection['endedEarly']>, allRuns: number): string {
   const which = allRuns === 1 ? 'The run' : `${runs} of ${allRuns} runs`;

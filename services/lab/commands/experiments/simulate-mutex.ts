@@ -14,7 +14,7 @@ import {
   type MeasuredMutex,
   type TimeSummary,
 } from '../../../../shared/simulation/simulator/measure-mutex.ts';
-import { exitCodes, Failure } from '../../failure.ts';
+import { usageFailure } from '../../failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
 export interface MutexFlags extends RunFlags {
@@ -43,11 +43,11 @@ export async function simulateMutex(flags: MutexFlags): Promise<void> {
   } = flags;
   const { loss, entries, tree, quorums, yields, onCrash, links, runs, seed } = flags;
   const unknownId = down.find((id) => id < 1 || id > nodes);
-  if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
+  if (unknownId !== undefined) throw usageFailure(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
   if (new Set(down).size === nodes)
-    throw usageError('--down: at least one member must be running to enter the critical section');
+    throw usageFailure('--down: at least one member must be running to enter the critical section');
   if (quorums === 'plane' && locksWithTopology('quorums').includes(algorithm) && nodes !== 7 && nodes !== 13)
-    throw usageError('--quorums plane: a projective plane needs 7 or 13 members');
+    throw usageFailure('--quorums plane: a projective plane needs 7 or 13 members');
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
   const experiment = { lock, nodes, down, entries, delay, loss, runs, seed };
@@ -61,8 +61,6 @@ export async function simulateMutex(flags: MutexFlags): Promise<void> {
     },
   );
 }
-
-const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);
 
 function formatResult(
   { seed, leader, messages, delivered, mutex, verdicts }: MeasuredMutex,

@@ -1,9 +1,9 @@
 /** No option of any command replaces a user's file, and every command replaces its own earlier output. */
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { registerAllCommands } from '../../../../services/lab/commands/index.ts';
+import { loadProgram } from '../../../helpers/interface/source.ts';
 import { releasedPath } from '../../../helpers/released-files.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 
@@ -99,8 +99,7 @@ function listPathOptions(command, prefix = '') {
 }
 
 it('every option with a file or a folder is listed here, as an output or an input', async () => {
-  const program = new Command();
-  await registerAllCommands(program);
+  const program = await loadProgram();
   expect(listPathOptions(program).toSorted()).toEqual(
     [...Object.keys({ ...fileOptions, ...derivedFiles }), ...inputs].toSorted(),
   );
