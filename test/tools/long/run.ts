@@ -7,7 +7,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { constants, setPriority } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { releases } from '../../helpers/releases.ts';
+import { newestRelease } from '../../helpers/releases.ts';
 import { hashCheckout, listChanges } from './changes.ts';
 import { seedDate } from './date.ts';
 import { type Command, type Part, parts } from './parts.ts';
@@ -52,7 +52,7 @@ function keepFiles(commands: readonly Command[], isKept: (file: string) => boole
 
 function isNeededForRelease({ name, inputs, commands }: Part): boolean {
   if (inputs === undefined) return true;
-  const { version, commit } = releases.at(-1);
+  const { version, commit } = newestRelease;
   const hasChanged = listChanges(commit, [...inputs, ...commands.flat().filter(isTestFile)]).length > 0;
   if (!hasChanged) console.log(`${name} is left out, because its inputs have not changed since ${version}.`);
   return hasChanged;
