@@ -53,66 +53,72 @@ it.for([
     );
 });
 
-const gradebookCommands = commitsSince('0.4.0').flatMap((commit) =>
+const gradebooks = commitsSince('0.4.0').flatMap((commit) =>
   readReleased(`${commit}/gradebook/commands.txt`)
     .match(/.+/g)
-    .map((line) => [commit, line]),
+    .map((line) => ({ commit, line, filled: /(?<=--gradebook )\S+/.exec(line)[0].replace('.csv', '-filled.csv') })),
+);
+/** Most releases filled a gradebook in the same way. test/services/lab/grade/feedback.test.ts opens all their reports. */
+const equalGradebooks = Map.groupBy(gradebooks, ({ commit, filled }) => releasedPath(`${commit}/${filled}`));
+
+describe.each([...equalGradebooks.values()].map(([first]) => first))(
+  '$filled of $commit',
+  ({ commit, line, filled }) => {
+    const [command, json] = line.split(' > ');
+    const words = splitWords(command);
+    const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words.find((_, i) => words[i - 1] === flag));
+    const feedback = gradebook.replace('.csv', '-feedback.zip');
+
+    it.each([gradebook, filled])('gives the same marks and reports from %s', async (source) => {
+      const folder = copyInputs(
+        commit,
+        words.filter((word) => word !== scores),
+      );
+      const exported = readReleased(`${commit}/${source}`);
+      writeFileSync(join(folder, gradebook), exported);
+      const { code, out, err, files } = await grade(command, folder);
+      const recorded = json && readReleasedJson(`${commit}/${json}`);
+      expect(code, err).toBe(recorded?.ok === false ? 1 : 0);
+      if (recorded) expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
+      // Version 1 of the file for Canvas has more rows, so the marks after its import are compared.
+      const marksIn = (csv: string) =>
+        gradebook.includes('canvas') ? importCanvasGrades(csv, importCanvasGrades(exported)) : csv;
+      const resultsIn = (read: (name: string) => Buffer) => ({
+        scores: scores && scoresIn(read(scores).toString()),
+        filled: marksIn(read(filled).toString()),
+        reports: Object.entries(unzipSync(read(feedback))).map(([name, bytes]) => [name, headingsOf(strFromU8(bytes))]),
+      });
+      expect(resultsIn((name) => files[name])).toEqual(
+        resultsIn((name) => readFileSync(releasedPath(`${commit}/${name}`))),
+      );
+    });
+
+    it('reads the filled file as that of the last run', async () => {
+      const { out, err } = await grade(command, copyInputs(commit, [...words, filled, feedback]));
+      expect(out + err).toMatch(/[12] marks? entered/);
+      expect(out + err).not.toContain('-old.csv');
+    });
+  },
 );
 
-describe.each(gradebookCommands)('a gradebook of %s: %s', (commit, line) => {
-  const [command, json] = line.split(' > ');
-  const words = splitWords(command);
-  const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words.find((_, i) => words[i - 1] === flag));
-  const [filled, feedback] = ['-filled.csv', '-feedback.zip'].map((end) => gradebook.replace('.csv', end));
-
-  it.each([gradebook, filled])('gives the same marks and reports from %s', async (source) => {
-    const folder = copyInputs(
-      commit,
-      words.filter((word) => word !== scores),
-    );
-    const exported = readReleased(`${commit}/${source}`);
-    writeFileSync(join(folder, gradebook), exported);
-    const { code, out, err, files } = await grade(command, folder);
-    const recorded = json && readReleasedJson(`${commit}/${json}`);
-    expect(code, err).toBe(recorded?.ok === false ? 1 : 0);
-    if (recorded) expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
-    // Version 1 of the file for Canvas has more rows, so the marks after its import are compared.
-    const marksIn = (csv: string) =>
-      gradebook.includes('canvas') ? importCanvasGrades(csv, importCanvasGrades(exported)) : csv;
-    const resultsIn = (read: (name: string) => Buffer) => ({
-      scores: scores && scoresIn(read(scores).toString()),
-      filled: marksIn(read(filled).toString()),
-      reports: Object.entries(unzipSync(read(feedback))).map(([name, bytes]) => [name, headingsOf(strFromU8(bytes))]),
-    });
-    expect(resultsIn((name) => files[name])).toEqual(
-      resultsIn((name) => readFileSync(releasedPath(`${commit}/${name}`))),
-    );
-  });
-
-  it('reads the filled file as that of the last run', async () => {
-    const { out, err } = await grade(command, copyInputs(commit, [...words, filled, feedback]));
-    expect(out + err).toMatch(/[12] marks? entered/);
-    expect(out + err).not.toContain('-old.csv');
-  });
-});
-
-/** These releases began a version of the zip file, or are the newest. Of the others, one program is graded. */
-const fullyGraded = ['729c4230', 'afb936a7', '87fdd1d8', '9ab0245d'];
-
-const labCommands = commitsSince('0.7.0').flatMap((commit) => {
+function listLabCommands(commit: string) {
   const grades = readReleasedLines(`${commit}/lab-record/grades.jsonl`);
-  const rows = readReleased(`${commit}/lab-record/commands.txt`)
+  return readReleased(`${commit}/lab-record/commands.txt`)
     .match(/.+/g)
     .map((line, i) => [commit, line, grades[i]]);
-  return fullyGraded.includes(commit) ? rows : rows.slice(-1);
-});
+}
+
+/** The programs take turns. released-sheet.test.ts compares all programs of every zip file with their originals. */
+const labCommands = commitsSince('0.7.0')
+  .map(listLabCommands)
+  .map((commands, turn) => commands[turn % commands.length]);
 
 it.each(labCommands)('the zip file of a lab record of %s gets the same marks: %s', async (commit, line, recorded) => {
   const { out } = await grade(line, copyInputs(commit, splitWords(line)));
   expect(JSON.parse(out).submissions.map(scoreOf)).toEqual(recorded.submissions.map(scoreOf));
 });
 
-it.each(labCommands.filter(([commit, line]) => commit === '9ab0245d' && /^grade (?:bully|\S+stamp-lab) /.test(line)))(
+it.each(listLabCommands('9ab0245d').filter(([, line]) => /^grade (?:bully|\S+stamp-lab) /.test(line)))(
   'the work in the browser of %s, saved by this build, gets the same marks: %s',
   async (commit, line, recorded) => {
     const words = splitWords(line);
