@@ -3,9 +3,10 @@
 import { untracked, useSignal } from '@preact/signals';
 import { programPartsOf } from '../../../../shared/core/program.ts';
 import { switchCommand } from '../../data/control/commands.ts';
-import { sendCommand } from '../../data/control/operator.ts';
+import { closeDialog, sendCommand } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
+import { Select } from '../widgets/select.tsx';
 
 const settingLabels = {
   election: 'Elections',
@@ -16,7 +17,7 @@ const settingLabels = {
 } as const;
 type Setting = keyof typeof settingLabels;
 
-export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) {
+export function AlgorithmsDialog() {
   const state = untracked(store.stateToActOn);
   const currentValue = (setting: Setting): string => state?.setup?.[setting] ?? 'off';
   const chosen = useSignal<Readonly<Partial<Record<Setting, string>>>>({});
@@ -35,19 +36,16 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
       submit={() =>
         state !== undefined && Object.keys(changed).length > 0 && void sendCommand(switchCommand(changed, state))
       }
-      onClose={onClose}
+      onClose={closeDialog}
     >
       {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
         <Field key={setting} label={text}>
-          <select
+          <Select
             disabled={isFixed(setting)}
+            options={isFixed(setting) ? [currentValue(setting)] : (store.hello.value?.choices[setting] ?? [])}
             value={chosen.value[setting] ?? currentValue(setting)}
-            onChange={(event) => (chosen.value = { ...chosen.value, [setting]: event.currentTarget.value })}
-          >
-            {(isFixed(setting) ? [currentValue(setting)] : (store.hello.value?.choices[setting] ?? [])).map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
+            onChange={(name) => (chosen.value = { ...chosen.value, [setting]: name })}
+          />
         </Field>
       ))}
       <p class="soft">

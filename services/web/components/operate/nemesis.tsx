@@ -2,17 +2,18 @@
  * The dialog that injects a series of faults into the running cluster: random faults from a seed (the nemesis), or the
  * faults of a scenario.
  */
+
 import { useSignal } from '@preact/signals';
 import { nemesisCommand, scenarioCommand } from '../../data/control/commands.ts';
-import { sendCommand } from '../../data/control/operator.ts';
+import { closeDialog, sendCommand } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
-import { DurationSelect } from './partition.tsx';
+import { AmountField, DurationField } from './fields.tsx';
 
 /** The value of the "random faults" option. No scenario has an empty name. */
 const randomOption = '';
 
-export function NemesisDialog({ onClose }: { readonly onClose: () => void }) {
+export function NemesisDialog() {
   const chosen = useSignal(randomOption);
   const seed = useSignal(7);
   const duration = useSignal('2min');
@@ -26,7 +27,7 @@ export function NemesisDialog({ onClose }: { readonly onClose: () => void }) {
           chosen.value === randomOption ? nemesisCommand(seed.value, duration.value) : scenarioCommand(chosen.value),
         )
       }
-      onClose={onClose}
+      onClose={closeDialog}
     >
       <Field label="Faults">
         <select value={chosen.value} onChange={(event) => (chosen.value = event.currentTarget.value)}>
@@ -40,19 +41,8 @@ export function NemesisDialog({ onClose }: { readonly onClose: () => void }) {
       </Field>
       {chosen.value === randomOption ? (
         <>
-          <Field label="Seed">
-            <input
-              type="number"
-              required
-              min="0"
-              max="999999999"
-              value={seed.value}
-              onInput={(event) => (seed.value = event.currentTarget.valueAsNumber)}
-            />
-          </Field>
-          <Field label="Duration">
-            <DurationSelect chosen={duration.value} choose={(value) => (duration.value = value)} />
-          </Field>
+          <AmountField label="Seed" amount={seed} min={0} max={999_999_999} />
+          <DurationField duration={duration} />
         </>
       ) : (
         <p>

@@ -20,6 +20,7 @@ import {
 import { findHostRestart } from '../../data/control/host-restart.ts';
 import {
   isOperating,
+  type OperatorDialog,
   openDialog,
   operatorCapabilities,
   pendingConfirmation,
@@ -30,6 +31,7 @@ import { isAnyWorking } from '../../data/control/working.ts';
 import { store, view } from '../../data/state/model.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { Menu } from '../widgets/menu.tsx';
+import { Select } from '../widgets/select.tsx';
 import { SendButton } from '../widgets/send-button.tsx';
 import { ActiveFaultList } from './active-faults.tsx';
 import { AlgorithmsDialog } from './algorithms.tsx';
@@ -42,17 +44,18 @@ import { PartitionDialog } from './partition.tsx';
 import { findShownRepair } from './shown-repair.ts';
 import './operate.css';
 
+const opener = (kind: OperatorDialog['kind']) => (): void => {
+  openDialog.value = { kind };
+};
+
 export function Operate() {
-  const onClose = (): void => {
-    openDialog.value = undefined;
-  };
   useEffect(
     () =>
       listenToOperateKeys({
         k: () => requestAll(killLeaderCommands()),
         e: () => requestAll(electionCommands()),
         n: () => requestCommand(enterCommand(selectedNode())),
-        p: () => (openDialog.value = { kind: 'partition' }),
+        p: opener('partition'),
         b: () => requestAll(store.known.peek()?.faults.length ? [calmCommand] : []),
       }),
     [],
@@ -74,17 +77,13 @@ export function Operate() {
           </SendButton>
           <button
             type="button"
-            onClick={() => (openDialog.value = { kind: 'partition' })}
+            onClick={opener('partition')}
             aria-keyshortcuts="p"
             aria-busy={isAnyWorking(['partition'])}
           >
             Partition <kbd>p</kbd>
           </button>
-          <button
-            type="button"
-            onClick={() => (openDialog.value = { kind: 'algorithms' })}
-            aria-busy={isAnyWorking(['switch'])}
-          >
+          <button type="button" onClick={opener('algorithms')} aria-busy={isAnyWorking(['switch'])}>
             Algorithms
           </button>
           <Menu
@@ -92,24 +91,24 @@ export function Operate() {
             isBusy={isAnyWorking(['scramble', 'delay', 'lose', 'duplicate', 'nemesis', 'scenario'])}
           >
             <SendButton commands={store.stateToActOn()?.leader ? [scrambleCommand] : []}>Scramble clocks</SendButton>
-            <button type="button" onClick={() => (openDialog.value = { kind: 'links' })}>
+            <button type="button" onClick={opener('links')}>
               Links
             </button>
-            <button type="button" onClick={() => (openDialog.value = { kind: 'nemesis' })}>
+            <button type="button" onClick={opener('nemesis')}>
               Nemesis
             </button>
             <NoticeLog />
           </Menu>
-          <NodeCommands node={node} openClockDialog={() => (openDialog.value = { kind: 'clock' })} />
+          <NodeCommands node={node} />
           {repair && <SendButton commands={[repair.command]}>{repair.label}</SendButton>}
           <ActiveFaultList />
         </section>
       )}
-      {dialog?.kind === 'partition' && <PartitionDialog initialSide={dialog.initialSide} onClose={onClose} />}
-      {dialog?.kind === 'links' && <LinksDialog onClose={onClose} />}
-      {dialog?.kind === 'algorithms' && <AlgorithmsDialog onClose={onClose} />}
-      {dialog?.kind === 'nemesis' && <NemesisDialog onClose={onClose} />}
-      {dialog?.kind === 'clock' && <ClockDialog node={node} onClose={onClose} />}
+      {dialog?.kind === 'partition' && <PartitionDialog initialSide={dialog.initialSide} />}
+      {dialog?.kind === 'links' && <LinksDialog />}
+      {dialog?.kind === 'algorithms' && <AlgorithmsDialog />}
+      {dialog?.kind === 'nemesis' && <NemesisDialog />}
+      {dialog?.kind === 'clock' && <ClockDialog node={node} />}
       <ConfirmDialog />
     </>
   );
@@ -137,7 +136,7 @@ function electionCommands(): readonly OperatorCommand[] {
 }
 
 /** The commands that apply to the selected node in its current state. */
-function NodeCommands({ node, openClockDialog }: { readonly node: string; readonly openClockDialog: () => void }) {
+function NodeCommands({ node }: { readonly node: string }) {
   const duration = useSignal<string>('5s');
   const state = store.stateToActOn();
   const shown = state?.nodes.find(({ name }) => name === node);
@@ -152,23 +151,18 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
         <>
           <SendButton commands={[killCommand(node)]}>Kill</SendButton>
           <SendButton commands={[pauseCommand(node, duration.value, resumable)]}>Pause node</SendButton>
-          <select
+          <Select
             aria-label="Pause for"
+            options={faultDurations}
             value={duration.value}
-            onChange={(event) => (duration.value = event.currentTarget.value)}
-          >
-            {faultDurations.map(({ value, text }) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-          </select>
+            onChange={(value) => (duration.value = value)}
+          />
           {shown.role === 'member' && (
             <SendButton commands={[enterCommand(node)]} aria-keyshortcuts="n">
               Enter <kbd>n</kbd>
             </SendButton>
           )}
-          <button type="button" onClick={openClockDialog} aria-busy={isAnyWorking(['step', 'drift', 'freeze'])}>
+          <button type="button" onClick={opener('clock')} aria-busy={isAnyWorking(['step', 'drift', 'freeze'])}>
             Clock
           </button>
         </>

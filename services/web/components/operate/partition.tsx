@@ -1,18 +1,14 @@
 /** The partition dialog. Each node has a checkbox that moves it to the other side. */
+
 import { untracked, useSignal } from '@preact/signals';
-import { faultDurations, partitionCommand } from '../../data/control/commands.ts';
-import { requestCommand } from '../../data/control/operator.ts';
+import { partitionCommand } from '../../data/control/commands.ts';
+import { closeDialog, requestCommand } from '../../data/control/operator.ts';
 import { countLinksBetween, defaultSecondSide } from '../../data/control/sides.ts';
 import { store } from '../../data/state/model.ts';
-import { Field, FormDialog } from '../widgets/form-dialog.tsx';
+import { FormDialog } from '../widgets/form-dialog.tsx';
+import { DurationField, Tick } from './fields.tsx';
 
-export function PartitionDialog({
-  initialSide,
-  onClose,
-}: {
-  readonly initialSide?: readonly string[] | undefined;
-  readonly onClose: () => void;
-}) {
+export function PartitionDialog({ initialSide }: { readonly initialSide: readonly string[] | undefined }) {
   const nodes = store.hello.value?.cluster ?? [];
   const secondSide = useSignal<readonly string[]>(
     initialSide ?? defaultSecondSide(nodes, untracked(store.stateToActOn)?.leader ?? null),
@@ -39,7 +35,7 @@ export function PartitionDialog({
         sides[1].length > 0 &&
         requestCommand(partitionCommand(names, duration.value, oneWay.value))
       }
-      onClose={onClose}
+      onClose={closeDialog}
     >
       <fieldset class="sides">
         <legend>Select the nodes on one side</legend>
@@ -50,29 +46,8 @@ export function PartitionDialog({
           </label>
         ))}
       </fieldset>
-      <Field label="Duration">
-        <DurationSelect chosen={duration.value} choose={(value) => (duration.value = value)} />
-      </Field>
-      <label class="tick">
-        <input type="checkbox" checked={oneWay.value} onChange={() => (oneWay.value = !oneWay.value)} />
-        One way: drop only messages to the selected nodes
-      </label>
+      <DurationField duration={duration} />
+      <Tick label="One way: drop only messages to the selected nodes" isOn={oneWay} />
     </FormDialog>
   );
 }
-
-export const DurationSelect = ({
-  chosen,
-  choose,
-}: {
-  readonly chosen: string;
-  readonly choose: (duration: string) => void;
-}) => (
-  <select value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
-    {faultDurations.map(({ value, text }) => (
-      <option key={value} value={value}>
-        {text}
-      </option>
-    ))}
-  </select>
-);

@@ -10,9 +10,10 @@ import { isLecture, store, toggleLecture, utcOffsetMinutes } from '../../data/st
 import * as format from '../../text/format.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
+import { Select } from '../widgets/select.tsx';
 
-/** Formats a speed as `1/50`, `1` or `10`. */
-const formatSpeed = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
+/** Each speed is written as `1/50`, `1` or `10`. */
+const speedOptions = speeds.map((speed) => [speed, speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`] as const);
 
 export function PlaybackControls() {
   const { playback } = store;
@@ -36,16 +37,11 @@ export function PlaybackControls() {
       </button>
       <label class="speed soft">
         speed{' '}
-        <select
+        <Select
+          options={speedOptions}
           value={playback.speed.value}
-          onChange={({ currentTarget }) => playback.setSpeed(Number(currentTarget.value), performance.now())}
-        >
-          {speeds.map((speed) => (
-            <option key={speed} value={speed}>
-              {formatSpeed(speed)}
-            </option>
-          ))}
-        </select>
+          onChange={(speed) => playback.setSpeed(speed, performance.now())}
+        />
       </label>
       <button
         type="button"

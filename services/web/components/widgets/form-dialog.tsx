@@ -45,3 +45,9 @@ export const Field = ({ label, children }: { readonly label: string; readonly ch
     {children}
   </label>
 );
+
+export const Checkbox = ({ label, isOn, set }: { label: string; isOn: boolean; set: (on: boolean) => void }) => (
+  <Field label={label}>
+    <input type="checkbox" checked={isOn} onChange={({ currentTarget: { checked } }) => set(checked)} />
+  </Field>
+);

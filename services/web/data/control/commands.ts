@@ -36,11 +36,11 @@ interface UndoAction {
 
 /** The fault durations that the user can choose, in the console's syntax. Ten minutes is the console's maximum. */
 export const faultDurations = [
-  { value: '5s', text: '5 s' },
-  { value: '10s', text: '10 s' },
-  { value: '30s', text: '30 s' },
-  { value: '2min', text: '2 min' },
-  { value: '10min', text: '10 min' },
+  ['5s', '5 s'],
+  ['10s', '10 s'],
+  ['30s', '30 s'],
+  ['2min', '2 min'],
+  ['10min', '10 min'],
 ] as const;
 
 export const restartCommand = (node: string): OperatorCommand => ({
@@ -244,4 +244,4 @@ export function warningFor(
 }
 
 const formatDuration = (duration: string): string =>
-  faultDurations.find(({ value }) => value === duration)?.text ?? duration;
+  faultDurations.find(([value]) => value === duration)?.[1] ?? duration;

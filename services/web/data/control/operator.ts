@@ -35,6 +35,9 @@ export const pendingConfirmation = signal<{ readonly command: OperatorCommand; r
 );
 
 export const openDialog = signal<OperatorDialog | undefined>(undefined);
+export const closeDialog = (): void => {
+  openDialog.value = undefined;
+};
 export type OperatorDialog =
   | { readonly kind: 'partition'; readonly initialSide?: readonly string[] }
   | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };

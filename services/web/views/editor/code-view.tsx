@@ -1,7 +1,9 @@
 /** The Code view: the user writes an algorithm, and checks it against an assignment. */
+
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { download } from '../../components/input/download.ts';
+import { Select } from '../../components/widgets/select.tsx';
 import { assignment as assignmentInUrl } from '../../data/state/model.ts';
 import { storage } from '../../data/storage/storage.ts';
 import { adoptStyles } from '../../styles/adopt.ts';
@@ -63,19 +65,14 @@ export function CodeView() {
         />
         <label>
           Language
-          <select
+          <Select
+            options={languages.map((each) => [each, languageTitles[each]] as const)}
             value={language.value}
-            onChange={({ currentTarget }) => {
-              language.value = currentTarget.value as Language;
-              drafts.chooseLanguage(opened.key, language.value);
+            onChange={(chosen) => {
+              language.value = chosen;
+              drafts.chooseLanguage(opened.key, chosen);
             }}
-          >
-            {languages.map((option) => (
-              <option key={option} value={option}>
-                {languageTitles[option]}
-              </option>
-            ))}
-          </select>
+          />
         </label>
         <p class="soft">{opened.assignment.description}</p>
         <div class="code-actions">

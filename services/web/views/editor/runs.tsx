@@ -1,4 +1,5 @@
 /** Shows a run of the user's program: the one that failed, or one of each stage if all have passed. */
+
 import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { release } from '../../../../shared/core/release.ts';
@@ -8,6 +9,7 @@ import { scenarioRunRecord } from '../../../../shared/simulation/formats/run-rec
 import { diagramSpan } from '../../../../shared/teaching/assignments/diagram-span.ts';
 import type { Failure, ShownRun, Trial } from '../../../../shared/teaching/assignments/types.ts';
 import { download } from '../../components/input/download.ts';
+import { Select } from '../../components/widgets/select.tsx';
 import { fitDiagram } from '../../data/state/diagram-span.ts';
 import { openView, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
@@ -52,15 +54,12 @@ export function PassedRuns({ runs }: { readonly runs: readonly PassedRun[] }) {
   const stage = useSignal<string | undefined>(undefined);
   const passed = runs.find(({ trial }) => trial.stage === stage.value) ?? runs[0];
   if (passed === undefined) return null;
+  const stages = runs.map(({ trial }) => trial.stage);
   return (
     <>
       <label class="code-actions">
         <b>Watch a run of the stage</b>
-        <select value={passed.trial.stage} onChange={({ currentTarget }) => (stage.value = currentTarget.value)}>
-          {runs.map(({ trial }) => (
-            <option key={trial.stage}>{trial.stage}</option>
-          ))}
-        </select>
+        <Select options={stages} value={passed.trial.stage} onChange={(name) => (stage.value = name)} />
       </label>
       <PassedDetails key={passed.trial.stage} passed={passed} />
     </>

@@ -1,6 +1,8 @@
 /** One input of an exercise, with its label, and its mistake, or how it was read, or its hint. */
+
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Field, Flag } from '../../../../shared/teaching/exercises/fields.ts';
+import { Select } from '../../components/widgets/select.tsx';
 
 interface Props {
   readonly flag: Flag;
@@ -42,7 +44,7 @@ export function ExerciseField({ flag, field, value, assumed, choices, onChange, 
     area.current.style.height = `${area.current.scrollHeight + 2}px`;
   });
   const common = { id, 'aria-describedby': `${id}-note`, 'aria-invalid': note.mistake !== undefined };
-  const chosen = value || assumed || choices?.[0];
+  const chosen = value || assumed || choices?.[0] || '';
   // Rows from a URL are shown on lines of their own. Replacing a semicolon that was just typed would move the cursor.
   const shown = separator === ';' && area.current?.value !== value ? value.replaceAll(/; ?/g, '\n') : value;
   return (
@@ -62,11 +64,7 @@ export function ExerciseField({ flag, field, value, assumed, choices, onChange, 
           onInput={({ currentTarget }) => onChange(currentTarget.value)}
         />
       ) : (
-        <select {...common} value={chosen} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
-          {[...new Set([...choices, chosen])].map((choice) => (
-            <option key={choice}>{choice}</option>
-          ))}
-        </select>
+        <Select {...common} options={[...new Set([...choices, chosen])]} value={chosen} onChange={onChange} />
       )}
       <Note id={`${id}-note`} field={field} {...note} />
     </div>

@@ -6,6 +6,7 @@ import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames
 import { selectMessage } from '../../components/input/message-selection.ts';
 import { explainWithCause } from '../../components/panels/recent-events.tsx';
 import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
+import { Select } from '../../components/widgets/select.tsx';
 import { explainEvent } from '../../data/analysis/explanations.ts';
 import { describeRejoin, isRejoin } from '../../data/analysis/rejoins.ts';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
@@ -117,21 +118,18 @@ export function History() {
           value={text.value}
           onInput={(e) => (text.value = e.currentTarget.value)}
         />
-        <select aria-label="Node" value={node.value} onChange={(e) => (node.value = e.currentTarget.value)}>
-          <option value="">all nodes</option>
-          {allNodes.value.map(({ id, name }) => (
-            <option key={name} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
-        <select aria-label="Show" value={scope.value} onChange={(e) => (scope.value = e.currentTarget.value as Scope)}>
-          {Object.entries(scopes).map(([value, label]) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
-        </select>
+        <Select
+          aria-label="Node"
+          options={[['', 'all nodes'], ...allNodes.value.map(({ id, name }) => [`${id}`, name] as const)]}
+          value={node.value}
+          onChange={(id) => (node.value = id)}
+        />
+        <Select
+          aria-label="Show"
+          options={Object.entries(scopes)}
+          value={scope.value}
+          onChange={(name) => (scope.value = name as Scope)}
+        />
         <SaveHistory />
       </div>
       <section

@@ -2,6 +2,7 @@
  * The menu that saves a span of the history. The events are fetched from the console, which retains more detail than
  * the web UI does.
  */
+
 import { useSignal } from '@preact/signals';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import type { ExportResult } from '../../../../shared/simulation/exports/excerpt.ts';
@@ -16,6 +17,7 @@ import { writeHistorySpan } from '../../../../shared/simulation/formats/history.
 import { download } from '../../components/input/download.ts';
 import { axisTicksOf } from '../../components/spacetime/axis.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
+import { Select } from '../../components/widgets/select.tsx';
 import { fetchHistorySpan, simulatorApi } from '../../data/connection/api.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
@@ -28,12 +30,12 @@ const formats = { jsonl: { title: 'JSONL', extension: 'jsonl', mediaType: 'appli
 
 const wholeRun = Number.POSITIVE_INFINITY;
 /** In seconds before the playhead. The whole run also has what comes after it. */
-const spans = [
-  { value: 1, text: 'last second' },
-  { value: 10, text: 'last 10 s' },
-  { value: 60, text: 'last 60 s' },
+const spans: readonly (readonly [seconds: number, text: string])[] = [
+  [1, 'last second'],
+  [10, 'last 10 s'],
+  [60, 'last 60 s'],
   // A simulated run is retained from its start, so all of it can be saved and opened in the Scenarios view again.
-  ...(isSimulated ? [{ value: wholeRun, text: 'whole run' }] : []),
+  ...(isSimulated ? [[wholeRun, 'whole run'] as const] : []),
 ];
 
 export function SaveHistory() {
@@ -64,14 +66,7 @@ export function SaveHistory() {
     <>
       <Menu label="Save">
         <label>
-          Time span{' '}
-          <select value={seconds.value} onChange={({ currentTarget }) => (seconds.value = +currentTarget.value)}>
-            {spans.map(({ value, text }) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-          </select>
+          Time span <Select options={spans} value={seconds.value} onChange={(value) => (seconds.value = value)} />
         </label>
         {formatNames.map((name) => (
           <button key={name} type="button" onClick={() => void save(name)}>

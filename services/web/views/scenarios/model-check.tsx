@@ -4,7 +4,8 @@
  */
 
 import { signal, useSignal } from '@preact/signals';
-import { Field } from '../../components/widgets/form-dialog.tsx';
+import { Checkbox, Field } from '../../components/widgets/form-dialog.tsx';
+import { Select } from '../../components/widgets/select.tsx';
 import type { FromWorker } from '../../data/simulation/experiment/messages.ts';
 import type { SearchOutcome, SearchRequest } from '../../data/simulation/experiment/search.ts';
 import { chooseRun } from '../../data/simulation/source.ts';
@@ -35,54 +36,38 @@ function stopSearch(): void {
   searchStatus.value = { is: 'idle' };
 }
 
+const sizes = [
+  [2, 'two nodes'],
+  [3, 'three nodes'],
+] as const;
+
 export function ModelCheckPanel() {
   const options = useSignal<SearchRequest>({ name: 'bully', mode: 'classic', nodes: 3, timers: 1, yields: true });
   const set = (changed: Partial<SearchRequest>): void => {
     options.value = { ...options.value, ...changed };
   };
   const { election = [], mutex = [] } = store.hello.value?.choices ?? {};
+  // Leave out `off`, which is not a lock, and the token ring, which depends on a timer.
+  const locks = mutex.filter((name) => name !== 'off' && findAlgorithm(name)?.topology !== 'ring');
+  const { name, mode, nodes, timers, yields } = options.value;
   const status = searchStatus.value;
   return (
     <details>
       <summary>Model checking</summary>
       <p class="soft">Explores every order of events in a small cluster to find a violation.</p>
       <Field label="Cluster size">
-        <select value={options.value.nodes} onChange={({ currentTarget: { value } }) => set({ nodes: +value })}>
-          <option value="2">two nodes</option>
-          <option value="3">three nodes</option>
-        </select>
+        <Select options={sizes} value={nodes} onChange={(count) => set({ nodes: count })} />
       </Field>
       <Field label="Algorithm">
-        <select
-          value={options.value.name}
-          onChange={({ currentTarget: { value } }) => set({ name: value as SearchRequest['name'] })}
-        >
-          {/* Leave out `off`, which is not a lock, and the token ring, which depends on a timer. */}
-          {[...election, ...mutex.filter((name) => name !== 'off' && findAlgorithm(name)?.topology !== 'ring')].map(
-            (name) => (
-              <option key={name}>{name}</option>
-            ),
-          )}
-        </select>
+        <Select options={[...election, ...locks]} value={name} onChange={(one) => set({ name: one as typeof name })} />
       </Field>
-      <Checkbox
-        label="Majority votes"
-        isOn={options.value.mode === 'safe'}
-        set={(on) => set({ mode: on ? 'safe' : 'classic' })}
-        isVisible={findAlgorithm(options.value.name)?.safe === true}
-      />
-      <Checkbox
-        label="Inquire and yield"
-        isOn={options.value.yields}
-        set={(on) => set({ yields: on })}
-        isVisible={findAlgorithm(options.value.name)?.topology === 'quorums'}
-      />
-      <Checkbox
-        label="One early timeout"
-        isOn={options.value.timers > 0}
-        set={(on) => set({ timers: on ? 1 : 0 })}
-        isVisible
-      />
+      {findAlgorithm(name)?.safe && (
+        <Checkbox label="Majority votes" isOn={mode === 'safe'} set={(on) => set({ mode: on ? 'safe' : 'classic' })} />
+      )}
+      {findAlgorithm(name)?.topology === 'quorums' && (
+        <Checkbox label="Inquire and yield" isOn={yields} set={(on) => set({ yields: on })} />
+      )}
+      <Checkbox label="One early timeout" isOn={timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} />
       <button type="button" onClick={() => (status.is === 'searching' ? stopSearch() : startSearch(options.value))}>
         {status.is === 'searching' ? 'Searching… stop' : 'Search'}
       </button>
@@ -90,19 +75,6 @@ export function ModelCheckPanel() {
     </details>
   );
 }
-
-interface CheckboxProps {
-  readonly label: string;
-  readonly isOn: boolean;
-  readonly set: (on: boolean) => void;
-  readonly isVisible: boolean;
-}
-const Checkbox = ({ label, isOn, set, isVisible }: CheckboxProps) =>
-  isVisible ? (
-    <Field label={label}>
-      <input type="checkbox" checked={isOn} onChange={({ currentTarget: { checked } }) => set(checked)} />
-    </Field>
-  ) : null;
 
 function Result({ states, complete, violation, run }: SearchOutcome) {
   if (violation === null)

@@ -2,8 +2,10 @@
  * The name of a simulated run, and the form that sets its cluster and its algorithms. Every change
  * restarts the run.
  */
+
 import type { ComponentChildren } from 'preact';
-import { Field } from '../../components/widgets/form-dialog.tsx';
+import { Checkbox, Field } from '../../components/widgets/form-dialog.tsx';
+import { Select } from '../../components/widgets/select.tsx';
 import { recording } from '../../data/playback/run-progress.ts';
 import type { CustomCluster } from '../../data/simulation/experiment/custom-cluster.ts';
 import type { Experiment } from '../../data/simulation/experiment/experiment.ts';
@@ -36,29 +38,22 @@ export function SetUp() {
         <summary>Settings</summary>
         <FileField />
         {typeof scenario === 'object' && !isFileScenario(scenario) && (
-          <CustomClusterFields setup={scenario} change={(next) => change({ scenario: next })} />
+          <CustomClusterFields setup={scenario} change={(next) => change({ scenario: { ...scenario, ...next } })} />
         )}
         {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
           <Field key={setting} label={text}>
-            <select
+            <Select
+              options={store.hello.value?.choices[setting] ?? []}
               value={instead[setting] ?? running?.[setting] ?? 'off'}
-              onChange={({ currentTarget: { value } }) =>
-                change({ instead: { ...instead, [setting]: value === 'off' ? null : value } })
-              }
-            >
-              {(store.hello.value?.choices[setting] ?? []).map((name) => (
-                <option key={name}>{name}</option>
-              ))}
-            </select>
+              onChange={(value) => change({ instead: { ...instead, [setting]: value === 'off' ? null : value } })}
+            />
           </Field>
         ))}
-        <Field label="Fencing">
-          <input
-            type="checkbox"
-            checked={instead.fencing ?? true}
-            onChange={({ currentTarget: { checked } }) => change({ instead: { ...instead, fencing: checked } })}
-          />
-        </Field>
+        <Checkbox
+          label="Fencing"
+          isOn={instead.fencing ?? true}
+          set={(fencing) => change({ instead: { ...instead, fencing } })}
+        />
         <NumberField label="Seed" value={current.seed ?? 1} min={0} max={999_999} change={(seed) => change({ seed })} />
       </details>
     </section>
@@ -90,6 +85,7 @@ export const FileField = () => (
   </Field>
 );
 
+const clockErrors = ['none', 'up to 0.5 s and 90 ppm', 'up to 1 s and 180 ppm'];
 const delays = {
   'constant:1ms': 'constant 1 ms',
   'uniform:2ms:8ms': '2 to 8 ms',
@@ -102,54 +98,35 @@ function CustomClusterFields({
   change,
 }: {
   readonly setup: CustomCluster;
-  readonly change: (setup: CustomCluster) => void;
+  readonly change: (changed: Partial<CustomCluster>) => void;
 }): ComponentChildren {
-  const { nodes, delay = 'uniform:2ms:8ms', thinkMs, loss = 0 } = setup;
+  const { nodes, apart = 1, delay = 'uniform:2ms:8ms', thinkMs, loss = 0 } = setup;
   return (
     <>
       {typeof nodes === 'number' && (
-        <NumberField
-          label="Members"
-          value={nodes}
-          min={2}
-          max={12}
-          change={(count) => change({ ...setup, nodes: count })}
-        />
+        <NumberField label="Members" value={nodes} min={2} max={12} change={(count) => change({ nodes: count })} />
       )}
       {typeof nodes === 'number' && (
         <Field label="Clock error">
-          <select
-            value={setup.apart ?? 1}
-            onChange={({ currentTarget: { value } }) => change({ ...setup, apart: +value })}
-          >
-            <option value="0">none</option>
-            <option value="1">up to 0.5 s and 90 ppm</option>
-            <option value="2">up to 1 s and 180 ppm</option>
-          </select>
+          <Select options={[...clockErrors.entries()]} value={apart} onChange={(value) => change({ apart: value })} />
         </Field>
       )}
       <Field label="Link delay">
-        <select value={delay} onChange={({ currentTarget: { value } }) => change({ ...setup, delay: value })}>
-          {Object.entries(delays).map(([value, text]) => (
-            <option key={value} value={value}>
-              {text}
-            </option>
-          ))}
-        </select>
+        <Select options={Object.entries(delays)} value={delay} onChange={(value) => change({ delay: value })} />
       </Field>
       <NumberField
         label="Message loss, %"
         value={Math.round(loss * 100)}
         min={0}
         max={50}
-        change={(percent) => change({ ...setup, loss: percent / 100 })}
+        change={(percent) => change({ loss: percent / 100 })}
       />
       <NumberField
         label="Think time, ms"
         value={thinkMs ?? 1_500}
         min={50}
         max={60_000}
-        change={(ms) => change({ ...setup, thinkMs: ms })}
+        change={(ms) => change({ thinkMs: ms })}
       />
     </>
   );

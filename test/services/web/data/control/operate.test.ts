@@ -15,7 +15,7 @@ const state = stateView({
 
 const all: readonly commands.OperatorCommand[] = [
   commands.killCommand('kmc'),
-  ...commands.faultDurations.map(({ value }) => commands.pauseCommand('kmc', value, true)),
+  ...commands.faultDurations.map(([value]) => commands.pauseCommand('kmc', value, true)),
   commands.electCommand('kmc'),
   commands.enterCommand('kmc'),
   commands.partitionCommand([['kmc', 'mobile'], ['mit']], '10s', false),
