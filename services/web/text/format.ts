@@ -43,12 +43,7 @@ export const formatTermNumber = (text: string | null): string => termNumberOf(te
 
 /** `19:48:52.314`. `utcOffsetMinutes` is how far local time is ahead of UTC. */
 export function formatTimeOfDay(epochUs: number, utcOffsetMinutes: number): string {
-  const ms = sinceMidnightUs(epochUs, utcOffsetMinutes) / 1_000;
-  const twoDigits = (n: number): string => String(Math.floor(n)).padStart(2, '0');
-  return `${twoDigits(ms / 3_600_000)}:${twoDigits((ms / 60_000) % 60)}:${twoDigits((ms / 1_000) % 60)}.${String(Math.floor(ms % 1_000)).padStart(3, '0')}`;
+  const local = new Date(Math.floor(epochUs / 1_000) + utcOffsetMinutes * 60_000);
+  // Unlike `toISOString`, this does not throw for an infinite time.
+  return local.toJSON()?.slice(11, 23) ?? dash;
 }
-
-const dayUs = 86_400_000_000;
-/** Microseconds since local midnight. */
-const sinceMidnightUs = (epochUs: number, utcOffsetMinutes: number): number =>
-  (((epochUs + utcOffsetMinutes * 60_000_000) % dayUs) + dayUs) % dayUs;

@@ -27,6 +27,7 @@ export interface Place extends Point {
 export interface Layout {
   /** The radius of a node's circle. */
   readonly radius: number;
+  /** In clockwise order. */
   readonly positions: ReadonlyMap<number, Place>;
 }
 

@@ -5,7 +5,6 @@
 import { computed } from '@preact/signals';
 import { store } from '../../data/state/model.ts';
 import { type FaultyLink, findFaultyLinks } from '../network-graph/faulty-links.ts';
-import { hullPath } from '../network-graph/hull.ts';
 import { type Layout, type Point, segmentBetween } from '../network-graph/layout.ts';
 import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf } from '../network-graph/structure.ts';
 
@@ -40,7 +39,9 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
       return [<line key={`${kind} ${i}`} class={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />];
     });
   const selectedMember = members.find(({ name }) => name === store.selected.value);
-  const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => positions.get(id) ?? []);
+  const quorum = quorumOf(state, hello, selectedMember?.id);
+  // The positions are in order around an ellipse, so these corners make a convex outline.
+  const corners = [...positions].flatMap(([id, { x, y }]) => (quorum.includes(id) ? `${x} ${y}` : []));
   const ring = ringsOf(state, hello).flatMap(ringLinks);
   const star = (state ? starLinks(state) : []).filter(
     ([, to]) => ring.length === 0 || members.every(({ id }) => id !== to),
@@ -49,7 +50,7 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
   return (
     <>
       <svg class="links" aria-hidden="true" focusable="false">
-        {quorum.length > 0 && <path class="quorum" d={hullPath(quorum)} stroke-width={2.7 * radius} />}
+        {corners.length > 0 && <path class="quorum" d={`M${corners.join('L')}Z`} stroke-width={2.7 * radius} />}
         {ring.length === 0 && lines(everyPair(members.map(({ id }) => id)), 'mesh')}
         {lines(star, 'used')}
         {lines(ring, 'ring')}

@@ -69,7 +69,7 @@ export function Topology() {
   );
 }
 
-type Activity = NodeActivity['is'] | 'not-known';
+type Activity = NodeActivity | 'not-known';
 
 interface TopologyNodeProps {
   readonly node: HelloFrame['cluster'][number];
@@ -81,7 +81,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const knownNode = () => store.partial.peek()?.nodes.find((node) => node.id === id);
   function activityAt(atUs: number): Activity {
     if (store.partial.peek() === undefined) return shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs));
-    return knownNode() === undefined ? 'not-known' : activityOf(store.lanes, id, atUs).is;
+    return knownNode() === undefined ? 'not-known' : activityOf(store.lanes, id, atUs);
   }
   const activity = usePlayhead(activityAt, [id]);
   const isLeader = usePlayhead(() => isLeading(knownNode() ?? shownNode()), [id]);

@@ -5,13 +5,11 @@ import { tooltipProps } from './tooltip.ts';
 
 interface TooltipTextProps {
   readonly tooltip: string;
-  /** Pass `false` for a word that is repeated many times, so that the Tab key does not stop at each copy. */
-  readonly isFocusable?: boolean | undefined;
   readonly children?: ComponentChildren;
 }
 
-export const TooltipText = ({ tooltip, isFocusable = true, children }: TooltipTextProps) => (
-  <span class="term" tabIndex={isFocusable ? 0 : undefined} {...tooltipProps(tooltip)}>
+export const TooltipText = ({ tooltip, children }: TooltipTextProps) => (
+  <span class="term" tabIndex={0} {...tooltipProps(tooltip)}>
     {children}
   </span>
 );

@@ -1,5 +1,5 @@
 /**
- * A node's most important activity at one instant, and whether it is a leader. Both are read from the node's bars in
+ * A node's most important activity at one instant. It is read from the node's bars in
  * services/web/data/history/lanes.ts. A bar is the time span of one activity, such as leading or holding the lock.
  */
 
@@ -7,10 +7,7 @@ import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 
-export interface NodeActivity {
-  readonly is: 'down' | 'electing' | 'inside' | 'wanting' | 'leading' | 'idle';
-  readonly leads: boolean;
-}
+export type NodeActivity = 'down' | 'electing' | 'inside' | 'wanting' | 'leading' | 'idle';
 
 /**
  * Limits how long a node is shown as electing. If the leader stays the same, the node that started the election records
@@ -27,9 +24,9 @@ export function shownActivityOf(
   lanes: Lanes,
   atUs: number,
   sectionsUs = atUs,
-): NodeActivity['is'] {
+): NodeActivity {
   if (!node?.up) return 'down';
-  const { is } = activityOf(lanes, node.id, atUs, sectionsUs);
+  const is = activityOf(lanes, node.id, atUs, sectionsUs);
   if (is === 'electing' || is === 'inside' || is === 'wanting') return is;
   return isLeading(node) ? 'leading' : 'idle';
 }
@@ -37,19 +34,9 @@ export function shownActivityOf(
 /** Whether the node wants or holds the lock is read at `sectionsUs`. Everything else is read at `atUs`. */
 export function activityOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): NodeActivity {
   const hasBar = (kind: BarKind, us = atUs): boolean => lanes.at(node, kind, us) !== undefined;
-  if (!hasBar('up')) return { is: 'down', leads: false };
-  const leads = hasBar('leads');
-  const isElecting = atUs - (lanes.at(node, 'election', atUs)?.fromUs ?? Number.NEGATIVE_INFINITY) < maxElectionUs;
-  return {
-    is: isElecting
-      ? 'electing'
-      : hasBar('held', sectionsUs)
-        ? 'inside'
-        : hasBar('wanted', sectionsUs)
-          ? 'wanting'
-          : leads
-            ? 'leading'
-            : 'idle',
-    leads,
-  };
+  if (!hasBar('up')) return 'down';
+  if (atUs - (lanes.at(node, 'election', atUs)?.fromUs ?? Number.NEGATIVE_INFINITY) < maxElectionUs) return 'electing';
+  if (hasBar('held', sectionsUs)) return 'inside';
+  if (hasBar('wanted', sectionsUs)) return 'wanting';
+  return hasBar('leads') ? 'leading' : 'idle';
 }

@@ -110,7 +110,6 @@ export interface Histogram {
   /** The fraction of samples in each bin, lowest bin first. All bins have the same width. */
   readonly shares: readonly number[];
   readonly fromUs: number;
-  readonly widthUs: number;
 }
 
 /** Builds a histogram of a clock's signed errors, centred on zero. */
@@ -123,7 +122,7 @@ export function histogramOf(errorsUs: readonly number[], bins: number): Histogra
     const bin = Math.min(bins - 1, Math.floor((error + maxErrorUs) / widthUs));
     counts[bin] = (counts[bin] ?? 0) + 1;
   }
-  return { shares: counts.map((count) => count / errorsUs.length), fromUs: -maxErrorUs, widthUs };
+  return { shares: counts.map((count) => count / errorsUs.length), fromUs: -maxErrorUs };
 }
 
 /** The typical change of a clock's mean rate from one interval of `tauS` seconds to the next, in parts per million. */

@@ -34,66 +34,51 @@ const withReason =
   (text: string): Explainer =>
   (event, nameOf) =>
     `${text}: ${toWebSentence(event, nameOf)?.reason}.`;
-const fixed =
-  (text: string): Explainer =>
-  () =>
-    text;
 
-export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleEventOf<K>> | null } = {
-  'node.started': fixed('A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.'),
+export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleEventOf<K>> | string | null } = {
+  'node.started': 'A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.',
   'node.stopped': (e) =>
     e.how === 'left'
       ? 'The node was asked to stop and notified its peers.'
       : 'A crashed node sends nothing. This is the time of its last known event.',
-  'node.silent': fixed(
+  'node.silent':
     'The node’s connection closed, or it sent nothing for 1.5 seconds. A node cannot report its own crash.',
-  ),
-  'node.heard': fixed('The node is reporting again after a pause, a lost connection to the console, or a restart.'),
+  'node.heard': 'The node is reporting again after a pause, a lost connection to the console, or a restart.',
   'node.ignored': (e) =>
     `${e.message} belongs to an algorithm that this node is not running. Every message carries the number of the switch that started its algorithm.`,
-  'node.switched': fixed(
+  'node.switched':
     'The leader asked all nodes to switch algorithms. If there are two switches, the later one replaces the earlier one completely.',
-  ),
-  'node.opened': fixed(
+  'node.opened':
     'All nodes have left the old lock. With two locks at once, two nodes could be in the critical section.',
-  ),
   'node.unswitched': withReason('The node did not switch algorithms'),
-  'node.lies': fixed(
+  'node.lies':
     'An operator injected this fault. Agreement among several clocks protects against a node that reports a false time.',
-  ),
-  'link.shaped': fixed(
-    'An operator changed the node’s links. Each node applies link faults to the messages that it sends.',
-  ),
-  'command.result': fixed('An operator sent this command.'),
+  'link.shaped': 'An operator changed the node’s links. Each node applies link faults to the messages that it sends.',
+  'command.result': 'An operator sent this command.',
   'clock.line': null,
-  'clock.fault': fixed('An operator changed the node’s oscillator. The node itself does not know this.'),
-  'clock.fitted': fixed(
+  'clock.fault': 'An operator changed the node’s oscillator. The node itself does not know this.',
+  'clock.fitted':
     'The node fitted a line to its readings of another clock, so it knows that clock’s rate as well as its time.',
-  ),
   'clock.status': withReason('The clock’s status changed'),
-  'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
-  'transaction.committed': fixed(
-    'Commit wait: the node waited until its timestamp was certainly in the past on every clock.',
-  ),
-  'program.adjusted': fixed('Your program asked to adjust the clock, which is applied in one step.'),
+  'transaction.stamped': 'The timestamp is the latest possible current time, given the clock’s error bound.',
+  'transaction.committed': 'Commit wait: the node waited until its timestamp was certainly in the past on every clock.',
+  'program.adjusted': 'Your program asked to adjust the clock, which is applied in one step.',
   'message.sent': null,
   'message.received': null,
   'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link drops some of its messages.'),
   'message.unanswered': (e, nameOf) => `${nameOf(e.to)} has no open connection: it is down or still starting.`,
-  'cristian.sampled': fixed(
+  'cristian.sampled':
     'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
-  ),
   'cristian.read': (e) =>
     `The node combined ${pluralise(e.samples, 'reply', 'replies')} into one reading that fits them all. Its error is at most ${formatTimeSpan(e.error)}.`,
-  'cristian.compared': fixed(
+  'cristian.compared':
     'For comparison, the node estimates its correction from one reply, from the fastest reply, and from all replies.',
-  ),
   'cristian.failed': withReason('The node could not read the remote clock'),
   'cristian.ignored': (e) =>
     `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give an incorrect time.`,
   'cristian.disproved': (e) =>
     `The node assumed a delay of at least ${formatTimeSpan(e.leastDelay)} each way. A reply arrived faster, so it no longer assumes that.`,
-  'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
+  'berkeley.round-started': 'In each round, the leader polls the clock of every member.',
   'berkeley.sampled': (e) =>
     `The round trip took ${formatTimeSpan(e.roundTrip)}. A member’s fastest reply gives the most accurate reading.`,
   'berkeley.round-finished': (e) =>
@@ -108,8 +93,8 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
     e.why === 'frozen'
       ? `The member’s clock showed the same time again. Its offset is ${formatSigned(e.offset)}.`
       : `The member’s clock was outside the tolerance (gamma) in three rounds in a row. Its offset is ${formatSigned(e.offset)}.`,
-  'berkeley.readmitted': fixed('The member’s clock is close to the others again.'),
-  'marzullo.sampled': fixed('Each reply gives an interval that contains the true time, if the server is correct.'),
+  'berkeley.readmitted': 'The member’s clock is close to the others again.',
+  'marzullo.sampled': 'Each reply gives an interval that contains the true time, if the server is correct.',
   'marzullo.selected': (e, nameOf) => {
     const falsetickers = joinNames(e.falsetickers, nameOf);
     return `The node chose the interval on which most servers agree${falsetickers === '' ? '' : `, which excludes ${falsetickers}`}.`;
@@ -122,23 +107,22 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
       ? `The connection to ${nameOf(e.peer)} closed and could not be reopened.`
       : `Nothing arrived from ${nameOf(e.peer)} for ${formatTimeSpan(e.silent)}, longer than its heartbeats usually take.`,
   'heartbeat.stalled': withReason('The node noticed that its timers fired late'),
-  'election.started': fixed(
+  'election.started':
     'A node starts an election when it knows of no running leader, on a command, or on another node’s election message.',
-  ),
   'election.elected': (e, nameOf) =>
     e.leader === e.node
       ? 'No other participant beat this node, so it won and announces that it is the leader.'
       : `${nameOf(e.leader)} announced that it is the leader, in the newest term that this node knows.`,
-  'election.forgotten': fixed('No member knows that term any more: all of them have restarted.'),
+  'election.forgotten': 'No member knows that term any more: all of them have restarted.',
   'election.stepped-down': withReason('The node stepped down'),
-  'election.stale': fixed('A node ignores messages from a term older than the newest one that it has accepted.'),
+  'election.stale': 'A node ignores messages from a term older than the newest one that it has accepted.',
   'election.skipped': (e, nameOf) =>
     `The message could not be delivered to ${nameOf(e.past)}, so it goes to the next node.`,
-  'election.orphan': fixed('The node that started this message is gone, so the message would circle the ring forever.'),
-  'election.granted': fixed('The node has not voted for another candidate whose lease is still valid.'),
+  'election.orphan': 'The node that started this message is gone, so the message would circle the ring forever.',
+  'election.granted': 'The node has not voted for another candidate whose lease is still valid.',
   'election.refused': withReason('The node may not vote'),
-  'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
-  'mutex.requested': fixed('The node wants to write to the ledger, so it requests the critical section.'),
+  'election.lease': 'A majority granted the node a lease: it may be the leader until the lease expires.',
+  'mutex.requested': 'The node wants to write to the ledger, so it requests the critical section.',
   'mutex.entered': (e) => `After ${formatTimeSpan(e.waited)} the node had every permission that it needed.`,
   'mutex.exited': (e) =>
     `The node was in the critical section for ${formatTimeSpan(e.held)}. Now the next node can enter.`,
@@ -147,25 +131,24 @@ export const reasons: { readonly [K in ConsoleEvent['kind']]: Explainer<ConsoleE
       ? 'All nodes whose permission it needs are up again.'
       : `The node needs permission from ${joinNames(e.on, nameOf)}, and no other node can give it.`,
   'mutex.skipped': (e, nameOf) => `${nameOf(e.past)} is suspected to have crashed, so its permission is not needed.`,
-  'mutex.lapsed': fixed(
+  'mutex.lapsed':
     'The node’s lease expired in the critical section. Now only fencing at the ledger can stop its write.',
-  ),
   'mutex.reclaimed': withReason('The coordinator stopped waiting for the holder'),
   'mutex.regenerated': (e) =>
     e.instead === null
       ? 'No node that replied knew of a token, so the leader creates the first one.'
       : 'No node that replied had the token, so it is considered lost.',
   'mutex.refused': (e) => `The node ignored a lock message (${withoutHyphens(e.why)}).`,
-  'mutex.recovered': fixed('A node restarted or missed a message, so the message was resent.'),
-  'mutex.written': fixed('The ledger accepted the write.'),
-  'mutex.fenced': fixed('The ledger has seen a newer fencing token: another node has entered in the meantime.'),
-  'mutex.unwritten': fixed('The ledger did not answer in time.'),
-  'ledger.recovered': fixed('The ledger restored its state from disk.'),
+  'mutex.recovered': 'A node restarted or missed a message, so the message was resent.',
+  'mutex.written': 'The ledger accepted the write.',
+  'mutex.fenced': 'The ledger has seen a newer fencing token: another node has entered in the meantime.',
+  'mutex.unwritten': 'The ledger did not answer in time.',
+  'ledger.recovered': 'The ledger restored its state from disk.',
   'ledger.accepted': (e) =>
     e.stale === true
       ? 'Fencing is off, so the ledger also accepts older tokens.'
       : 'The ledger has not seen a newer token. Token numbers can restart.',
-  'ledger.refused': fixed('The ledger has already seen a newer fencing token.'),
+  'ledger.refused': 'The ledger has already seen a newer fencing token.',
 };
 
 /** The papers to cite for the components that are not in the algorithm catalogue. */
@@ -177,10 +160,9 @@ const papers: Readonly<Record<string, string>> = {
 
 /** Returns the explanation in a few sentences, or `undefined` if the event has none. */
 export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: EventContext): string | undefined {
-  const reason = Object.hasOwn(reasons, event.kind)
-    ? (reasons[event.kind] as Explainer | null)?.(event, nameOf)
-    : undefined;
-  if (reason === undefined) return undefined;
+  const entry = Object.hasOwn(reasons, event.kind) ? (reasons[event.kind] as Explainer | string | null) : null;
+  if (entry === null) return undefined;
+  const reason = typeof entry === 'string' ? entry : entry(event, nameOf);
   const trigger =
     cause === undefined
       ? ''

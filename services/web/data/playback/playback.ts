@@ -33,8 +33,8 @@ export interface Playback {
   setSpeed(speed: number, nowMs: number): void;
   /** Pauses at an instant. */
   seek(atUs: number): void;
-  /** Plays from `fromUs`. At `untilUs`, playback goes live or pauses, as `then` selects. */
-  play(fromUs: number, speed: number, nowMs: number, untilUs?: number, then?: 'live' | 'still'): void;
+  /** Plays from `fromUs`. At `untilUs`, the replay ends. */
+  play(fromUs: number, speed: number, nowMs: number, untilUs?: number): void;
   toLive(): void;
   /**
    * Ends playback if the playhead has caught up with live mode, or has reached the `untilUs` that was given to `play`.
@@ -52,7 +52,6 @@ export function createPlayback(time: TrueTimeEstimator, earliestUs = (): number 
   /** Whether playback was live before the pause. */
   let wasLive = false;
   let endUs = Number.POSITIVE_INFINITY;
-  let afterwards: 'live' | 'still' = 'live';
 
   const live = (nowMs: number): number => Math.max(earliestUs(), time.at(nowMs) - liveDelayUs);
 
@@ -104,19 +103,15 @@ export function createPlayback(time: TrueTimeEstimator, earliestUs = (): number 
       wasLive = false;
       setMode('still', Math.round(atUs), 0);
     },
-    play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY, then = 'live') {
+    play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY) {
       speed.value = value;
       setMode('playing', from, nowMs);
       endUs = untilUs;
-      afterwards = then;
     },
     settle(nowMs) {
       if (motion.peek() !== 'playing') return;
       const hasCaughtUp = speed.peek() >= 1 && at(nowMs) >= live(nowMs);
-      if (at(nowMs) >= endUs && afterwards === 'still') {
-        speed.value = 1;
-        setMode('still', endUs, nowMs);
-      } else if (hasCaughtUp || at(nowMs) >= endUs) toLive();
+      if (hasCaughtUp || at(nowMs) >= endUs) toLive();
     },
   };
 }

@@ -20,25 +20,20 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
   let fromUs = 0;
   let sinceMs = performance.now();
   let endUs = Number.POSITIVE_INFINITY;
-  /** Whether playback pauses at `endUs`. Such a playback may go beyond `seenUs` without changing to live mode. */
-  let pausesAtEnd = false;
 
   function at(nowMs: number): number {
     const atUs =
       motion.peek() === 'still'
         ? fromUs
         : Math.min(fromUs + (nowMs - sinceMs) * 1_000 * speed.peek(), Math.max(fromUs, progress.uptoUs));
-    const shownUs = pausesAtEnd ? Math.min(atUs, endUs) : atUs;
-    if (motion.peek() !== 'playing' || pausesAtEnd)
-      progress.seenUs = Math.max(progress.seenUs, Math.min(shownUs, progress.uptoUs));
-    return shownUs;
+    if (motion.peek() !== 'playing') progress.seenUs = Math.max(progress.seenUs, Math.min(atUs, progress.uptoUs));
+    return atUs;
   }
 
   function setMode(next: PlaybackMode, from: number, nowMs: number): void {
     fromUs = Math.round(from);
     sinceMs = nowMs;
     endUs = Number.POSITIVE_INFINITY;
-    pausesAtEnd = false;
     motion.value = next;
     moved.value += 1;
   }
@@ -69,18 +64,17 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
     seek(atUs) {
       setMode('still', atUs, 0);
     },
-    play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY, then = 'live') {
+    play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY) {
       speed.value = value;
       setMode('playing', from, nowMs);
       endUs = untilUs;
-      pausesAtEnd = then === 'still';
     },
     settle(nowMs) {
       if (motion.peek() === 'still') return;
       const atUs = at(nowMs);
       if (atUs >= endUs) {
         speed.value = 1;
-        setMode(pausesAtEnd ? 'still' : 'playing', atUs, nowMs);
+        setMode('playing', atUs, nowMs);
       }
       // Wait for the part that is not computed yet, or pause at the end of the run.
       if (atUs >= progress.uptoUs) {
@@ -89,7 +83,7 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
           fromUs = atUs;
           sinceMs = nowMs;
         }
-      } else if (motion.peek() === 'playing' && !pausesAtEnd && atUs >= progress.seenUs) setMode('live', atUs, nowMs);
+      } else if (motion.peek() === 'playing' && atUs >= progress.seenUs) setMode('live', atUs, nowMs);
     },
   };
 }

@@ -1,7 +1,6 @@
 /** Tests the lock structures that the topology draws: quorums, trees and rings. */
 
 import { describe, expect, it } from 'vitest';
-import { hullOf, hullPath } from '../../../../../services/web/components/network-graph/hull.ts';
 import { quorumOf, ringsOf, treeOf } from '../../../../../services/web/components/network-graph/structure.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
@@ -54,16 +53,4 @@ it('has the configured ring for an election, and the ring in order of id for a l
   expect(rings('bully', 'central', members)).toEqual([]);
   expect(rings('ring', 'token-ring', members)).toEqual(['53124', '12345']);
   expect(rings('ring', 'token-ring', undefined)).toEqual(['12345']);
-});
-
-describe('a hull', () => {
-  it('encloses the outermost points', () => {
-    const square = [0, 10].flatMap((x) => [0, 10].map((y) => ({ x, y })));
-    expect(new Set(hullOf([{ x: 5, y: 5 }, ...square, { x: 5, y: 0 }]))).toEqual(new Set(square));
-  });
-
-  it('has a path for one point, and an empty path for none', () => {
-    expect(hullPath([{ x: 1, y: 2 }])).toBe('M1.0 2.0Z');
-    expect(hullPath([])).toBe('');
-  });
 });

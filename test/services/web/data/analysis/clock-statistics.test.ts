@@ -67,7 +67,7 @@ it('the error of an uncorrected clock is the integral of its rate', () =>
   expect(uncorrectedErrors([100, 100, -50], 0.5)).toEqual([50, 100, 75]));
 
 it('a histogram is centred on zero and includes every error', () => {
-  expect(histogramOf([-100, 0, 0, 50, 100], 5)).toEqual({ shares: [0.2, 0, 0.4, 0.2, 0.2], fromUs: -100, widthUs: 40 });
+  expect(histogramOf([-100, 0, 0, 50, 100], 5)).toEqual({ shares: [0.2, 0, 0.4, 0.2, 0.2], fromUs: -100 });
   expect(histogramOf([], 5)).toBeUndefined();
 });
 

@@ -23,7 +23,7 @@ describe('the critical section', () => {
     at(250, 'mutex.exited');
     expect(bars('wanted')).toEqual([[100, 150, '']]);
     expect(bars('held')).toEqual([[150, 250, '2/3']]);
-    expect([120, 200, 260].map((us) => activityOf(lanes, 1, us).is)).toEqual(['wanting', 'inside', 'idle']);
+    expect([120, 200, 260].map((us) => activityOf(lanes, 1, us))).toEqual(['wanting', 'inside', 'idle']);
   });
 
   it('is not drawn as stalled before the node fell silent', () => {
@@ -37,10 +37,10 @@ describe('the critical section', () => {
     at(100, 'mutex.entered', { token: null });
     at(400, 'node.silent');
     at(900, 'heartbeat.stalled', { gap: 500 });
-    expect([300, 500, 950].map((us) => activityOf(lanes, 1, us).is)).toEqual(['inside', 'down', 'inside']);
+    expect([300, 500, 950].map((us) => activityOf(lanes, 1, us))).toEqual(['inside', 'down', 'inside']);
     at(1_000, 'node.silent');
     lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 1_200, incarnation: 2_000 });
-    expect(activityOf(lanes, 1, 1_300).is).toBe('idle');
+    expect(activityOf(lanes, 1, 1_300)).toBe('idle');
   });
 
   describe.each([900, 9e6])('at %i us', (endUs) => {
@@ -61,7 +61,7 @@ describe('the critical section', () => {
     at(100, 'mutex.entered', { token: null });
     at(400, 'node.silent');
     expect(bars('held')).toEqual([[100, 400, '']]);
-    expect(activityOf(lanes, 1, 500).is).toBe('down');
+    expect(activityOf(lanes, 1, 500)).toBe('down');
   });
 });
 
@@ -72,11 +72,7 @@ describe('a leader', () => {
     at(900, 'election.elected', { leader: 2, term: { ...term, number: 3 } });
     expect(bars('election')).toEqual([[100, 130, '']]);
     expect(bars('leads')).toEqual([[130, 900, 'term 2']]);
-    expect([110, 500, 950].map((us) => activityOf(lanes, 1, us))).toEqual([
-      { is: 'electing', leads: false },
-      { is: 'leading', leads: true },
-      { is: 'idle', leads: false },
-    ]);
+    expect([110, 500, 950].map((us) => activityOf(lanes, 1, us))).toEqual(['electing', 'leading', 'idle']);
   });
 
   it('stops leading at its last event if the note of its crash has an earlier time', () => {
@@ -100,7 +96,7 @@ it('shows two incarnations as two bars with a gap', () => {
     { fromUs: 100, toUs: 300, hasStart: true },
     { fromUs: 700, toUs: forever, hasStart: true },
   ]);
-  expect([250, 500, 800].map((us) => activityOf(lanes, 1, us).is)).toEqual(['wanting', 'down', 'idle']);
+  expect([250, 500, 800].map((us) => activityOf(lanes, 1, us))).toEqual(['wanting', 'down', 'idle']);
 });
 
 it('replaces a bar that was open when the page lost its connection, and keeps the earlier ones', () => {

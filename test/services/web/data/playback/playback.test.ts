@@ -73,15 +73,12 @@ describe('a paused playhead', () => {
 });
 
 describe('playback up to an instant', () => {
-  it.each([
-    ['still', 11_000_000],
-    ['live', 14_000_000 - liveDelayUs],
-  ] as const)('is %s after it', (then, shown) => {
+  it('is live after it', () => {
     advance(100, 3_000);
-    playback.play(10_000_000, 1, 3_000, 11_000_000, then);
+    playback.play(10_000_000, 1, 3_000, 11_000_000);
     advance(3_100, 4_000);
     playback.settle(4_000);
-    expect([playback.motion.value, playback.at(4_000)]).toEqual([then, shown]);
+    expect([playback.motion.value, playback.at(4_000)]).toEqual(['live', 14_000_000 - liveDelayUs]);
   });
 });
 

@@ -37,12 +37,3 @@ it('stops at the end of the run, and then plays from the start', () => {
   playhead.toggle(20_000);
   expect(playhead.at(21_000)).toBe(1e6);
 });
-
-it('plays beyond what the viewer has seen, and pauses exactly at the end of a replay', () => {
-  playhead.seek(1e6);
-  playhead.play(1e6, 0.5, 0, 2e6, 'still');
-  playhead.settle(1_000);
-  expect([playhead.at(1_000), playhead.motion.value]).toEqual([1.5e6, 'playing']);
-  playhead.settle(2_500);
-  expect([playhead.at(9_000), playhead.motion.value, playhead.speed.value]).toEqual([2e6, 'still', 1]);
-});
