@@ -1,7 +1,7 @@
 /** Buttons that inject a fault into a single message. The simulation runs again with that one change. */
 import { simulatorApi } from '../../data/connection/api.ts';
 import type { Message } from '../../data/history/messages.ts';
-import { allNodes } from '../../data/state/model.ts';
+import { nameOf } from '../../data/state/model.ts';
 import { selectMessage } from '../input/message-selection.ts';
 
 const faultLabels = { drop: 'Drop it', delay: 'Delay it', duplicate: 'Duplicate it' } as const;
@@ -11,7 +11,6 @@ export function MessageFaultButtons({
 }: {
   readonly message: Message;
 }) {
-  const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   if (outcome !== 'received') return null;
   const injectFault = (command: string): void => {
     simulatorApi.addEdit?.(`${command} ${kind} ${nameOf(from)}:${nameOf(to)} ${delayUs}us`, sentUs);

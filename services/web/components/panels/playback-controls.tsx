@@ -6,7 +6,7 @@ import { describeAge, describeDuration } from '../../../../shared/core/text/dura
 import { speeds } from '../../data/playback/playback.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { everyFrame } from '../../data/state/animation.ts';
-import { isLecture, store, toggleLecture, utcOffsetMinutes } from '../../data/state/model.ts';
+import { isLecture, store, timeOfDay, toggleLecture } from '../../data/state/model.ts';
 import * as format from '../../text/format.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
@@ -70,7 +70,7 @@ const minLagUs = 50_000;
  * the latest instant that has been shown.
  */
 function PlayheadTime() {
-  const { playback, hello } = store;
+  const { playback } = store;
   const shown = useSignal({ atUs: -1, behindUs: 0 });
   useEffect(() => {
     let refreshedMs = 0;
@@ -92,7 +92,7 @@ function PlayheadTime() {
   const lag = format.unbroken(behindUs < 10e6 ? describeDuration(behindUs, 100_000) : describeAge(behindUs));
   return (
     <p class="instant">
-      <time>{atUs < 0 ? '–' : format.formatTimeOfDay((hello.value?.wallUs ?? 0) + atUs, utcOffsetMinutes())}</time>
+      <time>{atUs < 0 ? '–' : timeOfDay(atUs)}</time>
       {store.connection.value.is === 'reconnecting' ? (
         <LastUpdate />
       ) : playback.motion.value === 'live' || behindUs < minLagUs ? null : (

@@ -1,10 +1,9 @@
 /** Lists the selected node's last events up to the displayed time, and explains the newest event. */
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { explainEvent } from '../../data/analysis/explanations.ts';
-import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { nameOf, showsExplanations, store, timeOfDay } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
 
 const maxEvents = 5;
 /** A running node records at least one event in this time. */
@@ -28,7 +27,6 @@ export function explainWithCause(event: ConsoleEvent): string | undefined {
 export function RecentEvents() {
   const selected = store.hello.value?.cluster.find(({ name }) => name === store.selected.value);
   const atUs = useInstant();
-  const wallUs = store.hello.value?.wallUs ?? 0;
   const recent = store.events
     .between(atUs - lookBackUs, atUs)
     .flatMap((event) => {
@@ -41,7 +39,7 @@ export function RecentEvents() {
     <ol class="recent-events" aria-label="Recent events of this node">
       {recent.map(({ event, text }, i) => (
         <li key={event.seq}>
-          <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes()).slice(0, 8)}</time>
+          <time>{timeOfDay(event.trueUs).slice(0, 8)}</time>
           <p>
             {text}
             {i === 0 && showsExplanations.value && <span class="why">{explainWithCause(event)}</span>}

@@ -30,6 +30,7 @@ import { shownFamilies } from '../../data/state/display.ts';
 import {
   allNodes,
   diagram as diagramState,
+  nameOf,
   prefersReducedMotion,
   store,
   utcOffsetMinutes,
@@ -157,7 +158,6 @@ export function SpaceTimeDiagram() {
 const tooltipClearance = 40;
 
 function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome, delayUs } }: Hover) {
-  const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <p
       class={y < tooltipClearance ? 'tip beneath' : 'tip'}

@@ -2,12 +2,11 @@
 
 import { type StatusLine as StatusSummary, statusLineOf } from '../../data/analysis/status-line.ts';
 import { showsClocks } from '../../data/state/display.ts';
-import { store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { store, timeOfDay } from '../../data/state/model.ts';
 import { describeSetup } from '../../text/algorithms.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
 import { partlyKnownText } from '../../text/states.ts';
 import { replaySlowly } from '../input/actions.ts';
-import { statusIcons } from '../widgets/icons.tsx';
+import { StatusIcon } from '../widgets/icons.tsx';
 
 const disconnected: StatusSummary = {
   text: 'Lockstep is not responding. This is the last known state.',
@@ -39,36 +38,37 @@ function RunningAlgorithms() {
   );
 }
 
+export const Sentence = ({ text, tone }: StatusSummary) => (
+  <p class={`sentence ${tone}`}>
+    <StatusIcon tone={tone} />
+    {text}
+  </p>
+);
+
+export const ReplayButton = ({ atUs, subject }: { readonly atUs: number; readonly subject: string }) => (
+  <button type="button" onClick={() => replaySlowly(atUs)} aria-label={`Replay slowly: ${subject}`}>
+    Replay
+  </button>
+);
+
 export function StatusPanel() {
   const sentence = currentStatusSentence();
   const changes = store.notable.value;
-  const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;
-  const { text, tone } = sentence;
-  const Shape = statusIcons[tone];
   return (
     <section class="panel now" aria-labelledby="now-title">
       <h2 id="now-title" class="unseen">
         Now
       </h2>
-      <p class={`sentence ${tone}`}>
-        <Shape />
-        {text}
-      </p>
+      <Sentence {...sentence} />
       <ul>
         {changes.map((change) => (
           <li key={change.id} class={change.tone}>
             <span class="text">
-              <time>{formatTimeOfDay(wallUs + change.atUs, utcOffsetMinutes()).slice(0, 8)}</time>
+              <time>{timeOfDay(change.atUs).slice(0, 8)}</time>
               {change.text}
             </span>
-            <button
-              type="button"
-              onClick={() => replaySlowly(change.atUs)}
-              aria-label={`Replay slowly: ${change.text}`}
-            >
-              Replay
-            </button>
+            <ReplayButton atUs={change.atUs} subject={change.text} />
           </li>
         ))}
       </ul>

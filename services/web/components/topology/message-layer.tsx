@@ -9,7 +9,7 @@ import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { everyFrame, isThrottled } from '../../data/state/animation.ts';
 import { fittedSpan } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';
-import { prefersReducedMotion, store } from '../../data/state/model.ts';
+import { nameOf, prefersReducedMotion, store } from '../../data/state/model.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { flightAt } from '../network-graph/flight.ts';
 import type { Layout } from '../network-graph/layout.ts';
@@ -113,7 +113,6 @@ function MessageList({
   readonly visible: VisibleMessages;
   readonly layout: Layout;
 }) {
-  const nameOf = (id: number): string => store.hello.value?.cluster.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <ul class="unseen" aria-label="Messages in transit">
       {drawn.map((item, i) => {

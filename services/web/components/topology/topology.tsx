@@ -4,13 +4,14 @@
  * Nodes are buttons, so that they can take the focus. Links are drawn below them. All layers, including the partition
  * tool, take their positions from services/web/components/network-graph/layout.ts.
  */
-import { computed, useSignal } from '@preact/signals';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+
+import { computed } from '@preact/signals';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { HelloFrame, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { activityOf, type NodeActivity, shownActivityOf } from '../../data/analysis/activity.ts';
 import { showsClocks } from '../../data/state/display.ts';
-import { allNodes, store } from '../../data/state/model.ts';
+import { hueOf, store } from '../../data/state/model.ts';
 import { sectionsAt, usePlayhead } from '../../data/state/use-playhead.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';
 import { definitions } from '../../text/terms.ts';
@@ -19,6 +20,7 @@ import { ringsOf } from '../network-graph/structure.ts';
 import { PartitionTool } from '../operate/partition-tool.tsx';
 import { Crown, Padlock } from '../widgets/icons.tsx';
 import { tooltipProps } from '../widgets/tooltip.ts';
+import { useSize } from '../widgets/use-size.ts';
 import { Links } from './links.tsx';
 import { MessageLayer } from './message-layer.tsx';
 
@@ -26,29 +28,15 @@ import { MessageLayer } from './message-layer.tsx';
 const ringKey = computed(() => ringsOf(store.shown.value, store.hello.value).join());
 
 export function Topology() {
-  const host = useRef<HTMLElement>(null);
-  const size = useSignal({ width: 0, height: 0, text: 14 });
+  const [host, { width, height }] = useSize<HTMLElement>();
   const cluster = store.hello.value?.cluster ?? [];
-  const { width, height, text } = size.value;
   const ring = ringKey.value;
-  const layout = useMemo(
-    () => computeLayout(cluster, width, height, text, ringsOf(store.shown.peek(), store.hello.peek())[0]),
-    [cluster, width, height, text, ring],
-  );
-
+  const layout = useMemo(() => {
+    const fontSize = host.current ? Number.parseFloat(getComputedStyle(host.current).fontSize) : undefined;
+    return computeLayout(cluster, width, height, fontSize, ringsOf(store.shown.peek(), store.hello.peek())[0]);
+  }, [cluster, width, height, ring]);
   useLayoutEffect(() => {
     store.wantsMessages.value = true;
-    const { current } = host;
-    if (current === null) return;
-    const resizeObserver = new ResizeObserver(() => {
-      size.value = {
-        width: current.clientWidth,
-        height: current.clientHeight,
-        text: Number.parseFloat(getComputedStyle(current).fontSize),
-      };
-    });
-    resizeObserver.observe(current);
-    return () => resizeObserver.disconnect();
   }, []);
 
   return (
@@ -88,10 +76,9 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const isInside = usePlayhead((atUs) => store.lanes.at(id, 'held', sectionsAt(atUs)) !== undefined, [id]);
   const position = positions.get(id);
   if (position === undefined) return null;
-  const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (
     <li
-      class={`node hue-${hue} ${activity}${role === 'ledger' ? ' ledger' : ''}${isLeader ? ' leads' : ''}`}
+      class={`node hue-${hueOf(id)} ${activity}${role === 'ledger' ? ' ledger' : ''}${isLeader ? ' leads' : ''}`}
       style={{
         left: `${position.x}px`,
         top: `${position.y}px`,

@@ -72,3 +72,8 @@ export const statusIcons = {
     </Icon>
   ),
 } as const;
+
+export function StatusIcon({ tone }: { readonly tone: keyof typeof statusIcons }) {
+  const Shape = statusIcons[tone];
+  return <Shape />;
+}

@@ -2,6 +2,7 @@
 
 import { batch, computed, effect, signal } from '@preact/signals';
 import { assignHues, ledgerHue } from '../../styles/hues.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
 import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
@@ -28,8 +29,14 @@ export const allNodes = computed(() => [
     .map((node) => ({ ...node, hue: ledgerHue })),
 ]);
 
+export const hueOf = (id: number): number => allNodes.value.find((node) => node.id === id)?.hue ?? ledgerHue;
+
 /** Returns how many minutes the viewer's local time is ahead of UTC. */
 export const utcOffsetMinutes = (): number => -new Date().getTimezoneOffset();
+
+/** The viewer's local time at a true time, or at a clock's reading: `19:48:52.314`. */
+export const timeOfDay = (us: number): string =>
+  formatTimeOfDay((store.hello.value?.wallUs ?? 0) + us, utcOffsetMinutes());
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 export const prefersReducedMotion = (): boolean => reducedMotion.matches;

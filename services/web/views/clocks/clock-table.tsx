@@ -2,11 +2,11 @@
 
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
+import { Crown, StatusIcon } from '../../components/widgets/icons.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { Term } from '../../components/widgets/term.tsx';
-import { clocks, store, utcOffsetMinutes } from '../../data/state/model.ts';
-import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay, formatTrueOffset } from '../../text/format.ts';
+import { clocks, store, timeOfDay } from '../../data/state/model.ts';
+import { formatEstimate, formatPpm, formatSigned, formatTrueOffset } from '../../text/format.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';
 
 const tones = {
@@ -57,8 +57,6 @@ function ClockRow({ node, hue }: { readonly node: NodeView; readonly hue: number
   const { id, name, role } = node;
   const clock = node.up ? node.clock : undefined;
   const state = clockStateOf(node, store.shown.value);
-  const Icon = statusIcons[tones[state]];
-  const wallUs = store.hello.value?.wallUs ?? 0;
   return (
     <tr class={`hue-${hue}`}>
       <th scope="row">
@@ -70,13 +68,11 @@ function ClockRow({ node, hue }: { readonly node: NodeView; readonly hue: number
         {isLeading(node) && <Crown />}
       </th>
       <td class={`standing ${tones[state]}`} title={clock?.why ?? undefined}>
-        <Icon /> {stateWords[state]}
+        <StatusIcon tone={tones[state]} /> {stateWords[state]}
       </td>
       <td>{formatTrueOffset(clock)}</td>
       <td>{formatEstimate(clock)}</td>
-      <td class="reading">
-        {clock?.clockUs == null ? '–' : formatTimeOfDay(wallUs + clock.clockUs, utcOffsetMinutes())}
-      </td>
+      <td class="reading">{clock?.clockUs == null ? '–' : timeOfDay(clock.clockUs)}</td>
       <td class="error">{formatSigned(clock?.errorUs)}</td>
       <td>{formatPpm(clock?.driftPpm)}</td>
     </tr>

@@ -1,20 +1,22 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
+
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { replaySlowly } from '../../components/input/actions.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
+import { ReplayButton } from '../../components/panels/status-panel.tsx';
+import { TableHead } from '../../components/widgets/table-head.tsx';
 import { Term } from '../../components/widgets/term.tsx';
 import { findLeaderProblem } from '../../data/analysis/conditions.ts';
 import { describeLastRejoin } from '../../data/analysis/rejoins.ts';
-import { killCommand } from '../../data/control/commands.ts';
-import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { nameOf, store, timeOfDay } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
-import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
+import { formatCount, formatLimits, formatTermNumber } from '../../text/format.ts';
 import { LastElection } from '../overview/last-election.tsx';
+import { KillLeaderButton } from '../overview/leader.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
-import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { PartView } from '../part-view/part-view.tsx';
@@ -49,9 +51,7 @@ export function Elections() {
             <div class="buttons">
               {!store.hello.value?.hasFixedLeader && <AlgorithmChoice part="election" />}
               <RestartButton state={state} />
-              <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader.">
-                Kill the leader
-              </CommandButton>
+              <KillLeaderButton leader={state.leader} />
             </div>
           )
         }
@@ -75,9 +75,7 @@ function Counts({ state }: { readonly state: StateView }) {
   // The totals arrive only once a second, so the diagram can show a newer election.
   if (last === null || next !== null || (store.highlights.elections.at(atUs)?.fromUs ?? 0) > last.beganUs)
     return (
-      <Picture name="counts" title="No message counts yet" sentence="Messages are counted when an election ends.">
-        {null}
-      </Picture>
+      <Picture name="counts" title="No message counts yet" sentence="Messages are counted when an election ends." />
     );
   const { cause, isViolated } = last.verdict;
   const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
@@ -95,15 +93,7 @@ function Counts({ state }: { readonly state: StateView }) {
     <Picture name="counts" title={hasTheory ? `${delivered} (${theory} expected)` : delivered} sentence={sentence}>
       <div class="drawing messages">
         <table>
-          <thead>
-            <tr>
-              {['message', 'sent', 'delivered', ...(hasTheory ? ['expected'] : [])].map((heading) => (
-                <th key={heading} scope="col">
-                  {heading}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead columns={['message', 'sent', 'delivered', ...(hasTheory ? ['expected'] : [])]} />
           <tbody>
             {Object.entries(last.messages).map(([kind, counts]) => (
               <tr key={kind}>
@@ -125,7 +115,6 @@ function Counts({ state }: { readonly state: StateView }) {
 
 /** Lists the last elections. Each event in which a node becomes leader counts as one finished election. */
 function RecentElections() {
-  const wallUs = store.hello.value?.wallUs ?? 0;
   const wins = store.rare.incidentsAt(useInstant()).filter((event) => event.kind === 'election.elected');
   return (
     <section class="panel" aria-labelledby="held-title">
@@ -136,17 +125,11 @@ function RecentElections() {
           .reverse()
           .map((event) => (
             <li key={event.seq}>
-              <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes())}</time>
+              <time>{timeOfDay(event.trueUs)}</time>
               <span class="text">
                 {nameOf(event.node)} won, <Term name="term" /> {event.term.number}
               </span>
-              <button
-                type="button"
-                onClick={() => replaySlowly(event.trueUs)}
-                aria-label={`Replay slowly: ${nameOf(event.node)} won`}
-              >
-                Replay
-              </button>
+              <ReplayButton atUs={event.trueUs} subject={`${nameOf(event.node)} won`} />
             </li>
           ))}
         {wins.length === 0 && <li class="soft">No recent elections.</li>}

@@ -7,6 +7,7 @@ import { selectMessage } from '../../components/input/message-selection.ts';
 import { explainWithCause } from '../../components/panels/recent-events.tsx';
 import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
 import { Select } from '../../components/widgets/select.tsx';
+import { TableHead } from '../../components/widgets/table-head.tsx';
 import { explainEvent } from '../../data/analysis/explanations.ts';
 import { describeRejoin, isRejoin } from '../../data/analysis/rejoins.ts';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
@@ -14,10 +15,10 @@ import type { Message } from '../../data/history/messages.ts';
 import { isImplied } from '../../data/history/rare-events.ts';
 import { type Row, rowsOf } from '../../data/history/rows.ts';
 import { everyInterval } from '../../data/state/animation.ts';
-import { allNodes, nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { allNodes, hueOf, nameOf, openView, store, timeOfDay } from '../../data/state/model.ts';
 import { useAwaitsMessages } from '../../data/state/use-playhead.ts';
 import { toLogSentence, toWebSentence } from '../../text/event-sentences.ts';
-import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { formatTimeSpan } from '../../text/format.ts';
 import { pictureLinkOf } from './picture-link.ts';
 import { SaveHistory } from './save-history.tsx';
 
@@ -86,12 +87,10 @@ export function History() {
   // Update at once if the playhead or a filter changes.
   useEffect(refreshRows, [text.value, node.value, scope.value, store.playback.moved.value, hasState, awaitsMessages]);
 
-  const wallUs = store.hello.value?.wallUs ?? 0;
   const { top, height } = scrolled.value;
   const rowHeight = innerWidth <= 560 ? rowHeights.phone : rowHeights.desktop;
   const first = Math.max(0, Math.floor(top / rowHeight) - overscanRows);
   const last = Math.min(rows.value.length, Math.ceil((top + height) / rowHeight) + overscanRows);
-  const hueOf = (id: number): number => allNodes.value.find((one) => one.id === id)?.hue ?? 0;
   const selectRow = (row: Row): void => {
     selectedRow.value = row;
     store.chosen.value = nameOf(row.node);
@@ -142,17 +141,7 @@ export function History() {
         }
       >
         <table aria-rowcount={rows.value.length}>
-          <thead>
-            <tr>
-              <th scope="col">time</th>
-              <th scope="col">node</th>
-              <th scope="col">kind</th>
-              <th scope="col">description</th>
-              <th scope="col" class="fields">
-                data
-              </th>
-            </tr>
-          </thead>
+          <TableHead columns={['time', 'node', 'kind', 'description', 'data']} />
           <tbody>
             <tr class="spacer" style={{ height: `${first * rowHeight}px` }} />
             {rows.value.slice(first, last).map((row) => (
@@ -160,7 +149,7 @@ export function History() {
                 key={keyOf(row)}
                 class={selectedRow.value !== undefined && keyOf(row) === keyOf(selectedRow.value) ? 'chosen' : ''}
               >
-                <td>{formatTimeOfDay(wallUs + row.atUs, utcOffsetMinutes())}</td>
+                <td>{timeOfDay(row.atUs)}</td>
                 <td class={`hue-${hueOf(row.node)}`}>{nameOf(row.node)}</td>
                 <td>{row.kind}</td>
                 <td>

@@ -19,10 +19,9 @@ import { axisTicksOf } from '../../components/spacetime/axis.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
 import { Select } from '../../components/widgets/select.tsx';
 import { fetchHistorySpan, simulatorApi } from '../../data/connection/api.ts';
-import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { allNodes, store, timeOfDay, utcOffsetMinutes } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { colour } from '../../styles/colours.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
 
 type FormatName = ExportFormatName | 'jsonl';
 const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
@@ -52,9 +51,7 @@ export function SaveHistory() {
         Math.max(0, Math.floor(toUs - spanS * 1e6)),
         Math.ceil(toUs),
       );
-      const stamp = formatTimeOfDay(wallUs() + toUs, utcOffsetMinutes())
-        .replaceAll(':', '-')
-        .slice(0, 8);
+      const stamp = timeOfDay(toUs).replaceAll(':', '-').slice(0, 8);
       download(`${text}\n`, `lockstep-${stamp}.${formats[name].extension}`, formats[name].mediaType);
       problem.value = warning;
     } catch (error) {
@@ -83,8 +80,6 @@ export function SaveHistory() {
   );
 }
 
-const wallUs = (): number => store.hello.peek()?.wallUs ?? 0;
-
 async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promise<ExportResult> {
   // The diagram needs earlier events too, to find the leader and the lock holder at the start of the span.
   const { events: fetched, header, completeUntilUs = toUs } = await fetchHistorySpan(name === 'svg' ? 0 : fromUs, toUs);
@@ -100,7 +95,7 @@ async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promi
     hues: new Map(nodes.map(({ id, hue }) => [id, hue])),
     ticks: axisTicksOf(
       { fromUs, usPerPx: Math.max(1, untilUs - fromUs) / plotWidth, width: plotWidth },
-      wallUs(),
+      store.hello.peek()?.wallUs ?? 0,
       utcOffsetMinutes(),
     ),
   };

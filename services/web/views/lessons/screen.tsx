@@ -7,7 +7,7 @@ import { download } from '../../components/input/download.ts';
 import { Notices } from '../../components/operate/notices.tsx';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepScreen, Working } from '../../components/panels/step-screen.tsx';
-import { statusIcons } from '../../components/widgets/icons.tsx';
+import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
 import { everyInterval } from '../../data/state/animation.ts';
 import { lessonName, store } from '../../data/state/model.ts';
 import { isSimulated, isStaticSite } from '../../data/state/simulated.ts';
@@ -138,10 +138,9 @@ const StepText = ({
 
 function Answer({ answer, prediction }: { readonly answer: string; readonly prediction: string | undefined }) {
   const tone = prediction === undefined ? 'plain' : prediction === answer ? 'good' : 'warn';
-  const Icon = statusIcons[tone];
   return (
     <p class={`verdict ${tone}`}>
-      <Icon /> Answer: <strong>{answer}</strong>.{' '}
+      <StatusIcon tone={tone} /> Answer: <strong>{answer}</strong>.{' '}
       {{ plain: '', good: 'You were right.', warn: `You predicted: ${prediction}.` }[tone]}
     </p>
   );

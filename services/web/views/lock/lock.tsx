@@ -163,9 +163,7 @@ function LockPictures({ state, algorithm, isComplete, shown, crash, nowUs }: Loc
         )}
       </Picture>
       {subject === undefined && store.partial.value !== undefined ? (
-        <Picture name="entry" title="The last entry before this time is unknown">
-          {null}
-        </Picture>
+        <Picture name="entry" title="The last entry before this time is unknown" />
       ) : subject === undefined || (kept === undefined && subject.requestUs < switchUs) ? (
         <Picture
           name="entry"

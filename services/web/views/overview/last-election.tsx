@@ -22,11 +22,7 @@ export function LastElection() {
   const state = store.shown.value;
   const election = lastHighlightAt(store.highlights.elections, atUs);
   if (election === undefined && store.partial.value !== undefined)
-    return (
-      <Picture name="election" title="No details of the last election before this time">
-        {null}
-      </Picture>
-    );
+    return <Picture name="election" title="No details of the last election before this time" />;
   const isChecked = election !== undefined && election.fromUs !== state?.elections.last?.beganUs;
   if (state?.elections.next === 'unchecked' && !isChecked)
     return (

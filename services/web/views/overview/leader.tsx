@@ -11,7 +11,7 @@ import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from
 import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import type { KnownState } from '../../data/history/partial-state.ts';
-import { clocks, nameOf, store } from '../../data/state/model.ts';
+import { clocks, hueOf, nameOf, store } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
 import { useChosenMember } from './chosen-member.ts';
 import { describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
@@ -30,6 +30,12 @@ export const hostRestartOf = (state: KnownState, node: NodeView): string | undef
     ? undefined
     : findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart);
 
+export const KillLeaderButton = ({ leader }: { readonly leader: string | null | undefined }) => (
+  <CommandButton commands={leader ? [killCommand(leader)] : []} whyOff="There is no leader.">
+    Kill the leader
+  </CommandButton>
+);
+
 function MemberButton({
   state,
   chosen,
@@ -37,12 +43,7 @@ function MemberButton({
   readonly state: KnownState | undefined;
   readonly chosen: NodeView | undefined;
 }) {
-  if (state === undefined || chosen === undefined)
-    return (
-      <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader.">
-        Kill the leader
-      </CommandButton>
-    );
+  if (state === undefined || chosen === undefined) return <KillLeaderButton leader={state?.leader} />;
   if (chosen.state !== 'down' && chosen.state !== 'paused')
     return <CommandButton commands={[killCommand(chosen.name)]}>{`Kill ${chosen.name}`}</CommandButton>;
   const hostCommand = hostRestartOf(state, chosen);
@@ -150,11 +151,10 @@ function Members({ state, width, height, chosen, choose }: MembersProps) {
         {places.map(({ node, x, y, radius }, i) => {
           const left = timeouts[i] ?? -1;
           const role = !node.up ? node.state : isLeading(node) ? 'leader' : 'follower';
-          const hue = clocks.value.find(({ id }) => id === node.id)?.hue ?? 0;
           return (
             <li
               key={node.id}
-              class={`member is-${role} hue-${hue} ${node.id === chosen?.id ? 'is-chosen' : ''}`}
+              class={`member is-${role} hue-${hueOf(node.id)} ${node.id === chosen?.id ? 'is-chosen' : ''}`}
               onPointerUp={({ target }) => (target as Element).closest('button') ?? choose?.(node.id)}
               title={isOneRow ? undefined : node.name}
               style={{ translate: `${Math.round(x)}px ${Math.round(y)}px`, '--radius': `${Math.round(radius)}px` }}

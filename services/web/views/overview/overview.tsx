@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { Notices } from '../../components/operate/notices.tsx';
-import { statusIcons } from '../../components/widgets/icons.tsx';
+import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { openView, store } from '../../data/state/model.ts';
@@ -13,7 +13,7 @@ import { EndNote } from './end-note.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
 import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
-import { earlierLockLineOf, lockLineOf, type SummaryLine, verdictLineOf } from './summary-lines.ts';
+import { earlierLockLineOf, lockLineOf, verdictLineOf } from './summary-lines.ts';
 
 export const Overview = () => (
   <div class="overview">
@@ -82,14 +82,13 @@ function Summary() {
   const partial = store.partial.value;
   const lock = state ? lockLineOf(state) : partial && earlierLockLineOf(store, partial, store.shownUs());
   if (lock === undefined) return null;
-  const verdicts: SummaryLine = state ? verdictLineOf(state) : { text: unknownVerdictsText, tone: 'plain' };
-  const Icon = statusIcons[verdicts.tone];
+  const verdicts = state ? verdictLineOf(state) : ({ text: unknownVerdictsText, tone: 'plain' } as const);
   return (
     <div class="summary-lines">
       <p class={lock.tone}>{lock.text}</p>
       <Notices />
       <p class={verdicts.tone}>
-        <Icon />
+        <StatusIcon tone={verdicts.tone} />
         <button type="button" onClick={() => openView('verdicts')}>
           {verdicts.text}
         </button>

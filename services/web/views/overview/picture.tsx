@@ -21,7 +21,7 @@ interface Props {
   readonly ageUs?: number | undefined;
   readonly sentence?: ComponentChildren;
   readonly button?: ComponentChildren;
-  readonly children: ComponentChildren;
+  readonly children?: ComponentChildren;
 }
 
 export const Picture = ({ name, title, ageUs, sentence, button, children }: Props) => (

@@ -1,24 +1,20 @@
 /** The Overview's one line about the lock, and its one line about the verdicts. */
 
-import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
+import { type Problem, problemsOf, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type ClusterClocks, judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeOverlap, holdersOf } from '../../data/analysis/conditions.ts';
+import type { StatusLine } from '../../data/analysis/status-line.ts';
 import type { PartialState } from '../../data/history/partial-state.ts';
 import type { Store } from '../../data/state/store.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';
 import { unknownHolderText } from '../../text/states.ts';
 
-export interface SummaryLine {
-  readonly text: string;
-  readonly tone: Severity;
-}
+const noLock: StatusLine = { text: 'This cluster has no lock.', tone: 'plain' };
 
-const noLock: SummaryLine = { text: 'This cluster has no lock.', tone: 'plain' };
-
-export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>): SummaryLine {
+export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>): StatusLine {
   if (mutex === null) return noLock;
   return describeLock(
     nodes,
@@ -32,7 +28,7 @@ export function earlierLockLineOf(
   { lanes }: Pick<Store, 'lanes'>,
   { nodes, setup, lockSinceUs }: PartialState,
   atUs: number,
-): SummaryLine {
+): StatusLine {
   if (setup?.mutex === null) return noLock;
   const having = (kind: 'held' | 'wanted'): readonly string[] =>
     nodes.filter(({ id }) => lanes.at(id, kind, atUs) !== undefined).map(({ name }) => name);
@@ -41,7 +37,7 @@ export function earlierLockLineOf(
   return holders.length > 0 ? describeLock(nodes, holders, 0) : { text: `${unknownHolderText}.`, tone: 'plain' };
 }
 
-function describeLock(nodes: StateView['nodes'], holders: readonly string[], waiting: number): SummaryLine {
+function describeLock(nodes: StateView['nodes'], holders: readonly string[], waiting: number): StatusLine {
   const queue = waiting === 0 ? '' : `; ${waiting === 1 ? '1 node is' : `${waiting} nodes are`} waiting`;
   if (holders.length > 1) return { text: `${describeOverlap(holders)}${queue}.`, tone: 'bad' };
   const state = nodes.find(({ name }) => name === holders[0])?.state;
@@ -52,7 +48,7 @@ function describeLock(nodes: StateView['nodes'], holders: readonly string[], wai
 /** The result of the last check, and any earlier violation that no fault explains. It is also the title of the Verdicts view. */
 export function verdictLineOf(
   state: Pick<StateView, 'verdicts' | 'checkDelayUs'> & Partial<ClusterClocks>,
-): SummaryLine {
+): StatusLine {
   const { verdicts, checkDelayUs, nodes = [], leader = null, setup = null } = state;
   if (verdicts.length === 0) return { text: 'No invariant has been checked yet.', tone: 'plain' };
   const problems = problemsOf(verdicts);

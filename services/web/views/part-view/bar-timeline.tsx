@@ -5,9 +5,8 @@
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { overlapsOf } from '../../data/analysis/overlaps.ts';
 import type { Bar, BarKind } from '../../data/history/lanes.ts';
-import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { allNodes, store, timeOfDay } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
 import { KeyItem } from '../overview/key.tsx';
 
 const windowUs = 60_000_000;
@@ -30,7 +29,6 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
     width: Math.max(minWidth, toPercent(bar.toUs) - toPercent(bar.fromUs)),
     height: 8,
   });
-  const wallUs = store.hello.value?.wallUs ?? 0;
   const members = allNodes.value.filter(({ role }) => role === 'member');
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.claimsBetween(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
@@ -56,7 +54,7 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
                 {lanes[i]?.map((bar) => (
                   <g key={`${bar.kind} ${bar.fromUs}`}>
                     <rect class={bar.kind} {...rectOf(bar)}>
-                      <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
+                      <title>{`${timeOfDay(bar.fromUs)} ${bar.label}`}</title>
                     </rect>
                     {bar.kind === exclusive &&
                       drawnOverlapsOf(bar).map((overlap) => (

@@ -1,5 +1,7 @@
 /** The counts of one view's messages since the start, by kind and outcome. The running algorithm comes first. */
+
 import { messageNameOf, parseProgramName } from '../../../../shared/core/message-names.ts';
+import { TableHead } from '../../components/widgets/table-head.tsx';
 import { store } from '../../data/state/model.ts';
 import { type Family, familyOf } from '../../styles/message-style.ts';
 import { senderOf, titleOf } from '../../text/algorithms.ts';
@@ -33,16 +35,7 @@ export function MessageCounts({ families }: { readonly families: readonly Family
       </div>
       <section class="scroll" tabIndex={0} aria-labelledby="messages-title">
         <table>
-          <thead>
-            <tr>
-              <th scope="col">message</th>
-              {outcomes.map((outcome) => (
-                <th key={outcome} scope="col">
-                  {outcome}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead columns={['message', ...outcomes]} />
           <tbody>
             {kinds.map(([kind, counts]) => (
               <tr key={kind}>

@@ -1,8 +1,9 @@
 /** Says whether one part of the cluster needs attention: its clocks, its elections or its lock. */
 
-import { problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
+import { problemsOf, worstOf } from '../../../../shared/checkers/standing.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
+import type { StatusLine } from '../../data/analysis/status-line.ts';
 import type { Part } from '../../data/history/log.ts';
 import { describeFault } from '../../text/faults.ts';
 import { describeOngoing, describeUnexplained } from '../../text/problems.ts';
@@ -14,9 +15,7 @@ const parts: Readonly<Record<Part, { readonly name: string; readonly rules: RegE
   lock: { name: 'the lock', rules: /^(?:mutex|ledger)\./ },
 };
 
-export interface PartStatus {
-  readonly tone: Severity;
-  readonly text: string;
+export interface PartStatus extends StatusLine {
   /** Whether the Verdicts view says more. */
   readonly hasVerdicts: boolean;
 }

@@ -7,7 +7,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
-import { statusIcons } from '../../components/widgets/icons.tsx';
+import { StatusIcon } from '../../components/widgets/icons.tsx';
 import type { Part } from '../../data/history/log.ts';
 import { openView, store } from '../../data/state/model.ts';
 import { unknownVerdictsText } from '../../text/states.ts';
@@ -64,11 +64,10 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
   const { tone, text, hasVerdicts }: PartStatus = store.shown.value
     ? partStatusOf(store.shown.value, part, problem)
     : { tone: 'plain', text: unknownVerdictsText, hasVerdicts: false };
-  const Icon = statusIcons[tone];
   return (
     <div class={`part-status ${tone}`}>
       <p>
-        <Icon /> <strong>{text}</strong>{' '}
+        <StatusIcon tone={tone} /> <strong>{text}</strong>{' '}
         {store.partial.value && state.leader !== null && `${describeLeaders(leadersOf(state))}. `}
         <span class={state.nodes.every(({ up }) => up) ? '' : 'has-absent'}>{describeFaults(state)}</span>
       </p>

@@ -4,10 +4,12 @@
  * The second run is another copy of the web UI in an iframe. That copy simulates its own cluster, shows only its
  * diagram of the nodes, and receives the playhead position by `postMessage`.
  */
+
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { comparisonRowsOf } from '../../../../shared/simulation/report/side-by-side.ts';
 import { useFocus } from '../../components/input/focus.ts';
+import { TableHead } from '../../components/widgets/table-head.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import type { Experiment } from '../../data/simulation/experiment/experiment.ts';
 import type { RunResult } from '../../data/simulation/experiment/result.ts';
@@ -137,15 +139,7 @@ export function ComparisonTable() {
         </button>
       </p>
       <table>
-        <thead>
-          <tr>
-            {titles.map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={titles} />
         <tbody>
           {bodyRows
             .toSorted((one, other) => rank(one) - rank(other))

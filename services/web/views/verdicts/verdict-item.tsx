@@ -9,12 +9,11 @@ import {
   type Verdict,
 } from '../../../../shared/checkers/verdict.ts';
 import { type Assumption, assumptions } from '../../../../shared/core/assumptions.ts';
-import { statusIcons } from '../../components/widgets/icons.tsx';
+import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
-import { nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { nameOf, openView, store, timeOfDay } from '../../data/state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
 import { formatAge } from '../overview/picture.tsx';
@@ -36,7 +35,6 @@ export function Violation({ problem }: { readonly problem: Problem }) {
   const { rule, under, summary } = of;
   const { text } = verdictStyles[verdict];
   const tone = severity === 'bad' ? 'bad' : 'warn';
-  const Icon = statusIcons[tone];
   const isPast = when === 'earlier';
   return (
     <Item
@@ -46,7 +44,7 @@ export function Violation({ problem }: { readonly problem: Problem }) {
       summary={
         <>
           <span class="line-1">
-            <Icon />
+            <StatusIcon tone={tone} />
             <strong>{violationTitleOf(rule)}</strong> <code>{rule}</code>{' '}
             <span class="when">
               {verdict === 'expected-violation' ? 'expected after a fault' : text}
@@ -70,7 +68,7 @@ export function Violation({ problem }: { readonly problem: Problem }) {
 
 /** An invariant for which no violation was seen. */
 export function Invariant({ verdict }: { readonly verdict: Verdict }) {
-  const { shape: Icon, tone } = verdictStyles[verdict.verdict];
+  const { tone } = verdictStyles[verdict.verdict];
   return (
     <Item
       verdict={verdict}
@@ -78,7 +76,7 @@ export function Invariant({ verdict }: { readonly verdict: Verdict }) {
       className={`invariant ${tone}`}
       summary={
         <span class="line-1">
-          <Icon />
+          <StatusIcon tone={tone} />
           <span>
             {statementOf(verdict.rule)} <code>{verdict.rule}</code>
           </span>
@@ -153,7 +151,6 @@ function describeEvidence({ node, kind, trueUs }: Evidence): string {
 }
 
 function EvidenceLine(evidence: Evidence) {
-  const time = formatTimeOfDay((store.hello.value?.wallUs ?? 0) + evidence.trueUs, utcOffsetMinutes());
   return (
     <p>
       <button
@@ -161,7 +158,7 @@ function EvidenceLine(evidence: Evidence) {
         title="Show this moment in the Cluster view"
         onClick={() => showInstant(evidence.trueUs, evidence.node)}
       >
-        <time>{time}</time> {describeEvidence(evidence)}
+        <time>{timeOfDay(evidence.trueUs)}</time> {describeEvidence(evidence)}
       </button>
     </p>
   );

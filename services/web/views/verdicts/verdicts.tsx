@@ -4,7 +4,7 @@ import { type Problem, problemsOf, splitByStanding } from '../../../../shared/ch
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
-import { statusIcons } from '../../components/widgets/icons.tsx';
+import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import type { Tone } from '../../text/event-sentences.ts';
@@ -26,7 +26,6 @@ export function Verdicts() {
   const { text, tone } = store.partial.value
     ? { text: partlyKnownText, tone: 'plain' as const }
     : verdictLineOf({ ...store.shown.value, verdicts, checkDelayUs });
-  const Icon = statusIcons[tone];
   const risks = atRisk.map(describeCauseOf);
   const doubts = undecided.map(describeCauseOf);
   const earlier = problems.filter(({ when }) => when === 'earlier');
@@ -36,7 +35,7 @@ export function Verdicts() {
     <div class="verdicts-view">
       <section class="panel" aria-labelledby="verdicts-title">
         <h2 id="verdicts-title" class={tone}>
-          <Icon /> {text}
+          <StatusIcon tone={tone} /> {text}
         </h2>
         <p class="soft">An invariant is a property that an algorithm guarantees while its assumptions hold.</p>
         <Violations title="Violated at the last check" problems={problems.filter(({ when }) => when === 'now')} />
@@ -111,12 +110,11 @@ interface InvariantsProps {
 
 /** One line that opens a list of invariants. */
 function Invariants({ tone, text, verdicts, isOpen = false }: InvariantsProps) {
-  const Icon = statusIcons[tone];
   return verdicts.length === 0 ? null : (
     <details class={`invariants ${tone}`} open={isOpen}>
       <summary>
         <span class="line-1">
-          <Icon />
+          <StatusIcon tone={tone} />
           {text}
         </span>
       </summary>
