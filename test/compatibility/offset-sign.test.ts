@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { eventLogger } from '../../services/common/event-log/event-log.ts';
 import { formatStatusTable, plain } from '../../services/lab/terminal/table.ts';
 import { explainEvent } from '../../services/web/data/analysis/explanations.ts';
-import { createStore } from '../../services/web/data/state/store.ts';
+import { Store } from '../../services/web/data/state/store.ts';
 import { toLogSentence } from '../../services/web/text/event-sentences.ts';
 import { formatEstimate, formatTrueOffset } from '../../services/web/text/format.ts';
 import { toOffset } from '../../shared/core/offset.ts';
@@ -95,7 +95,7 @@ describe('a clock that jumps 3 ms ahead', () => {
 });
 
 it('charts a clock above zero if it is further ahead than its node believes', () => {
-  const store = createStore();
+  const store = new Store();
   const past = { errorUs: [0], deviationUs: [2_000], boundUs: [5_000], driftPpm: [0] };
   store.apply(hello, 0);
   store.apply({ v: 1, seq: 1, type: 'past', atUs: [900_000], nodes: [past, past], setups: [] }, 0);

@@ -1,7 +1,7 @@
 import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../services/web/data/state/store.ts';
+import { Store } from '../../../services/web/data/state/store.ts';
 import { readScenarioText } from '../swarm/chapter-scenario.ts';
 
 /** The page's store after it has received the run up to `untilS`. */
@@ -9,7 +9,7 @@ export function storeAfter(untilS, edits = [], more = {}, scenario = homeScenari
   const experiment = prepareExperiment({ scenario: scenario.name, edits, ...more }, [scenario]);
   if (!experiment.ok) throw new Error(experiment.errors.join());
   const cluster = new SimulatedCluster(experiment);
-  const store = createStore();
+  const store = new Store();
   store.apply(cluster.hello(1, 0), 0);
   while (cluster.uptoUs < untilS * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
   const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { parseEdit, prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
 import { readScenarioRun } from '../../../services/web/data/simulation/experiment/scenario-file-reader.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../services/web/data/state/store.ts';
+import { Store } from '../../../services/web/data/state/store.ts';
 import { commandDelayUs } from '../../../services/web/lessons/clusters.ts';
 import { assignRoles, explainPart } from '../../../services/web/lessons/lesson.ts';
 import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';
@@ -20,7 +20,7 @@ export function inTab(lesson, instead = {}) {
     scenarios,
   );
   const edits = [];
-  const store = createStore();
+  const store = new Store();
   let cluster: SimulatedCluster;
   const run = () => {
     cluster = new SimulatedCluster({ ...experiment, edits });
@@ -47,7 +47,7 @@ export function inTab(lesson, instead = {}) {
 /** The console of the default cluster, whose members also request the lock by themselves. */
 export function live(overrides = {}) {
   const { monitor, router, advance, hello } = createSimulatedConsole(overrides);
-  const store = createStore();
+  const store = new Store();
   store.apply({ type: 'hello', ...hello }, 0);
   let [seq, messagesUs, count] = [0, 0, 0];
   const forward = () => {

@@ -1,13 +1,13 @@
 /** The web UI's real store, which gets the frames of a `WatchedCluster`'s console. */
 import { expect } from 'vitest';
-import { createStore } from '../../../services/web/data/state/store.ts';
+import { Store } from '../../../services/web/data/state/store.ts';
 import { findCorrection } from '../../../services/web/views/clocks/corrections.ts';
 import { explainCorrection } from '../../../services/web/views/clocks/explain.ts';
 import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 
 export function connectStore(cluster) {
-  const store = createStore();
+  const store = new Store();
   store.apply({ type: 'hello', cluster: cluster.nodes, world: 'docker', wallUs: 0, epoch: 1, catalogue }, 0);
   let cursor = 0;
   cluster.onTick = () => {

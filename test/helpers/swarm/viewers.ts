@@ -1,7 +1,7 @@
 /** The console's real stream for a `WatchedCluster`, and pages that read it with the web UI's connection and store. */
 import { serveLive } from '../../../services/console/server/live.ts';
 import { connectLive } from '../../../services/web/data/connection/live.ts';
-import { createStore } from '../../../services/web/data/state/store.ts';
+import { Store } from '../../../services/web/data/state/store.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { Program, VirtualSocket } from './virtual-network.ts';
 
@@ -22,7 +22,7 @@ export function startConsoleWithStream(cluster) {
 }
 
 export class Page {
-  store = createStore();
+  store = new Store();
   /** The characters received, by type of frame. */
   received = {};
   #cluster;

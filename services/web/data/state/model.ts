@@ -9,10 +9,10 @@ import type { Viewport } from '../playback/viewport.ts';
 import { storage } from '../storage/storage.ts';
 import { onNavigation, pushFragment, pushVisit, replaceFragment } from './navigation.ts';
 import { isSimulated } from './simulated.ts';
-import { createStore } from './store.ts';
+import { Store } from './store.ts';
 import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
 
-export const store = createStore(isSimulated ? () => createSimulationPlayback(runProgress) : undefined);
+export const store = new Store(isSimulated ? () => createSimulationPlayback(runProgress) : undefined);
 /** The run that is simulated in the browser, as encoded in the URL. */
 export const runText = signal(parseUrlState(location.hash).run);
 /** The comparison that the URL has opened, as long as it is shown. */
@@ -151,5 +151,4 @@ export function syncWithUrl(omitsRun: () => boolean = () => false): void {
 /** Whether events are shown with their explanations. */
 export const showsExplanations = signal(true);
 
-export const nameOf = (id: unknown): string =>
-  store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;
+export const { nameOf } = store;

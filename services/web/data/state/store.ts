@@ -6,7 +6,7 @@
  * numbers are those at the playhead, and are updated up to four times a second in live mode.
  */
 
-import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { NumberedTransition, Transition } from '../../../../shared/monitor/frames/highlights.ts';
 import type {
   BacklogView,
@@ -33,7 +33,7 @@ import { SnapshotHistory } from '../history/snapshots.ts';
 import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
-import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
+import { createTrueTimeEstimator } from '../playback/true-time.ts';
 
 export type Connection =
   | { readonly is: 'connecting' | 'live' | 'refused' }
@@ -49,275 +49,242 @@ const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
 const sameClockUs = 1_000_000;
 const maxNotable = 3;
 
-export interface Store {
-  readonly hello: ReadonlySignal<HelloFrame | undefined>;
+export class Store {
+  readonly hello = signal<HelloFrame | undefined>(undefined);
   /**
    * The displayed state, at the playhead's instant; `undefined` if it is not known. Its numbers are those of the
    * last snapshot.
    */
-  readonly shown: ReadonlySignal<StateView | undefined>;
+  readonly shown = signal<StateView | undefined>(undefined);
   /** Takes the place of `shown` at an instant for which the page has no snapshot. */
-  readonly partial: ReadonlySignal<PartialState | undefined>;
+  readonly partial = signal<PartialState | undefined>(undefined);
   /** `shown`, or else `partial`. */
-  readonly known: ReadonlySignal<KnownState | undefined>;
-  /** The state for which commands and lessons are offered: the displayed one if it is known, or else the present. */
-  readonly stateToActOn: () => StateView | undefined;
-  /** The instant of the displayed numbers. */
-  readonly shownUs: () => number;
-  readonly log: ReadonlySignal<readonly LogEntry[]>;
+  readonly known = computed((): KnownState | undefined => this.shown.value ?? this.partial.value);
+  readonly log = signal<readonly LogEntry[]>([]);
   /** The last notable lines of the log, newest first. */
-  readonly notable: ReadonlySignal<readonly StoredEntry[]>;
+  readonly notable = signal<readonly StoredEntry[]>([]);
   /** The newest rare event, for screen readers. */
-  readonly announcement: ReadonlySignal<string>;
-  readonly connection: Signal<Connection>;
+  readonly announcement = signal('');
+  readonly connection = signal<Connection>({ is: 'connecting' });
   readonly playback: Playback;
   /** Individual messages. They are requested only once `wantsMessages` is set. */
-  readonly messages: Messages;
-  readonly wantsMessages: Signal<boolean>;
+  readonly messages = new Messages();
+  readonly wantsMessages = signal(false);
   /** Whether the browser tab is visible. */
-  readonly isVisible: Signal<boolean>;
+  readonly isVisible = signal(true);
   /** Each node's activities over time. */
-  readonly lanes: Lanes;
-  readonly events: Events;
-  readonly rare: RareEvents;
-  readonly highlights: HighlightHistory;
-  readonly setups: Setups;
+  readonly lanes = new Lanes();
+  readonly events = new Events();
+  readonly rare = new RareEvents();
+  readonly highlights = new HighlightHistory();
+  readonly setups = new Setups();
   /**
    * The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is
    * not the leader.
    */
-  readonly chosen: Signal<string | undefined>;
-  readonly selected: ReadonlySignal<string | undefined>;
-  readonly time: TrueTimeEstimator;
-  readonly snapshots: SnapshotHistory;
-  readonly curves: Curves;
-  apply(frame: ServerFrame, nowMs: number): void;
-  /**
-   * Updates the display to the playhead's instant. Call this as time passes. In live mode, changing numbers stay for at
-   * least `minIntervalMs`.
-   */
-  updateDisplay(nowMs: number, minIntervalMs?: number): void;
-}
+  readonly chosen = signal<string | undefined>(undefined);
+  readonly selected = computed(() => this.chosen.value ?? this.#follower.value);
+  readonly time = createTrueTimeEstimator();
+  readonly snapshots = new SnapshotHistory();
+  readonly curves = new Curves(this.snapshots);
 
-/** A run that is simulated in the browser passes its own playback factory. */
-export function createStore(playbackFactory: typeof createPlayback = createPlayback): Store {
-  const hello = signal<HelloFrame | undefined>(undefined);
-  const shown = signal<StateView | undefined>(undefined);
-  const partial = signal<PartialState | undefined>(undefined);
-  const log = signal<readonly LogEntry[]>([]);
-  const notable = signal<readonly StoredEntry[]>([]);
-  const announcement = signal('');
-  const connection = signal<Connection>({ is: 'connecting' });
-  const chosen = signal<string | undefined>(undefined);
-  const follower = signal<string | undefined>(undefined);
-  const selected = computed(() => chosen.value ?? follower.value);
-  const time = createTrueTimeEstimator();
-  const snapshots = new SnapshotHistory();
-  const playback = playbackFactory(time, () => snapshots.completeSinceUs);
-  const curves = new Curves(snapshots);
-  const messages = new Messages();
-  const lanes = new Lanes();
-  const events = new Events();
-  const rare = new RareEvents();
-  const highlights = new HighlightHistory();
-  const setups = new Setups();
-  const reclaims = new Reclaims();
-  const wantsMessages = signal(false);
-  const isVisible = signal(true);
-  let logHistory = new LogHistory();
-
-  let latest: StateView | undefined;
-  let updatedMs = Number.NEGATIVE_INFINITY;
-  let shownUs = 0;
-  let moved = 0;
+  readonly #follower = signal<string | undefined>(undefined);
+  readonly #reclaims = new Reclaims();
+  #logHistory = new LogHistory();
+  #latest: StateView | undefined;
+  #updatedMs = Number.NEGATIVE_INFINITY;
+  #shownUs = 0;
+  #moved = 0;
   /** The numbers of the newest event and the newest transition from this console. */
-  let lastSeq = 0;
-  let lastTransition = 0;
-  let names: readonly string[] = [];
+  #lastSeq = 0;
+  #lastTransition = 0;
+  #names: readonly string[] = [];
 
-  const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
+  /** A run that is simulated in the browser passes its own playback factory. */
+  constructor(playbackFactory: typeof createPlayback = createPlayback) {
+    this.playback = playbackFactory(this.time, () => this.snapshots.completeSinceUs);
+  }
 
-  const isSimulatedRun = (): boolean => hello.peek()?.world === 'browser';
+  /** The state for which commands and lessons are offered: the displayed one if it is known, or else the present. */
+  readonly stateToActOn = (): StateView | undefined => this.shown.value ?? (this.partial.value && this.#latest);
+  /** The instant of the displayed numbers. */
+  readonly shownUs = (): number => this.#shownUs;
+  readonly nameOf = (id: unknown): string =>
+    this.hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
+  readonly #isSimulatedRun = (): boolean => this.hello.peek()?.world === 'browser';
 
-  function handleHello(frame: HelloFrame): void {
-    const before = hello.peek();
-    hello.value = frame;
+  apply(frame: ServerFrame, nowMs: number): void {
+    batch(() => {
+      switch (frame.type) {
+        case 'hello':
+          this.#handleHello(frame);
+          break;
+        case 'past':
+          this.curves.addBacklog(frame);
+          this.setups.addBacklog(frame.setups);
+          break;
+        case 'backlog':
+          this.#addBacklog(frame);
+          break;
+        case 'state':
+          this.#addState(frame.state, frame.atUs, nowMs);
+          break;
+        case 'tick':
+          // A `tick` frame has only a part of the state, so it is ignored until a full state has arrived.
+          if (this.#latest !== undefined) this.#addState({ ...this.#latest, ...frame.state }, frame.atUs, nowMs);
+          break;
+        case 'totals':
+          if (this.#latest !== undefined) this.#latest = { ...this.#latest, ...frame.state };
+          break;
+        case 'events':
+          for (const event of frame.events) this.#addEvent(event);
+          break;
+        case 'messages':
+          this.messages.addFrame(frame);
+          break;
+        case 'highlights':
+          this.highlights.addFrame(frame);
+          for (const transition of frame.transitions ?? []) this.#addTransition(transition);
+          if (frame.faults !== undefined) this.lanes.setFaults(frame.faults);
+          break;
+      }
+    });
+  }
+
+  #handleHello(frame: HelloFrame): void {
+    const before = this.hello.peek();
+    this.hello.value = frame;
     setCatalogue(frame.catalogue);
     if (before !== undefined && frame.epoch !== before.epoch)
-      handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
+      this.#handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
     const now = frame.cluster.map((n) => n.name);
-    if (now.join() === names.join()) return;
-    names = now;
-    follower.value = undefined;
-    curves.clearBacklog();
-    snapshots.clear();
+    if (now.join() === this.#names.join()) return;
+    this.#names = now;
+    this.#follower.value = undefined;
+    this.curves.clearBacklog();
+    this.snapshots.clear();
   }
 
   /**
    * Handles a restarted console. Its past replaces that of the previous one, so that this page shows the same as a page
    * that is opened now. Only the curves go on, unless true time restarts too: on another machine, or after a reboot.
    */
-  function handleNewConsole(sameClock: boolean): void {
-    if (sameClock) curves.copySnapshots();
-    else curves.clearBacklog();
-    lastSeq = 0;
-    lastTransition = 0;
-    latest = undefined;
-    logHistory = new LogHistory();
-    for (const part of [messages, lanes, events.all, rare, highlights, setups, snapshots]) part.clear();
+  #handleNewConsole(sameClock: boolean): void {
+    if (sameClock) this.curves.copySnapshots();
+    else this.curves.clearBacklog();
+    this.#lastSeq = 0;
+    this.#lastTransition = 0;
+    this.#latest = undefined;
+    this.#logHistory = new LogHistory();
+    for (const part of [
+      this.messages,
+      this.lanes,
+      this.events.all,
+      this.rare,
+      this.highlights,
+      this.setups,
+      this.snapshots,
+    ])
+      part.clear();
   }
 
-  function addState(received: StateView, atUs: number, nowMs: number): void {
+  #addState(received: StateView, atUs: number, nowMs: number): void {
     // A simulated run is short and is recomputed after every edit, so sharing equal parts between its states would only
     // cost time.
-    const state = isSimulatedRun() ? received : shareStructure(latest, received);
-    time.addTick(atUs, nowMs);
+    const state = this.#isSimulatedRun() ? received : shareStructure(this.#latest, received);
+    this.time.addTick(atUs, nowMs);
     // A simulated run is computed ahead, so its changes are announced only when they are shown.
-    if (latest !== undefined && !isSimulatedRun()) announce(transitionsBetween(latest, state));
-    latest = state;
-    follower.value ??= (
+    if (this.#latest !== undefined && !this.#isSimulatedRun()) this.#announce(transitionsBetween(this.#latest, state));
+    this.#latest = state;
+    this.#follower.value ??= (
       state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
     )?.name;
-    if (!isSimulatedRun()) snapshots.noteGapBefore(atUs);
-    snapshots.push({ atUs, state });
-    setups.add(state.setup, atUs);
+    if (!this.#isSimulatedRun()) this.snapshots.noteGapBefore(atUs);
+    this.snapshots.push({ atUs, state });
+    this.setups.add(state.setup, atUs);
     // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
     // either, because it delivers hundreds of snapshots at a time.
-    if (isVisible.peek() && !isSimulatedRun() && (shown.peek() === undefined || playback.motion.peek() !== 'live'))
-      updateDisplay(nowMs);
+    if (
+      this.isVisible.peek() &&
+      !this.#isSimulatedRun() &&
+      (this.shown.peek() === undefined || this.playback.motion.peek() !== 'live')
+    )
+      this.updateDisplay(nowMs);
   }
 
-  function announce(transitions: readonly Transition[]): void {
+  #announce(transitions: readonly Transition[]): void {
     const last = transitions.at(-1);
-    if (last !== undefined) announcement.value = describeTransition(last).text;
+    if (last !== undefined) this.announcement.value = describeTransition(last).text;
   }
 
-  function addTransition(transition: NumberedTransition): void {
+  #addTransition(transition: NumberedTransition): void {
     const { number, kind, atUs } = transition;
-    if (number <= lastTransition) return;
-    lastTransition = number;
-    const entry = logHistory.add({ ...describeTransition(transition), atUs, topic: `change.${kind}`, kind });
-    rare.addTransition(transition, entry);
+    if (number <= this.#lastTransition) return;
+    this.#lastTransition = number;
+    const entry = this.#logHistory.add({ ...describeTransition(transition), atUs, topic: `change.${kind}`, kind });
+    this.rare.addTransition(transition, entry);
   }
 
   /** The backlog's bars already include its events. A page that returns has some of those events. */
-  function addBacklog(backlog: BacklogView): void {
-    for (const event of backlog.events) if (event.seq > lastSeq) recordEvent(event);
-    lanes.restore(backlog.bars, snapshots.last?.atUs);
-    lanes.resumeLockAt(backlog.lockSinceUs);
-    lastSeq = backlog.lastSeq;
+  #addBacklog(backlog: BacklogView): void {
+    for (const event of backlog.events) if (event.seq > this.#lastSeq) this.#recordEvent(event);
+    this.lanes.restore(backlog.bars, this.snapshots.last?.atUs);
+    this.lanes.resumeLockAt(backlog.lockSinceUs);
+    this.#lastSeq = backlog.lastSeq;
   }
 
-  function addEvent(event: ConsoleEvent): void {
-    if (event.seq <= lastSeq) return;
-    lastSeq = event.seq;
-    lanes.addEvent(event);
-    recordEvent(event);
+  #addEvent(event: ConsoleEvent): void {
+    if (event.seq <= this.#lastSeq) return;
+    this.#lastSeq = event.seq;
+    this.lanes.addEvent(event);
+    this.#recordEvent(event);
   }
 
-  function recordEvent(received: ConsoleEvent): void {
-    const event = reclaims.explain(received);
+  #recordEvent(received: ConsoleEvent): void {
+    const event = this.#reclaims.explain(received);
     const { node, trueUs, kind } = event;
-    const sentence = toLogSentence(event, nameOf);
-    events.add(event);
-    rare.addEvent(event, sentence && logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}`, kind }));
+    const sentence = toLogSentence(event, this.nameOf);
+    this.events.add(event);
+    this.rare.addEvent(
+      event,
+      sentence && this.#logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}`, kind }),
+    );
   }
 
-  /** Rare changes and playhead jumps are shown at once. Other numbers change only after there was time to read them. */
-  function updateDisplay(nowMs: number, minIntervalMs = 0): void {
-    playback.settle(nowMs);
-    const atUs = playback.at(nowMs);
-    if (snapshots.last === undefined) return;
-    const snapshot = snapshots.at(atUs);
-    const motion = playback.motion.peek();
-    const source = { lanes, messages, events, rare, curves, setups };
-    const state = snapshot && stateAt(source, snapshot, Math.max(atUs, snapshot.atUs));
-    const before = shown.peek();
+  /**
+   * Updates the display to the playhead's instant. Call this as time passes. Rare changes and playhead jumps are shown at
+   * once. In live mode, other numbers stay for at least `minIntervalMs`, so that there is time to read them.
+   */
+  updateDisplay(nowMs: number, minIntervalMs = 0): void {
+    this.playback.settle(nowMs);
+    const atUs = this.playback.at(nowMs);
+    if (this.snapshots.last === undefined) return;
+    const snapshot = this.snapshots.at(atUs);
+    const motion = this.playback.motion.peek();
+    const state = snapshot && stateAt(this, snapshot, Math.max(atUs, snapshot.atUs));
+    const before = this.shown.peek();
     const stateChanges = before && state ? transitionsBetween(before, state) : [];
     const isRare =
-      moved !== playback.moved.peek() ||
+      this.#moved !== this.playback.moved.peek() ||
       stateChanges.length > 0 ||
       (before && outlineOf(before)) !== (state && outlineOf(state));
     // A partial state is a new object each time, and would draw a paused picture again with every frame.
-    const intervalMs = updateIntervalMs[partial.peek() !== undefined && motion === 'still' ? 'live' : motion];
-    if (!isRare && nowMs - updatedMs < Math.max(intervalMs, motion === 'live' ? minIntervalMs : 0)) return;
-    const known = state ? undefined : partialStateAt(source, hello.peek()?.cluster ?? [], atUs, snapshots.last.atUs);
-    updatedMs = nowMs;
-    moved = playback.moved.peek();
-    shownUs = snapshot?.atUs ?? atUs;
+    const intervalMs = updateIntervalMs[this.partial.peek() !== undefined && motion === 'still' ? 'live' : motion];
+    if (!isRare && nowMs - this.#updatedMs < Math.max(intervalMs, motion === 'live' ? minIntervalMs : 0)) return;
+    const known = state
+      ? undefined
+      : partialStateAt(this, this.hello.peek()?.cluster ?? [], atUs, this.snapshots.last.atUs);
+    this.#updatedMs = nowMs;
+    this.#moved = this.playback.moved.peek();
+    this.#shownUs = snapshot?.atUs ?? atUs;
     batch(() => {
-      shown.value = state;
-      partial.value = known;
-      log.value = logHistory.at(atUs);
-      notable.value = rare.notableAt(atUs, maxNotable);
-      if (isSimulatedRun()) announce(stateChanges);
+      this.shown.value = state;
+      this.partial.value = known;
+      this.log.value = this.#logHistory.at(atUs);
+      this.notable.value = this.rare.notableAt(atUs, maxNotable);
+      if (this.#isSimulatedRun()) this.#announce(stateChanges);
     });
   }
-
-  return {
-    hello,
-    shown,
-    partial,
-    known: computed(() => shown.value ?? partial.value),
-    stateToActOn: () => shown.value ?? (partial.value && latest),
-    log,
-    notable,
-    announcement,
-    connection,
-    playback,
-    messages,
-    wantsMessages,
-    isVisible,
-    lanes,
-    events,
-    rare,
-    highlights,
-    setups,
-    shownUs: () => shownUs,
-    chosen,
-    selected,
-    time,
-    snapshots,
-    curves,
-    apply(frame, nowMs) {
-      batch(() => {
-        switch (frame.type) {
-          case 'hello':
-            handleHello(frame);
-            break;
-          case 'past':
-            curves.addBacklog(frame);
-            setups.addBacklog(frame.setups);
-            break;
-          case 'backlog':
-            addBacklog(frame);
-            break;
-          case 'state':
-            addState(frame.state, frame.atUs, nowMs);
-            break;
-          case 'tick':
-            // A `tick` frame has only a part of the state, so it is ignored until a full state has arrived.
-            if (latest !== undefined) addState({ ...latest, ...frame.state }, frame.atUs, nowMs);
-            break;
-          case 'totals':
-            if (latest !== undefined) latest = { ...latest, ...frame.state };
-            break;
-          case 'events':
-            frame.events.forEach(addEvent);
-            break;
-          case 'messages':
-            messages.addFrame(frame);
-            break;
-          case 'highlights':
-            highlights.addFrame(frame);
-            frame.transitions?.forEach(addTransition);
-            if (frame.faults !== undefined) lanes.setFaults(frame.faults);
-            break;
-        }
-      });
-    },
-    updateDisplay,
-  };
 }
 
 /** The leaders and the faults, which the display must not show late. */

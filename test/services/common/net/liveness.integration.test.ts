@@ -9,7 +9,7 @@ import { parseCluster } from '../../../../services/common/cluster.ts';
 import { type Collector, startCollector } from '../../../../services/console/collector.ts';
 import { watchState } from '../../../../services/lab/terminal/watch.ts';
 import { connectLive, type Socket } from '../../../../services/web/data/connection/live.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../services/web/data/state/store.ts';
 import { ppm } from '../../../../shared/core/time.ts';
 import { Monitor } from '../../../../shared/monitor/monitor.ts';
 import { startTestConsole } from '../../../helpers/integration/console/test-console.ts';
@@ -83,7 +83,7 @@ describe('after a silent network failure', () => {
     const proxy = closeAfterTest(await startTcpProxy(served.port));
     const ticks = setInterval(() => served.live.tick(), 20);
     cleanUps.push(() => clearInterval(ticks));
-    const store = createStore();
+    const store = new Store();
     const sockets: WebSocket[] = [];
     cleanUps.push(() => sockets.map((socket) => socket.terminate()));
     const faster = 20;

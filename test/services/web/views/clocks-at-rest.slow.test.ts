@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { haveCommonRate, isUndisturbed, lastMinuteOf } from '../../../../services/web/data/analysis/clocks-at-rest.ts';
 import { describeLastRejoin } from '../../../../services/web/data/analysis/rejoins.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../services/web/data/state/store.ts';
 import { findLargeCorrection, listRecentCorrections } from '../../../../services/web/views/clocks/corrections.ts';
 import { describeFastestDrift, explainRest } from '../../../../services/web/views/clocks/drift-sentences.ts';
 import { presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
@@ -13,7 +13,7 @@ function openAfter(lab, seconds) {
   lab.advance(seconds);
   const { snapshot, recentCurves, backlog, highlights } = lab.monitor;
   const { atUs, state } = snapshot;
-  const store = createStore();
+  const store = new Store();
   const frames = {
     hello: lab.hello,
     past: { ...recentCurves.frame(), setups: [] },

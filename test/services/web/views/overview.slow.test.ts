@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../services/web/data/state/store.ts';
 import { clockCurvesOf, recentSamples } from '../../../../services/web/views/overview/clock-curves.ts';
 import {
   describeOutcome,
@@ -183,7 +183,7 @@ describe('the last election', () => {
     };
     const { scenario } = readScenario(file);
     const cluster = new SimulatedCluster(prepareExperiment({ scenario: 'slow', edits: [] }, [scenario]));
-    const store = createStore();
+    const store = new Store();
     store.apply(cluster.hello(1, 0), 0);
     while (cluster.uptoUs < 60e6) for (const frame of cluster.tick()) store.apply(frame, 0);
     const { beganUs, messages } = store.snapshots.last.state.elections.last;

@@ -8,7 +8,7 @@ import { shownActivityOf } from '../../../../services/web/data/analysis/activity
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore, type Store } from '../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../services/web/data/state/store.ts';
 import { families, familyOf } from '../../../../services/web/styles/message-style.ts';
 import { between, pick, stream } from '../../../../shared/core/random.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
@@ -28,7 +28,7 @@ function storeInTab(scenario: unknown, edits: readonly string[] = []): Store {
   const experiment = prepareExperiment({ scenario, edits }, scenarios);
   if (!experiment.ok) throw new Error(experiment.errors.join());
   const cluster = new SimulatedCluster(experiment);
-  const store = createStore();
+  const store = new Store();
   store.apply(cluster.hello(1, 0), 0);
   while (!cluster.isOver) for (const frame of cluster.tick()) store.apply(frame, 0);
   return store;
@@ -37,7 +37,7 @@ function storeInTab(scenario: unknown, edits: readonly string[] = []): Store {
 /** The frames of a viewer without the operator token: few snapshots, and the list of faults once a second. */
 async function liveStore(): Promise<Store> {
   const { monitor, router, hello, advance } = createSimulatedConsole();
-  const store = createStore();
+  const store = new Store();
   store.apply({ type: 'hello', ...hello, wallUs: 0, can: null }, 0);
   let listed = [];
   let cursor = 0;
@@ -182,7 +182,7 @@ it('shows a late viewer the present nodes and leader, and the earlier leader', (
   const { monitor, hello, advance } = createSimulatedConsole({ timeline });
   advance(6);
   const { atUs, state } = monitor.snapshot;
-  const store = createStore();
+  const store = new Store();
   store.apply({ type: 'hello', ...hello, wallUs: 0, can: null }, 0);
   store.apply({ type: 'backlog', ...monitor.backlog.view() }, 0);
   store.apply({ type: 'state', atUs, state }, 0);

@@ -4,13 +4,13 @@ import { stateAt } from '../../../../services/web/data/history/state-at.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../services/web/data/state/store.ts';
 import { verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 
 /** The line after each step of the run. */
 function linesOf(edits, untilS) {
   const cluster = new SimulatedCluster(prepareExperiment({ scenario: homeScenario.name, edits }, [homeScenario]));
-  const store = createStore();
+  const store = new Store();
   store.apply(cluster.hello(1, 0), 0);
   const lines = [];
   while (cluster.uptoUs < untilS * 1e6) {

@@ -5,7 +5,7 @@ import { RunWaits } from '../../../../services/lab/runner/run-waits.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../services/web/data/state/store.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { absentNodesOf, waitsFor } from '../../../../shared/monitor/frames/waits.ts';
@@ -48,7 +48,7 @@ function draw(mutex, seed) {
 
 function play(experiment) {
   const cluster = new SimulatedCluster(experiment);
-  const store = createStore();
+  const store = new Store();
   store.apply(cluster.hello(1, 0), 0);
   const moments = [];
   while (!cluster.isOver) {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { connectLive, type Socket } from '../../../../../services/web/data/connection/live.ts';
-import { createStore, type Store } from '../../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../../services/web/data/state/store.ts';
 import { backoffMs, browserBackoff } from '../../../../../shared/core/backoff.ts';
 import { hello, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
@@ -56,7 +56,7 @@ function advance(ms: number): void {
 }
 
 beforeEach(() => {
-  store = createStore();
+  store = new Store();
   sockets = [];
   nowMs = 0;
   timers = [];

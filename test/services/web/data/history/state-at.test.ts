@@ -3,12 +3,12 @@ import { beforeEach, expect, it } from 'vitest';
 import { effectInstantOf } from '../../../../../services/web/data/history/effect-instant.ts';
 import { partialStateAt } from '../../../../../services/web/data/history/partial-state.ts';
 import { stateAt } from '../../../../../services/web/data/history/state-at.ts';
-import { createStore } from '../../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../../services/web/data/state/store.ts';
 import { event, hello, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
 let store;
 beforeEach(() => {
-  store = createStore();
+  store = new Store();
   store.apply(hello, 0);
   add(1, 'node.started');
 });

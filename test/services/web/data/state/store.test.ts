@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createStore, type Store } from '../../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../../services/web/data/state/store.ts';
 import { StateLog } from '../../../../../shared/monitor/past/state-log.ts';
 import { event, hello, nodeView, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
 let store: Store;
 beforeEach(() => {
-  store = createStore();
+  store = new Store();
   store.apply(hello, 0);
 });
 
@@ -66,7 +66,7 @@ describe('ticks', () => {
   it('are available from time zero if the first snapshot of the run is stored, and otherwise from the oldest one', () => {
     store.apply(tick(100_000), 0);
     expect(store.snapshots.sinceUs).toBe(0);
-    const later = createStore();
+    const later = new Store();
     later.apply(hello, 0);
     later.apply(tick(9_000_000), 0);
     expect(later.snapshots.sinceUs).toBe(9_000_000);

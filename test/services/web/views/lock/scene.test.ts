@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { createStore } from '../../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../../services/web/data/state/store.ts';
 import { describeEntry, knowsMessagesOf } from '../../../../../services/web/views/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene } from '../../../../../services/web/views/lock/scene.ts';
 import { messageRowOutcomes } from '../../../../../shared/monitor/frames/message-outcomes.ts';
@@ -7,7 +7,7 @@ import { event, hello } from '../../../../helpers/unit/frames.ts';
 
 let store;
 beforeEach(() => {
-  store = createStore();
+  store = new Store();
   store.apply(hello, 0);
 });
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { prepareExperiment } from '../../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../../services/web/data/simulation/worker/cluster.ts';
-import { createStore } from '../../../../../services/web/data/state/store.ts';
+import { Store } from '../../../../../services/web/data/state/store.ts';
 import { groupByCause } from '../../../../../services/web/views/verdicts/effects.ts';
 import { incidentsOf } from '../../../../../services/web/views/verdicts/incidents.ts';
 import { problemsOf } from '../../../../../shared/checkers/standing.ts';
@@ -10,7 +10,7 @@ import { problemsOf } from '../../../../../shared/checkers/standing.ts';
 function listGroupsAfter(edits) {
   const experiment = prepareExperiment({ scenario: homeScenario.name, edits }, [homeScenario]);
   if (!experiment.ok) throw new Error(experiment.errors.join());
-  const [cluster, store, untilUs] = [new SimulatedCluster(experiment), createStore(), 25e6];
+  const [cluster, store, untilUs] = [new SimulatedCluster(experiment), new Store(), 25e6];
   store.apply(cluster.hello(1, 0), 0);
   while (cluster.uptoUs < untilUs) for (const frame of cluster.tick()) store.apply(structuredClone(frame), 0);
   const nameOf = (id) => store.hello.value.cluster.find((node) => node.id === id).name;
