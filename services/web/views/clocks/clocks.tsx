@@ -112,7 +112,7 @@ function Pictures({ state }: { readonly state: KnownState }) {
   const name = correctionNameOf(algorithm);
   const link = (to: Subject, text: string) =>
     to !== subject && (
-      <button type="button" onClick={() => show(to, algorithm)}>
+      <button type="button" class="link" onClick={() => show(to, algorithm)}>
         {text}
       </button>
     );

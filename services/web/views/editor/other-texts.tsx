@@ -2,12 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
-import { adoptStyles } from '../../styles/adopt.ts';
-import styles from './other-texts.css?inline';
 import type { OtherText } from './work/drafts.ts';
 import { drafts } from './work/session.ts';
-
-adoptStyles(styles);
 
 interface Props {
   readonly programKey: string;

@@ -28,7 +28,7 @@ export function LetterLink({ letter, children }: { readonly letter: string; read
     row?.focus({ preventScroll: true });
   }
   return (
-    <button type="button" class="letter-link" title="Show this step in the trace" onClick={showRow}>
+    <button type="button" class="link letter-link" title="Show this step in the trace" onClick={showRow}>
       {children}
     </button>
   );

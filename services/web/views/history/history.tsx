@@ -153,12 +153,12 @@ export function History() {
                 <td class={`hue-${hueOf(row.node)}`}>{nameOf(row.node)}</td>
                 <td>{row.kind}</td>
                 <td>
-                  <button type="button" class="to-picture" title={row.text} onClick={() => showPicture(row)}>
+                  <button type="button" class="link to-picture" title={row.text} onClick={() => showPicture(row)}>
                     {row.text || 'Show the picture'}
                   </button>
                 </td>
                 <td class="fields">
-                  <button type="button" onClick={() => selectRow(row)}>
+                  <button type="button" class="link" onClick={() => selectRow(row)}>
                     Details
                   </button>
                 </td>

@@ -102,7 +102,7 @@ export function EntryPicture({ algorithm, scene, subject, coordinators, kept, cr
         <>
           {explain()}{' '}
           {kept && (
-            <button type="button" onClick={showPresent}>
+            <button type="button" class="link" onClick={showPresent}>
               Back to the present
             </button>
           )}

@@ -89,7 +89,7 @@ function Summary() {
       <Notices />
       <p class={verdicts.tone}>
         <StatusIcon tone={verdicts.tone} />
-        <button type="button" onClick={() => openView('verdicts')}>
+        <button type="button" class="link" onClick={() => openView('verdicts')}>
           {verdicts.text}
         </button>
       </p>

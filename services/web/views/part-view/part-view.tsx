@@ -44,7 +44,7 @@ export function PartView({ part, problem, summary, details, children }: Props) {
       <div class="first-screen">
         <Status part={part} problem={problem} />
         <div class={`pictures of-${part}`}>{children}</div>
-        <button type="button" class="shows-details" ref={button} aria-expanded={isOpen.value} onClick={toggle}>
+        <button type="button" class="link shows-details" ref={button} aria-expanded={isOpen.value} onClick={toggle}>
           Details: {summary}
         </button>
       </div>
@@ -72,7 +72,7 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
         <span class={state.nodes.every(({ up }) => up) ? '' : 'has-absent'}>{describeFaults(state)}</span>
       </p>
       {hasVerdicts && (
-        <button type="button" onClick={() => openView('verdicts')}>
+        <button type="button" class="link" onClick={() => openView('verdicts')}>
           Show the verdicts
         </button>
       )}

@@ -155,6 +155,7 @@ function EvidenceLine(evidence: Evidence) {
     <p>
       <button
         type="button"
+        class="link"
         title="Show this moment in the Cluster view"
         onClick={() => showInstant(evidence.trueUs, evidence.node)}
       >

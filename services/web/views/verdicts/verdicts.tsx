@@ -140,6 +140,7 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
           <li key={`${atUs} ${text}`} class={tone === 'bad' ? 'fault' : ''}>
             <button
               type="button"
+              class="link"
               title="Show this moment in the Cluster view"
               onClick={() => showInstant(effectInstantOf(store, events))}
             >
