@@ -1,11 +1,11 @@
 /** The playback controls: pause, step, speed, and the displayed time. */
 
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { describeAge, describeDuration } from '../../../../shared/core/text/duration.ts';
 import { speeds } from '../../data/playback/playback.ts';
 import { recording } from '../../data/playback/run-progress.ts';
-import { everyFrame } from '../../data/state/animation.ts';
+import { everyFrame, everyInterval } from '../../data/state/animation.ts';
 import { isLecture, store, timeOfDay, toggleLecture } from '../../data/state/model.ts';
 import * as format from '../../text/format.ts';
 import { keyNames } from '../../text/platform.ts';
@@ -106,14 +106,10 @@ function PlayheadTime() {
 
 /** Shows the time since the connection was lost. */
 function LastUpdate() {
-  const since = useSignal({ lostMs: performance.now(), nowMs: performance.now() });
-  useEffect(() => {
-    const timer = setInterval(() => (since.value = { ...since.peek(), nowMs: performance.now() }), 1_000);
-    return () => clearInterval(timer);
-  }, []);
+  const lostMs = useRef(performance.now()).current;
+  const nowMs = useSignal(lostMs);
+  useEffect(() => everyInterval(1_000, () => (nowMs.value = performance.now())), []);
   return (
-    <span class="unheard">
-      connection lost {format.unbroken(describeAge((since.value.nowMs - since.value.lostMs) * 1_000))} ago
-    </span>
+    <span class="unheard">connection lost {format.unbroken(describeAge((nowMs.value - lostMs) * 1_000))} ago</span>
   );
 }

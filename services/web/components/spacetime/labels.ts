@@ -6,10 +6,11 @@
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { BarKind } from '../../data/history/lanes.ts';
 import { type TimeSpan, type Viewport, xOf } from '../../data/playback/viewport.ts';
-import { Placement, type Position } from './placement.ts';
+import type { Point } from '../network-graph/layout.ts';
+import { Placement } from './placement.ts';
 import type { Arrow, Row, Scene, Span } from './scene.ts';
 
-export interface Label extends Position {
+export interface Label extends Point {
   readonly text: string;
   /** The name of the colour. */
   readonly colour: string;
@@ -24,7 +25,7 @@ export interface LabelArea {
   readonly measure: (text: string) => number;
 }
 
-type AddLabel = (label: Omit<Label, keyof Position>, candidates: readonly Position[], maxCovered?: number) => boolean;
+type AddLabel = (label: Omit<Label, keyof Point>, candidates: readonly Point[], maxCovered?: number) => boolean;
 
 /** With more arrows than this, no label could be matched with its arrow. */
 const maxLabelledArrows = 120;
@@ -64,7 +65,7 @@ export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readon
     return position !== undefined;
   };
   /** The positions of a text inside a time span, from left to right. */
-  const within = (text: string, from: number, to: number, y: number): readonly Position[] => {
+  const within = (text: string, from: number, to: number, y: number): readonly Point[] => {
     const [first, last] = [
       Math.max(0, from) + measure(text) / 2 + gapPx,
       Math.min(width, to) - measure(text) / 2 - gapPx,
@@ -74,8 +75,8 @@ export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readon
       y,
     }));
   };
-  const after = (text: string, x: number, y: number): Position => ({ x: x + measure(text) / 2 + gapPx, y });
-  const before = (text: string, x: number, y: number): Position => ({
+  const after = (text: string, x: number, y: number): Point => ({ x: x + measure(text) / 2 + gapPx, y });
+  const before = (text: string, x: number, y: number): Point => ({
     x: Math.min(width, x) - measure(text) / 2 - gapPx,
     y,
   });
@@ -137,7 +138,7 @@ function labelEachKind(arrows: readonly Arrow[], labelArrow: (arrow: Arrow) => b
   return arrows.filter((arrow) => !labelled.includes(arrow));
 }
 
-const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({
+const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Point> => ({
   text: messageNameOf(kind),
   colour: 'text',
 });
@@ -152,7 +153,7 @@ const crossingOf = ({ from, to }: Arrow, y: number): number =>
  * The positions of a label to the right or the left of an arrow, just below each lane that the arrow leaves or crosses.
  * A position that is as near to an arrow of another kind would name the wrong arrow, and is left out.
  */
-function beside(arrow: Arrow, arrows: readonly Arrow[], { rows, measure }: LabelArea): readonly Position[] {
+function beside(arrow: Arrow, arrows: readonly Arrow[], { rows, measure }: LabelArea): readonly Point[] {
   const { from, to, message } = arrow;
   if (!isComplete(arrow)) return [];
   const distance =

@@ -1,20 +1,15 @@
 /**
  * Places labels in a diagram, so that none covers another or leaves the visible area, and each covers as few arrows as
- * possible. Units are pixels.
+ * possible. A label's position is its centre, in pixels.
  */
+import type { Point } from '../network-graph/layout.ts';
 import { distanceToSegment } from './hit.ts';
 import type { Arrow } from './scene.ts';
-
-/** The centre of a label. */
-export interface Position {
-  readonly x: number;
-  readonly y: number;
-}
 
 /** A label is treated as a row of discs with this radius. */
 const radius = 7;
 
-function discsOf({ x, y }: Position, width: number): readonly Position[] {
+function discsOf({ x, y }: Point, width: number): readonly Point[] {
   const length = Math.max(0, width - 2 * radius);
   const gaps = Math.max(1, Math.ceil(length / radius));
   return Array.from({ length: gaps + 1 }, (_, i) => ({ x: x + length * (i / gaps - 0.5), y }));
@@ -24,7 +19,7 @@ export class Placement {
   readonly #width: number;
   readonly #height: number;
   readonly #arrows: readonly Arrow[];
-  readonly #occupied: Position[] = [];
+  readonly #occupied: Point[] = [];
 
   constructor(width: number, height: number, arrows: readonly Arrow[]) {
     this.#width = width;
@@ -36,10 +31,8 @@ export class Placement {
    * Reserves the free candidate that covers the fewest arrows, and returns it. The earlier candidate wins a tie.
    * Returns `undefined` if none is free, or if all cover more than `maxCovered` arrows.
    */
-  place(candidates: readonly Position[], width: number, maxCovered = Number.POSITIVE_INFINITY): Position | undefined {
-    let best:
-      | { readonly position: Position; readonly discs: readonly Position[]; readonly covered: number }
-      | undefined;
+  place(candidates: readonly Point[], width: number, maxCovered = Number.POSITIVE_INFINITY): Point | undefined {
+    let best: { readonly position: Point; readonly discs: readonly Point[]; readonly covered: number } | undefined;
     for (const position of candidates) {
       const discs = discsOf(position, width);
       if (!discs.every((disc) => this.#isFree(disc))) continue;
@@ -58,7 +51,7 @@ export class Placement {
     this.#occupied.push(...discsOf({ x: (fromX + toX) / 2, y }, toX - fromX));
   }
 
-  #isFree({ x, y }: Position): boolean {
+  #isFree({ x, y }: Point): boolean {
     const isInside = x >= radius && x <= this.#width - radius && y >= radius && y <= this.#height - radius;
     return isInside && this.#occupied.every((other) => Math.hypot(other.x - x, other.y - y) >= 2 * radius);
   }

@@ -3,12 +3,13 @@ import type { ComponentChildren } from 'preact';
 import { definitions, markTerms, type TermName } from '../../text/terms.ts';
 import { tooltipProps } from './tooltip.ts';
 
-interface TooltipTextProps {
+export const TooltipText = ({
+  tooltip,
+  children,
+}: {
   readonly tooltip: string;
-  readonly children?: ComponentChildren;
-}
-
-export const TooltipText = ({ tooltip, children }: TooltipTextProps) => (
+  readonly children: ComponentChildren;
+}) => (
   <span class="term" tabIndex={0} {...tooltipProps(tooltip)}>
     {children}
   </span>

@@ -8,7 +8,7 @@
  */
 
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import type { CurvePoints } from '../../../../shared/monitor/frames/curves.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
@@ -67,14 +67,6 @@ interface FigureData {
   readonly allan: readonly Deviation[];
   readonly raw: readonly Deviation[];
 }
-const noData: FigureData = {
-  samples: [],
-  residuals: undefined,
-  rates: undefined,
-  histogram: undefined,
-  allan: [],
-  raw: [],
-};
 
 /**
  * Computes the figures' data for the displayed time. Nodes fit a new line every two seconds, so the figures are
@@ -124,17 +116,11 @@ const sampleIntervalOf = (drifts: readonly Drifts[]): number =>
   ((drifts.at(-1)?.atUs ?? 0) - (drifts[0]?.atUs ?? 0)) / 1e6 / Math.max(1, drifts.length - 1);
 
 export function ClockTracking() {
-  const shown = useSignal<FigureData>(noData);
+  const refreshes = useSignal(0);
   const selected = store.selected.value;
-  useEffect(() => {
-    const refresh = (): void => {
-      shown.value = computeFigures();
-    };
-    refresh();
-    return everyInterval(refreshMs, refresh);
-  }, [selected, store.playback.moved.value]);
-
-  const { samples, residuals, rates, histogram, allan, raw } = shown.value;
+  const subject = [selected, store.playback.moved.value];
+  useEffect(() => everyInterval(refreshMs, () => (refreshes.value += 1)), subject);
+  const { samples, residuals, rates, histogram, allan, raw } = useMemo(computeFigures, [...subject, refreshes.value]);
   const hue = clocks.value.find((n) => n.name === selected)?.hue ?? 1;
   const node = store.shown.value?.nodes.find((n) => n.name === selected);
   return (

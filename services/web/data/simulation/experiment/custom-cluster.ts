@@ -5,7 +5,7 @@
 
 import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
-import { parseDelay, uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
+import { parseDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import type { Role } from '../../../../../shared/runtime/node/node.ts';
 import type { Scenario, ScenarioNode } from '../../../../../shared/simulation/scenario/scenario.ts';
 
@@ -84,7 +84,7 @@ export function scenarioOf({
     mutex: searched
       ? { links: 'fair-loss', yields, workload: { think, shortest: milliseconds(500), longest: milliseconds(500) } }
       : { workload: { think, shortest: milliseconds(50), longest: milliseconds(200) } },
-    delay: parsedDelay ?? uniformDelay(milliseconds(2), milliseconds(8)),
+    delay: parsedDelay,
     loss: Math.min(1, Math.max(0, Number(loss))),
     span: seconds(Math.min(maxSpanS, Math.max(1, Number(spanS)))),
     timeline: [],

@@ -3,7 +3,6 @@
  * and yaml, so import it on demand.
  */
 
-import { seconds } from '../../../../../shared/core/time.ts';
 import { workloadOf } from '../../../../../shared/runtime/program/member.ts';
 import {
   groupDigits,
@@ -15,13 +14,9 @@ import { estimateRunSize } from '../../../../../shared/simulation/scenario/file/
 import { readScenarioSource } from '../../../../../shared/simulation/scenario/file/source.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { inLockstepFolder } from '../../../text/commands.ts';
+import { maxSpan } from './max-span.ts';
 import type { SharedRunResult } from './shared-run.ts';
 
-/**
- * The length of a run is limited, because the Scenarios view computes and retains the state of every node for every 100
- * ms.
- */
-const maxSpan = seconds(600);
 const maxHeartbeats = 5_000_000;
 /**
  * In characters. A saved run holds both this text and the user's edits, so the text may take only a part of
