@@ -3,6 +3,7 @@
 import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
 import { amount, Clause, clause, type Text } from '../../core/text/clause.ts';
 import { describeExactly } from '../../core/text/duration.ts';
+import { formatAll } from '../../core/text/plural.ts';
 import type { Duration } from '../../core/time.ts';
 import type { Delay } from './delay.ts';
 import {
@@ -109,10 +110,7 @@ const formatPercent = (fraction: number): string => `${Math.round(fraction * 1e4
 /** `50` for a probability of 0.02. */
 const formatReciprocal = (probability: number): string =>
   probability === 0 ? 'infinitely many' : `${Math.round(10 / probability) / 10}`;
-const listNodes = (side: readonly string[] | undefined): string =>
-  side === undefined
-    ? 'all nodes'
-    : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
+const listNodes = (side: readonly string[] | undefined): string => (side === undefined ? 'all nodes' : formatAll(side));
 
 /** Describes a node fault. The caller puts the node's name in front. */
 export const explainNodeFault = (fault: NodeFault<string>, untimed = liveLimit): Clause =>

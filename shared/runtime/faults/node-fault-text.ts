@@ -3,34 +3,12 @@
  * duration. Examples: `pause kmc 3s`, `slow mit 4 30s`, `step kmc -20ms`, `freeze sols 5s`, `lie kmc 500ms mobile 30s`.
  * A seed makes `wander` reproducible: `wander kmc 5ppm 10s seed=7`.
  */
+
 import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
 import { type Duration, type Ppm, parseDuration, ppm, seconds } from '../../core/time.ts';
 import { durationError, durationHint, isFaultDuration, type ParsedFault, parseFailure } from './link-fault-text.ts';
 import type { NodeCommandName, NodeFault } from './types.ts';
-
-/** The arguments that follow the node. */
-const syntax = {
-  kill: '[TIME]',
-  wipe: '[TIME]',
-  restart: '',
-  pause: '[TIME]',
-  resume: '',
-  stop: '',
-  crash: '',
-  stall: 'TIME',
-  slow: 'FACTOR [TIME]',
-  step: 'OFFSET',
-  leap: '',
-  flip: 'BIT',
-  strobe: 'OFFSET [TIME]',
-  drift: 'RATE',
-  wander: 'RATE [TIME]',
-  sine: 'RATE [PERIOD] [TIME]',
-  freeze: '[TIME]',
-  thaw: '',
-  steady: '',
-  lie: 'OFFSET [LISTENERS] [TIME]',
-} as const satisfies Readonly<Record<NodeCommandName, string>>;
+import { nodeCommandSyntax as syntax } from './types.ts';
 
 export const isNodeCommandName = (commandName: string): commandName is NodeCommandName =>
   Object.hasOwn(syntax, commandName);

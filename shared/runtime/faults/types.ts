@@ -67,29 +67,31 @@ export interface LinkEnds<N> {
   readonly both?: boolean;
 }
 
-export const nodeCommandNames = [
-  'kill',
-  'wipe',
-  'restart',
-  'pause',
-  'resume',
-  'stop',
-  'crash',
-  'stall',
-  'slow',
-  'step',
-  'leap',
-  'flip',
-  'strobe',
-  'drift',
-  'wander',
-  'sine',
-  'freeze',
-  'thaw',
-  'steady',
-  'lie',
-] as const;
-export type NodeCommandName = (typeof nodeCommandNames)[number];
+/** The commands for a node, each with the arguments that follow the node. */
+export const nodeCommandSyntax = {
+  kill: '[TIME]',
+  wipe: '[TIME]',
+  restart: '',
+  pause: '[TIME]',
+  resume: '',
+  stop: '',
+  crash: '',
+  stall: 'TIME',
+  slow: 'FACTOR [TIME]',
+  step: 'OFFSET',
+  leap: '',
+  flip: 'BIT',
+  strobe: 'OFFSET [TIME]',
+  drift: 'RATE',
+  wander: 'RATE [TIME]',
+  sine: 'RATE [PERIOD] [TIME]',
+  freeze: '[TIME]',
+  thaw: '',
+  steady: '',
+  lie: 'OFFSET [LISTENERS] [TIME]',
+} as const;
+export type NodeCommandName = keyof typeof nodeCommandSyntax;
+export const nodeCommandNames = Object.keys(nodeCommandSyntax) as readonly NodeCommandName[];
 
 export const linkCommandNames = [
   'partition',
