@@ -2,7 +2,9 @@
 import { type Assumption, assumptions as statements } from '../core/assumptions.ts';
 import { amountsOf, nodesOf, type Text } from '../core/text/clause.ts';
 
-export type VerdictKind = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
+/** The most severe comes last. */
+export const verdictKinds = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const;
+export type VerdictKind = (typeof verdictKinds)[number];
 
 /** What a violation consists of. */
 export type FindingKind =
@@ -134,10 +136,9 @@ export function describeVerdict(facts: Judgement & Pick<VerdictFacts, 'summary' 
  */
 export const observerAssumptions: readonly Assumption[] = ['complete-history', 'awake-observer', 'common-time'];
 
-const severityOrder: readonly VerdictKind[] = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'];
 /** Sorts the most severe first. */
 export const bySeverity = (a: Pick<Verdict, 'verdict'>, b: Pick<Verdict, 'verdict'>): number =>
-  severityOrder.indexOf(b.verdict) - severityOrder.indexOf(a.verdict);
+  verdictKinds.indexOf(b.verdict) - verdictKinds.indexOf(a.verdict);
 export const moreSevere = <V extends Pick<Verdict, 'verdict'>>(a: V | undefined, b: V): V =>
   a === undefined || bySeverity(a, b) > 0 ? b : a;
 

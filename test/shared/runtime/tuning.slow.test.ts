@@ -1,4 +1,5 @@
 /** Very slow links, as over a satellite. Timeouts grow with the delay, unless they are configured. */
+
 import { expect, it } from 'vitest';
 import { protocolConfig } from '../../../services/common/config/protocol-config.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
@@ -7,8 +8,8 @@ import { constantDelay, p90DelayOf, uniformDelay } from '../../../shared/runtime
 import { errorAt } from '../../../shared/runtime/oracle.ts';
 import { delaysOf, electionConfigOf, tuneForDelays } from '../../../shared/runtime/tuning.ts';
 import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { toScenarioFile } from '../../../shared/simulation/scenario/file/writer.ts';
 import { checkRun, configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { toScenarioFile } from '../../../shared/simulation/scenario/text.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { randomScenario } from '../../helpers/swarm/scenario-generator.ts';
 

@@ -1,11 +1,11 @@
 /**
  * `lockstep scenarios`: lists the built-in scenarios, starting with those of the lab sheet, or prints one as a file.
  */
+
 import { Argument, type Command } from 'commander';
 import { formatTable } from '../../../../shared/core/text/table.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { adaptCommands } from '../../invocation.ts';
 import { oneOf } from '../../options.ts';
 
@@ -53,8 +53,7 @@ const notes = [
 ];
 
 async function formatScenario(scenario: Scenario, json: boolean): Promise<string> {
-  if (json) return JSON.stringify(toScenarioFile(scenario));
   // The YAML library is slow to load, and the list does not need it.
-  const { writeScenario } = await import('../../../../shared/simulation/scenario/file/writer.ts');
-  return writeScenario(scenario, notes.map(adaptCommands)).trimEnd();
+  const { toScenarioFile, writeScenario } = await import('../../../../shared/simulation/scenario/file/writer.ts');
+  return json ? JSON.stringify(toScenarioFile(scenario)) : writeScenario(scenario, notes.map(adaptCommands)).trimEnd();
 }

@@ -1,7 +1,8 @@
 /** The schema of a scenario file. docs/reference/scenario.schema.json is generated from it, descriptions included. */
+
 import { z } from 'zod';
 import { electionStarts } from '../../../algorithms/elections/options.ts';
-import type { VerdictKind } from '../../../checkers/verdict.ts';
+import { verdictKinds } from '../../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../../core/text/names.ts';
 import type { Tuning } from '../../../runtime/tuning.ts';
 import { choices, runnable } from '../../../runtime/wire/wire.ts';
@@ -173,13 +174,8 @@ export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<
   return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
 }
 
-const verdictKinds = [
-  'holds',
-  'at-risk',
-  'expected-violation',
-  'inconclusive',
-  'bug',
-] as const satisfies readonly VerdictKind[];
+const clockSettings = clockSettingsSchemas(signedDuration, positiveDuration);
+export const sectionSchemas = { election, mutex, ...clockSettings };
 const record = <T>(value: z.ZodType<T>, example: string): z.ZodRecord<z.ZodString, z.ZodType<T>> =>
   z.record(z.string(), value, { error: ({ input }) => mismatch(input, `a mapping such as { ${example} }`) });
 const expectations = mapping({
@@ -228,7 +224,7 @@ const fields = {
     .optional()
     .describe('Your own logical clock, in place of `clock`. It runs only in the simulator.'),
   tuning: mapping({
-    ...clockSettingsSchemas(signedDuration, positiveDuration),
+    ...clockSettings,
     servers: choice(['leader', 'all']).optional().describe('The time servers of devices. Default: leader.'),
   })
     .optional()

@@ -1,10 +1,11 @@
 /** Scenario files as people type them: spellings, encodings, textbook inputs, mistakes and limits. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readScenarioFile } from '../../../../services/lab/runner/scenario-source.ts';
+import { toScenarioFile } from '../../../../shared/simulation/scenario/file/writer.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
-import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 import { simulateWithinLimits } from '../../../helpers/simulate-within-limits.ts';
 

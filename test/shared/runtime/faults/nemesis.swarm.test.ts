@@ -3,14 +3,15 @@
  * every coverage goal is reached. A failing run is shrunk and written to a scenario file, and the failure message has
  * the command that runs it.
  */
+
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { shrinkPlan } from '../../../../shared/runtime/faults/shrink.ts';
 import { linkCommandNames } from '../../../../shared/runtime/faults/types.ts';
+import { toScenarioFile } from '../../../../shared/simulation/scenario/file/writer.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { toScenarioFile } from '../../../../shared/simulation/scenario/text.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { bugsIn } from '../../../helpers/swarm/bugs.ts';
 import { Coverage, goalOptions } from '../../../helpers/swarm/coverage.ts';
