@@ -1,10 +1,10 @@
 /** The clock part of a node: passes each input to the clock algorithm that is running. */
-import { type Berkeley, berkeley } from '../../algorithms/clocks/berkeley/berkeley.ts';
-import { type Cristian, cristian } from '../../algorithms/clocks/cristian/cristian.ts';
+import { berkeley } from '../../algorithms/clocks/berkeley/berkeley.ts';
+import { cristian } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { ClockDescriptor } from '../../algorithms/clocks/descriptor.ts';
 import type { Discipline } from '../../algorithms/clocks/disciplines/index.ts';
 import { clockAlgorithms } from '../../algorithms/clocks/index.ts';
-import { type Marzullo, marzullo, defaults as marzulloDefaults } from '../../algorithms/clocks/marzullo/marzullo.ts';
+import { marzullo, defaults as marzulloDefaults } from '../../algorithms/clocks/marzullo/marzullo.ts';
 import type { ProgramClock } from '../../algorithms/clocks/program.ts';
 import { missingProgram } from '../../core/program.ts';
 import type { Effect, Input, Member, Protocol, Reading } from '../../core/protocol.ts';
@@ -74,28 +74,10 @@ function createClocks(
     },
 
     step(clock, input, now) {
-      switch (clock.rule) {
-        case 'cristian': {
-          if (!isCristianInput(input)) return undefined;
-          const { state, effects } = algorithms.cristian.step(clock.state, input, now);
-          return { state: { rule: 'cristian', state }, effects };
-        }
-        case 'berkeley': {
-          if (!isBerkeleyInput(input)) return undefined;
-          const { state, effects } = algorithms.berkeley.step(clock.state, input, now);
-          return { state: { rule: 'berkeley', state }, effects };
-        }
-        case 'marzullo': {
-          if (!isMarzulloInput(input)) return undefined;
-          const { state, effects } = algorithms.marzullo.step(clock.state, input, now);
-          return { state: { rule: 'marzullo', state }, effects };
-        }
-        case 'program': {
-          if (!isProgramInput(input)) return undefined;
-          const { state, effects } = program.step(clock.state, input, now);
-          return { state: { rule: 'program', state }, effects };
-        }
-      }
+      const { rule } = clock;
+      if (!belongsTo(input, rule)) return undefined;
+      const { state, effects } = algorithms[rule].step(clock.state as never, input as never, now);
+      return { state: { rule, state } as Clock, effects };
     },
   };
 }
@@ -110,7 +92,3 @@ function belongsTo(input: Input<Node>, algorithm: Clock['rule']): boolean {
     ? Object.hasOwn(purposes, input.message.kind)
     : input.kind !== 'timer' || timers.includes(input.timer);
 }
-const isCristianInput = (input: Input<Node>): input is Input<Cristian> => belongsTo(input, 'cristian');
-const isBerkeleyInput = (input: Input<Node>): input is Input<Berkeley> => belongsTo(input, 'berkeley');
-const isMarzulloInput = (input: Input<Node>): input is Input<Marzullo> => belongsTo(input, 'marzullo');
-const isProgramInput = (input: Input<Node>): input is Input<ProgramClock> => belongsTo(input, 'program');

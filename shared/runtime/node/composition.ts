@@ -9,6 +9,7 @@ import {
   type Input,
   joinTransitions,
   type NodeId,
+  type Protocol,
   type Reading,
   unchanged,
 } from '../../core/protocol.ts';
@@ -17,6 +18,7 @@ import type { Node, State } from './types.ts';
 /** A step of a node in one of its roles. */
 export type NodeStep<S extends State = State> = AnyTransition<S, Effect<Node>>;
 
+export type RoleProtocol<S extends State> = Protocol<Omit<Node, 'state'> & { readonly state: S }>;
 export type Message = Extract<Input<Node>, { kind: 'message' }>;
 
 export const emitEvent = <S extends State>(state: S, event: Node['event']): NodeStep<S> => ({

@@ -2,22 +2,18 @@
  * A device: a client of the leader's clock, or of all members' clocks. It takes no part in elections, and asks the
  * members for the leader.
  */
+
 import { type Discovery, discovery } from '../../algorithms/failure-detector/discovery.ts';
-import { type Input, type Member, type Reading, unchanged } from '../../core/protocol.ts';
+import { type Input, type Reading, unchanged } from '../../core/protocol.ts';
 import { clocksByDiscipline } from './clocks.ts';
-import { andThen, ignoreInput, type Message, type NodeStep, relayEvents } from './composition.ts';
+import { andThen, ignoreInput, type Message, type NodeStep, type RoleProtocol, relayEvents } from './composition.ts';
 import { partOf, switchedPartOf } from './routing.ts';
 import { tagMessage } from './setup-tags.ts';
 import type { Clock, DeviceState, Node, NodeConfig } from './types.ts';
 
 type DeviceStep = NodeStep<DeviceState>;
 
-export interface Device {
-  start(member: Member, now: Reading): DeviceStep;
-  step(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep;
-}
-
-export function device(config: NodeConfig): Device {
+export function device(config: NodeConfig): RoleProtocol<DeviceState> {
   const algorithm: Clock['rule'] = config.servers === 'all' ? 'marzullo' : 'cristian';
   const clocks = clocksByDiscipline(config);
   const { discipline } = config.cristian;
@@ -112,9 +108,7 @@ export function device(config: NodeConfig): Device {
 
   function handleEvent(state: DeviceState, event: Node['event'], now: Reading): DeviceStep {
     if (event.kind !== 'election.elected') return unchanged(state);
-    return andThen(unchanged(state), (next) =>
-      stepClock(next, { kind: 'leader', leader: event.leader, term: event.term }, now),
-    );
+    return stepClock(state, { kind: 'leader', leader: event.leader, term: event.term }, now);
   }
 }
 

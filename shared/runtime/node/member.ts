@@ -119,16 +119,8 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
     open(state, now) {
       const lock = lockFor(state.setup);
       if (lock === undefined) return unchanged(state);
-      const { leader, term, member: self } = state.election.leadership;
-      const { state: lockPart, effects } = lock.start(self, now);
-      const peerSignals = state.detector.peers.flatMap(signalsOf);
-      const leaderSignals: readonly Signal[] =
-        leader === undefined || term === undefined ? [] : [{ kind: 'leader', leader, term }];
-      const opened: MemberStep = { state: { ...state, mutex: lockPart }, effects };
-      return [...peerSignals, ...leaderSignals].reduce(
-        (step, signal) => andThen(step, (next) => stepMutex(next, signal, now)),
-        opened,
-      );
+      const { state: lockPart, effects } = lock.start(state.election.leadership.member, now);
+      return catchUp({ state: { ...state, mutex: lockPart }, effects }, stepMutex, now);
     },
   };
 
@@ -152,20 +144,10 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
 
   /** Switches the clock algorithm. The clock continues, but has no error bound until the first sample. */
   function switchClock(state: MemberState, now: Reading): MemberStep {
-    const { leader, term, member: self } = state.election.leadership;
-    const { state: started, effects } = clocks(state.setup.discipline).switchAlgorithm(
-      state.clock,
-      state.setup.clock,
-      self,
-      now,
-    );
-    const switched: MemberStep = { state: { ...state, clock: started }, effects };
-    const leaderSignals: readonly Signal[] =
-      leader === undefined || term === undefined ? [] : [{ kind: 'leader', leader, term }];
-    return [...state.detector.peers.flatMap(signalsOf), ...leaderSignals].reduce(
-      (step, signal) => andThen(step, (next) => stepClock(next, signal, now)),
-      switched,
-    );
+    const { setup, clock, election } = state;
+    const { member: self } = election.leadership;
+    const { state: started, effects } = clocks(setup.discipline).switchAlgorithm(clock, setup.clock, self, now);
+    return catchUp({ state: { ...state, clock: started }, effects }, stepClock, now);
   }
 
   /**
@@ -288,7 +270,15 @@ function learnTermNumber(state: MemberState, highest: number | undefined): Membe
   return { ...state, election: { ...state.election, leadership: raiseHighest(state.election.leadership, highest) } };
 }
 
-/** The signals that give the failure detector's current view of a peer to a part that starts later. */
+/** Tells a part that has `started` later than the others what they know of the peers and of the leader. */
+function catchUp(started: MemberStep, stepPart: ReturnType<typeof partsOf>['stepClock'], now: Reading): MemberStep {
+  const { leader, term } = started.state.election.leadership;
+  const signals = started.state.detector.peers.flatMap(signalsOf);
+  if (leader !== undefined && term !== undefined) signals.push({ kind: 'leader', leader, term });
+  return signals.reduce((step, signal) => andThen(step, (next) => stepPart(next, signal, now)), started);
+}
+
+/** The signals that give the failure detector's current view of a peer. */
 function signalsOf({ peer, incarnation, suspected }: PeerRecord): readonly Signal[] {
   if (suspected) return [{ kind: 'suspected', peer }];
   return incarnation === undefined ? [] : [{ kind: 'trusted', peer, incarnation }];

@@ -9,6 +9,7 @@ import { initialSyncState, type SyncState } from '../../algorithms/clocks/sync-s
 import { isForwardedKind } from '../../algorithms/elections/index.ts';
 import { fullNameOf } from '../../core/message-names.ts';
 import type { Protocol } from '../../core/protocol.ts';
+import type { RoleProtocol } from './composition.ts';
 import { device } from './device.ts';
 import { member } from './member.ts';
 import { register } from './register.ts';
@@ -37,18 +38,15 @@ export function node(config: NodeConfig, program: ProgramParts = {}): Protocol<N
   }
 }
 
-type InRole<R extends State['role']> = Extract<State, { role: R }>;
-type RoleProtocol<R extends State['role']> = Protocol<Omit<Node, 'state'> & { readonly state: InRole<R> }>;
-
 /**
  * Widens a role's protocol to the type of any node. A node never changes its role, so a state of another role is a bug.
  */
-function inRole<R extends State['role']>(role: R, { start, step }: RoleProtocol<R>): Protocol<Node> {
+function inRole<S extends State>(role: S['role'], { start, step }: RoleProtocol<S>): Protocol<Node> {
   return {
     start,
     step(state, input, now) {
       if (state.role !== role) throw new Error(`a ${role} was given the state of a ${state.role}`);
-      return step(state as InRole<R>, input, now);
+      return step(state as S, input, now);
     },
   };
 }

@@ -1,17 +1,12 @@
 /** The ledger node. It runs only the register: no election and no clock synchronisation. */
 
 import { type LedgerConfig, type LedgerTypes, ledger } from '../../algorithms/ledger/ledger.ts';
-import type { Input, Member, PersistentState, Reading } from '../../core/protocol.ts';
-import { ignoreInput, type NodeStep } from './composition.ts';
+import type { Input } from '../../core/protocol.ts';
+import { ignoreInput, type RoleProtocol } from './composition.ts';
 import { partOf } from './routing.ts';
-import type { LedgerNodeState, Node } from './types.ts';
+import type { LedgerNodeState } from './types.ts';
 
-export interface Register {
-  start(member: Member, now: Reading, stored?: PersistentState): NodeStep<LedgerNodeState>;
-  step(state: LedgerNodeState, input: Input<Node>, now: Reading): NodeStep<LedgerNodeState>;
-}
-
-export function register(config: LedgerConfig): Register {
+export function register(config: LedgerConfig): RoleProtocol<LedgerNodeState> {
   const protocol = ledger(config);
   return {
     start(member, now, stored) {

@@ -17,22 +17,29 @@
  * that has left that lock has lost its state, and its peers do not know that. So a member never opens the same
  * generation of the lock twice, or an earlier one. It asks the leader to restart the lock with a higher generation.
  */
+
 import { safeVariantHint, supportsMode } from '../../algorithms/elections/index.ts';
 import {
   compareTerms,
   type Effect,
   type FencingToken,
   type Input,
-  type Member,
   type NodeId,
-  type PersistentState,
   type Reading,
   type Term,
   unchanged,
 } from '../../core/protocol.ts';
 import { including } from '../../core/sets.ts';
 import { milliseconds, seconds } from '../../core/time.ts';
-import { andThen, emitEvent, joinSteps, type Message, type NodeStep, sendTo } from './composition.ts';
+import {
+  andThen,
+  emitEvent,
+  joinSteps,
+  type Message,
+  type NodeStep,
+  type RoleProtocol,
+  sendTo,
+} from './composition.ts';
 import { switchedPartOf } from './routing.ts';
 import {
   type Choice,
@@ -55,10 +62,7 @@ type MemberStep = NodeStep<MemberState>;
 const reminderTimer = { kind: 'set-timer', timer: 'node.switch', after: milliseconds(250) } as const;
 const repeatTimer = { ...reminderTimer, after: seconds(1) } as const;
 
-export interface MemberNode {
-  start(member: Member, now: Reading, stored?: PersistentState): MemberStep;
-  step(state: MemberState, input: Input<Node>, now: Reading): MemberStep;
-}
+export type MemberNode = RoleProtocol<MemberState>;
 
 /** A member whose parts can be replaced. */
 export interface SwitchableMember extends MemberNode {
