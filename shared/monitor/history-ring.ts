@@ -5,17 +5,11 @@
  * and are parsed only when a reader requests them. The console numbers the events itself. A reader that passes the last
  * number it has seen gets every later event exactly once.
  */
-import { LineBuffer, type LinePage } from '../core/text/line-buffer.ts';
-import type { ConsoleEvent } from './frames/live-frames.ts';
 
-export interface HistoryPage {
-  readonly events: readonly ConsoleEvent[];
-  /**
-   * The cursor for the next request: the number of this page's last event, or the requested number if there is no later
-   * event.
-   */
-  readonly next: number;
-}
+import { LineBuffer, type LinePage } from '../core/text/line-buffer.ts';
+import type { ConsoleEvent, HistoryResponse } from './frames/live-frames.ts';
+
+export type HistoryPage = Pick<HistoryResponse, 'events' | 'next'>;
 
 /** In bytes. The container's heap is 128 MiB, of which the program itself takes about 30 MiB. */
 const defaultBudget = 16 * 1024 * 1024;

@@ -2,16 +2,18 @@
  * Builds the view of the last election: its initiators, the crashed nodes, the winner, and the actual and expected
  * message counts.
  */
+
 import { type Limits, totalDelivered } from '../checkers/election/counts.ts';
 import type { FinishedElection } from '../checkers/election/tracker.ts';
+import type { Verdict } from '../checkers/verdict.ts';
 import { formatTerm, type NodeId } from '../core/protocol.ts';
-import type { ElectionView, LimitsView, VerdictView } from './frames/live-frames.ts';
+import type { ElectionView, LimitsView } from './frames/live-frames.ts';
 import type { NodeRecord } from './node-record.ts';
 
 export function toElectionView(
   election: FinishedElection,
   nodes: readonly NodeRecord[],
-  verdict: VerdictView,
+  verdict: Verdict,
 ): ElectionView {
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
   const expectedByKind = new Map(Object.entries(election.expected));

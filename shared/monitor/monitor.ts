@@ -12,8 +12,9 @@ import type { MutexConfig } from '../algorithms/locks/config.ts';
 import type { ClockAssumptions } from '../checkers/clock.ts';
 import type { FaultPlan } from '../checkers/faults.ts';
 import type { MutexCheckerConfig } from '../checkers/mutex.ts';
+import type { VerdictKind } from '../checkers/verdict.ts';
 import { isSilent, notedState } from '../core/node-state.ts';
-import type { Incarnation, NodeId } from '../core/protocol.ts';
+import type { Incarnation } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
 import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import type { HistoryEvent, Note } from '../runtime/history.ts';
@@ -23,7 +24,7 @@ import type { RunInfo } from '../simulation/formats/run-record.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { ConvergenceRecorder } from './convergence.ts';
 import type { Highlights } from './frames/highlights.ts';
-import type { ConsoleEvent, Role, RuntimeName, SetupView, StateView, VerdictName } from './frames/live-frames.ts';
+import type { ConsoleEvent, RuntimeName, SetupView, StateView } from './frames/live-frames.ts';
 import { Setups } from './frames/setups.ts';
 import { HistoryRing, type HistoryStore } from './history-ring.ts';
 import { ChangeRecorder } from './last-change.ts';
@@ -48,11 +49,7 @@ import { Suspicions } from './suspicions.ts';
 import { SwitchLog } from './switch-log.ts';
 import type { NodeFrame } from './types.ts';
 
-export interface MonitoredNode {
-  readonly id: NodeId;
-  readonly name: string;
-  readonly role: Role;
-}
+export type MonitoredNode = Pick<NodeRecord, 'id' | 'name' | 'role'>;
 
 interface Options {
   readonly history?: HistoryStore;
@@ -366,7 +363,7 @@ export class Monitor {
   }
 
   /** Returns how often a violation has changed the invariant's verdict to `verdict`. */
-  violations(rule: string, verdict: VerdictName): number {
+  violations(rule: string, verdict: VerdictKind): number {
     return this.#violations.get(`${rule} ${verdict}`) ?? 0;
   }
 }

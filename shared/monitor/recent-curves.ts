@@ -2,8 +2,9 @@
  * Retains the last minute of chart data for browsers that connect later. Without it, users would miss the most
  * instructive part: the clocks converge in the first few seconds after the start.
  */
-import { type CurvePoints, pointsOf } from './frames/curves.ts';
-import type { PastFrame } from './frames/live-frames.ts';
+
+import { pointsOf } from './frames/curves.ts';
+import type { CurvePoints, PastFrame } from './frames/live-frames.ts';
 import type { Snapshot } from './snapshot.ts';
 
 interface Sample {

@@ -9,6 +9,7 @@
  * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
  */
 
+import type { Verdict } from '../checkers/verdict.ts';
 import { describeClockReason } from '../core/offset.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { release } from '../core/release.ts';
@@ -25,7 +26,6 @@ import type {
   RuntimeName,
   SetupView,
   StateView,
-  VerdictView,
 } from './frames/live-frames.ts';
 import type { Waits } from './frames/waits.ts';
 import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './node-record.ts';
@@ -79,7 +79,7 @@ export function takeSnapshot(
   nodes: readonly NodeRecord[],
   atUs: TrueTime,
   runtime: RuntimeName,
-  verdicts: readonly VerdictView[],
+  verdicts: readonly Verdict[],
 ): Snapshot {
   const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
   const setup = newestSetup(nodes, up);

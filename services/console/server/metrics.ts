@@ -8,11 +8,12 @@ import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts'
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import type { VerdictKind } from '../../../shared/checkers/verdict.ts';
 import { nodeStates } from '../../../shared/core/node-state.ts';
 import { maxHostSkewUs } from '../../../shared/monitor/frames/caveats.ts';
 import { describeChange } from '../../../shared/monitor/frames/changes.ts';
 import { isLeading } from '../../../shared/monitor/frames/leaders.ts';
-import type { ElectionView, StateView, VerdictName } from '../../../shared/monitor/frames/live-frames.ts';
+import type { ElectionView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { presentOffsetsOf } from '../../../shared/monitor/frames/present-offsets.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
@@ -28,12 +29,12 @@ import { createMeters, type Meters, type MetricText } from '../../common/metrics
 import type { Scrape } from '../../common/net/http.ts';
 import type { Live } from './live.ts';
 
-const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
-const violations: readonly VerdictName[] = ['expected-violation', 'bug'];
+const verdictNames: readonly VerdictKind[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
+const violations: readonly VerdictKind[] = ['expected-violation', 'bug'];
 /**
  * An election with one of these verdicts was not affected by any fault, so the formulas for message counts apply to it.
  */
-const undisturbedVerdicts: readonly VerdictName[] = ['holds', 'bug'];
+const undisturbedVerdicts: readonly VerdictKind[] = ['holds', 'bug'];
 
 export function consoleMetrics(
   monitor: Monitor,

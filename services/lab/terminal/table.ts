@@ -1,5 +1,6 @@
 /** The state of the cluster as text: its leader, a table of the nodes, what happened last, and the verdicts. */
 
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeAge, describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
 import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
@@ -8,7 +9,7 @@ import type { Duration } from '../../../shared/core/time.ts';
 import { parseDuration } from '../../../shared/core/time.ts';
 import { caveatsOf, describeCheckDelay } from '../../../shared/monitor/frames/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
-import type { NodeView, StateView, VerdictView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
@@ -192,7 +193,7 @@ function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): 
   return formatTable(rows, { leftColumns: 3, style }).map((line, row) => `${marks[row]} ${line}`);
 }
 
-const verdictLine = ({ rule: invariant, verdict, detail }: VerdictView, paint: Paint): string =>
+const verdictLine = ({ rule: invariant, verdict, detail }: Verdict, paint: Paint): string =>
   `  ${invariant} ${paint(styleOfVerdict[verdict], verdict)}${detail === '' ? '' : `: ${detail}`}`;
 
 const formatFault = ({ verb, args }: StateView['faults'][number]): string => [verb, ...args].join(' ');

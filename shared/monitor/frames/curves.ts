@@ -2,16 +2,8 @@
  * The chart values of one node at one instant. The console computes them for the last minute, which it sends to each
  * new browser. The web UI computes them for each later update. So both use this file.
  */
-import type { NodeView } from './live-frames.ts';
 
-export interface CurvePoints {
-  readonly errorUs: number | null;
-  /** The node's true offset minus its estimated offset. */
-  readonly deviationUs: number | null;
-  readonly boundUs: number | null;
-  /** The drift of the raw clock, to one decimal. */
-  readonly driftPpm: number | null;
-}
+import type { CurvePoints, NodeView } from './live-frames.ts';
 
 const noPoints: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null, driftPpm: null };
 

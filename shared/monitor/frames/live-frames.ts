@@ -13,9 +13,9 @@ import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeState } from '../../core/node-state.ts';
 import type { ClockRecord } from '../../runtime/clock-record.ts';
-import type { EventBody, EventHeader } from '../../runtime/history.ts';
+import type { EventBody, EventHeader, MessageCount } from '../../runtime/history.ts';
 import type { Catalogue } from '../../runtime/node/catalogue.ts';
-import type { Choice } from '../../runtime/node/node.ts';
+import type { Choice, Role } from '../../runtime/node/node.ts';
 import type { Slew } from '../../runtime/oracle.ts';
 import type { LockStructure } from '../../runtime/view.ts';
 import type { SavedBars } from '../../simulation/diagram/bars.ts';
@@ -27,9 +27,8 @@ import type { Waits } from './waits.ts';
 
 /** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
 export type SyncStatus = Status | 'catching-up';
-export type Role = 'member' | 'device' | 'ledger';
+export type { MessageCount, Role };
 export type RuntimeName = 'simulator' | 'processes' | 'docker' | 'browser';
-export type VerdictName = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
 
 /** One node's clock: the true values, which the node itself does not use, and the node's own estimates. */
 export interface ClockView extends ClockRecord {
@@ -127,16 +126,6 @@ export interface LedgerView {
   readonly overlaps: number;
 }
 
-export type VerdictView = Verdict;
-
-/** The outcomes of the messages of one kind. */
-export interface MessageCount {
-  readonly attempted: number;
-  readonly delivered: number;
-  readonly dropped: number;
-  readonly unanswered: number;
-}
-
 /** The minimum and maximum that a formula allows. `most` is `null` if there is no upper limit. */
 export interface LimitsView {
   readonly least: number;
@@ -174,7 +163,7 @@ export interface ElectionView {
   readonly late: number;
   /** Set if the console may have missed some of its events. */
   readonly isPartial?: true;
-  readonly verdict: VerdictView;
+  readonly verdict: Verdict;
 }
 
 /**
@@ -240,7 +229,7 @@ export interface StateView {
   readonly spreadUs: number | null;
   /** The newest setup that any member reports; `null` until one has reported. */
   readonly setup: SetupView | null;
-  readonly verdicts: readonly VerdictView[];
+  readonly verdicts: readonly Verdict[];
   /** Totals since the nodes started. */
   readonly messages: Readonly<Record<string, MessageCount>>;
   /** How much older the verdicts and the last election are than the rest of the state, rounded down to whole seconds. */
@@ -295,19 +284,22 @@ export type ConsoleEventOf<K extends ConsoleEvent['kind']> = Extract<ConsoleEven
 /** The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`. */
 export interface HistoryResponse<Event = ConsoleEvent> {
   readonly events: readonly Event[];
-  /** The value of `since` for the next page. */
+  /** The value of `since` for the next page: the number of this page's last event, or `since` if it has none. */
   readonly next: number;
   readonly run?: RunInfo;
   readonly completeUntilUs?: number;
 }
 
+interface Frame<Type extends string> {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: Type;
+}
+
 /**
  * The first frame. It is sent again when the host's wall clock is changed, or when the executor of a command changes.
  */
-export interface HelloFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'hello';
+export interface HelloFrame extends Frame<'hello'> {
   /** The console's version of Lockstep. */
   readonly release: string;
   readonly cluster: readonly { readonly id: number; readonly name: string; readonly role: Role }[];
@@ -337,10 +329,7 @@ export interface HelloFrame {
 }
 
 /** The chart values of the last minute and the setups so far, sent after `hello`. All times are whole microseconds. */
-export interface PastFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'past';
+export interface PastFrame extends Frame<'past'> {
   /** Oldest first; every list of `nodes` holds one value for each of these instants. */
   readonly atUs: readonly number[];
   /** In the order of `cluster`. A value is `null` if the node was down or gave no estimate. */
@@ -349,13 +338,17 @@ export interface PastFrame {
   readonly setups: readonly TimedSetup[];
 }
 
-export interface PastCurves {
-  readonly errorUs: readonly (number | null)[];
+/** The chart values of one node at one instant. */
+export interface CurvePoints {
+  readonly errorUs: number | null;
   /** The node's true offset minus its estimated offset. */
-  readonly deviationUs: readonly (number | null)[];
-  readonly boundUs: readonly (number | null)[];
-  readonly driftPpm: readonly (number | null)[];
+  readonly deviationUs: number | null;
+  readonly boundUs: number | null;
+  /** The drift of the raw clock, to one decimal. */
+  readonly driftPpm: number | null;
 }
+
+export type PastCurves = Readonly<Record<keyof CurvePoints, readonly (number | null)[]>>;
 
 /** The past up to one event of the console's history. */
 export interface BacklogView {
@@ -375,17 +368,10 @@ export interface BacklogView {
  * Sent before any newer event to viewers that have requested it. It is sent again if the viewer has fallen behind, or
  * if the console has corrected its bars.
  */
-export interface BacklogFrame extends BacklogView {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'backlog';
-}
+export interface BacklogFrame extends Frame<'backlog'>, BacklogView {}
 
 /** Sent on connecting, and whenever a node's state changes. */
-export interface StateFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'state';
+export interface StateFrame extends Frame<'state'> {
   readonly atUs: number;
   readonly state: StateView;
 }
@@ -394,35 +380,23 @@ export interface StateFrame {
  * Sent ten times a second, or at the viewer's rate. A tick that cannot be sent is dropped, because the next one
  * replaces it.
  */
-export interface TickFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'tick';
+export interface TickFrame extends Frame<'tick'> {
   readonly atUs: number;
   readonly state: TickView;
 }
 
 /** Sent at most once a second, and only if the totals have changed. */
-export interface TotalsFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'totals';
+export interface TotalsFrame extends Frame<'totals'> {
   readonly state: TotalsView;
 }
 
 /** A batch of history events, without `clock.line` and without individual messages. */
-export interface EventsFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'events';
+export interface EventsFrame extends Frame<'events'> {
   readonly events: readonly ConsoleEvent[];
 }
 
 /** Individual messages, for viewers that have requested them. */
-export interface MessagesFrame {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'messages';
+export interface MessagesFrame extends Frame<'messages'> {
   /** All messages sent before this true time have been reported. Only their outcomes can still change. */
   readonly uptoUs: number;
   readonly kinds: readonly string[];
@@ -435,11 +409,7 @@ export interface MessagesFrame {
 }
 
 /** Sent to viewers that have requested it. Later frames have only the parts that changed. */
-export interface HighlightsFrame extends Partial<Highlights> {
-  readonly v: 1;
-  readonly seq: number;
-  readonly type: 'highlights';
-}
+export interface HighlightsFrame extends Frame<'highlights'>, Partial<Highlights> {}
 
 export type ServerFrame =
   | HelloFrame

@@ -5,9 +5,7 @@
  * it. Label values come from closed lists or from the membership, never from the wire, so every series exists from the
  * start, at zero, and the number of series is known.
  *
- * Signs: *offset* is the leader's or peer's clock minus this clock, positive if the other is ahead. *Error* is a clock
- * minus true time, positive if the clock is ahead. A *correction* is positive if it moves the clock forward. The
- * dashboards negate the offsets, so that there a clock that is ahead is always positive.
+ * Signs: an *offset* or an *error* is positive if the clock is ahead, and a *correction* if it moves the clock forward.
  */
 
 import type { Status } from '../../algorithms/clocks/sync-state.ts';
@@ -102,28 +100,13 @@ const incidents = [
 
 const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'] as const;
 
-const gauge = (on: readonly Exporter[], help: string, labels: Metric['labels'] = {}): Metric => ({
-  kind: 'gauge',
-  help,
-  labels,
-  on,
-});
-const counter = (on: readonly Exporter[], help: string, labels: Metric['labels'] = {}): Metric => ({
-  kind: 'counter',
-  help,
-  labels,
-  on,
-});
-const histogram = (
-  on: readonly Exporter[],
-  buckets: readonly number[],
-  help: string,
-  labels: Metric['labels'] = {},
-): Metric => ({
-  kind: 'histogram',
-  help,
-  labels,
-  on,
+const metricOf =
+  (kind: Metric['kind']) =>
+  (on: readonly Exporter[], help: string, labels: Metric['labels'] = {}): Metric => ({ kind, help, labels, on });
+const gauge = metricOf('gauge');
+const counter = metricOf('counter');
+const histogram = (on: Metric['on'], buckets: readonly number[], help: string, labels?: Metric['labels']): Metric => ({
+  ...metricOf('histogram')(on, help, labels),
   buckets,
 });
 const exponentialBuckets = (first: number, count: number): readonly number[] =>

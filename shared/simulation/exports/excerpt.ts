@@ -5,15 +5,12 @@
 
 import { fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import type { NamedNode } from '../../core/text/names.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent, isNote } from '../../runtime/history.ts';
 import { addStops } from '../replay/inferred-events.ts';
 import type { Names } from '../report/transcript.ts';
 
-export interface ExportedNode {
-  readonly id: number;
-  readonly name: string;
-  readonly role: string;
-}
+export type ExportedNode = Required<NamedNode>;
 
 /** A history, and the span of true time to export. Both ends belong to the span. */
 export interface Excerpt {

@@ -5,15 +5,12 @@
 
 import { isSilent, notedState } from '../../core/node-state.ts';
 import { type NodeId, parseTerm } from '../../core/protocol.ts';
+import type { NamedNode } from '../../core/text/names.ts';
 import type { TrueTime } from '../../core/time.ts';
 import { type EventBody, type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { Switch } from '../formats/run-record.ts';
 
-interface NamedNode {
-  readonly id: number;
-  readonly name: string;
-  readonly role: string;
-}
+type Nodes = readonly Required<NamedNode>[];
 
 /** Creates an event with the node and timestamps of another event. */
 function withStampsOf(
@@ -105,7 +102,7 @@ export const firstEvents = (history: readonly HistoryEvent[]): ReadonlyMap<numbe
  * Whether the history has the start of every member, and of every other node that it mentions. `seq` 0 marks an
  * inferred event.
  */
-export function beginsAtStart(history: readonly HistoryEvent[], nodes: readonly NamedNode[]): boolean {
+export function beginsAtStart(history: readonly HistoryEvent[], nodes: Nodes): boolean {
   const first = firstEvents(history);
   const hasAllMembers = nodes.every(({ id, role }) => role !== 'member' || first.has(id));
   return hasAllMembers && [...first.values()].every(({ kind, seq }) => kind === 'node.started' && seq > 0);
@@ -118,7 +115,7 @@ export function beginsAtStart(history: readonly HistoryEvent[], nodes: readonly 
  */
 export function addStarts(
   history: readonly HistoryEvent[],
-  nodes: readonly NamedNode[],
+  nodes: Nodes,
   switches: readonly Switch[] = [],
 ): readonly HistoryEvent[] {
   const added = inferStarts(history, nodes, switches);
@@ -128,7 +125,7 @@ export function addStarts(
 /** The events that `addStarts` adds. */
 export function inferStarts(
   history: readonly HistoryEvent[],
-  nodes: readonly NamedNode[],
+  nodes: Nodes,
   switches: readonly Switch[] = [],
 ): readonly HistoryEvent[] {
   const trueUs = history[0]?.trueUs ?? (0 as TrueTime);

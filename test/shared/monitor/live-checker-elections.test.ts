@@ -1,13 +1,14 @@
 /** The live election verdicts, with nodes that are killed or temporarily disconnected. */
+
 import { describe, expect, it } from 'vitest';
-import type { VerdictView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { createMonitor, type FakeNode, fakeNodeOf } from '../../helpers/unit/fake-nodes.ts';
 
 const names = ['kmc', 'mit', 'master'] as const;
 type Members = Readonly<Record<(typeof names)[number], FakeNode>>;
 
-const verdictOf = (monitor: Monitor, rule: string): VerdictView | undefined =>
+const verdictOf = (monitor: Monitor, rule: string): Verdict | undefined =>
   monitor.snapshot.state.verdicts.find((v) => v.rule === rule);
 const termOf = (node: number, number = 1) => ({ number, node, incarnation: 1 });
 

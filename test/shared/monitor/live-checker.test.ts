@@ -1,12 +1,12 @@
 /** The live clock verdicts, and the cases in which they are inconclusive. */
+
 import { describe, expect, it } from 'vitest';
-import { isFailure } from '../../../shared/checkers/verdict.ts';
+import { isFailure, type Verdict } from '../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
-import type { VerdictView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { createMonitor, type FakeNode, startNodes } from '../../helpers/unit/fake-nodes.ts';
 
-const verdict = (monitor: Monitor, rule: string): VerdictView | undefined =>
+const verdict = (monitor: Monitor, rule: string): Verdict | undefined =>
   monitor.snapshot.state.verdicts.find((v) => v.rule === rule);
 
 function advance(nodes: Readonly<Record<string, FakeNode>>, monitor: Monitor, at: number): void {
@@ -108,7 +108,7 @@ describe('clock.bound of a node that was silent for a while', () => {
   }
 
   /** kmc keeps one segment throughout: its offset is zero, and its error bound grows by `boundPpm`. */
-  function paused(boundPpm: number, rule = 'clock.bound'): VerdictView | undefined {
+  function paused(boundPpm: number, rule = 'clock.bound'): Verdict | undefined {
     const monitor = createMonitor();
     const nodes = startNodes(monitor, {});
     for (const name of ['mit', 'mobile']) nodes[name]?.sendSegment({ trueUs: 50_000, offsetUs: null, boundUs: null });

@@ -5,10 +5,11 @@
  */
 
 import type { Command } from 'commander';
+import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { termNumberOf } from '../../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import type { ElectionView, StateView, VerdictView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { areSynchronised } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
@@ -126,7 +127,7 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
   };
 }
 
-export function summariseVerdicts(verdicts: readonly VerdictView[]): readonly string[] {
+export function summariseVerdicts(verdicts: readonly Verdict[]): readonly string[] {
   const problems = formatProblems(verdicts, {
     columns: outputColumns(),
     rows: Number.POSITIVE_INFINITY,

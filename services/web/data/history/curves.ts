@@ -3,8 +3,9 @@
  * playhead can show, however far ahead a simulated run has been computed. The console's backlog adds the minute before
  * the page connected.
  */
-import { type CurvePoints, pointsOf } from '../../../../shared/monitor/frames/curves.ts';
-import type { PastFrame } from '../../../../shared/monitor/frames/live-frames.ts';
+
+import { pointsOf } from '../../../../shared/monitor/frames/curves.ts';
+import type { CurvePoints, PastFrame } from '../../../../shared/monitor/frames/live-frames.ts';
 import { retentionUs } from './series.ts';
 import { maxIntervalUs, type SnapshotHistory } from './snapshots.ts';
 

@@ -8,16 +8,11 @@
  * times without a snapshot.
  */
 
+import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
 import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
 import { newestLeaderOf } from '../../../../shared/monitor/frames/leaders.ts';
-import type {
-  ConsoleEventOf,
-  FaultView,
-  NodeView,
-  StateView,
-  VerdictView,
-} from '../../../../shared/monitor/frames/live-frames.ts';
+import type { ConsoleEventOf, FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { unknownClock } from '../../../../shared/monitor/snapshot.ts';
 import { type BarSource, drawnBarAt, knowsBarsAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
@@ -46,7 +41,7 @@ export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedS
 }
 
 /** Whether the nodes disagreed on the leader at the last check, and one of them has accepted a leader then or since. */
-const isOutdated = ({ events }: StateSource, { rule, verdict, ongoing, lastUs }: VerdictView, atUs: number): boolean =>
+const isOutdated = ({ events }: StateSource, { rule, verdict, ongoing, lastUs }: Verdict, atUs: number): boolean =>
   rule === 'election.agreement' &&
   verdict === 'expected-violation' &&
   ongoing !== undefined &&

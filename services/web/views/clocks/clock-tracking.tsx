@@ -10,9 +10,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import { describeAge } from '../../../../shared/core/text/duration.ts';
-import type { CurvePoints } from '../../../../shared/monitor/frames/curves.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
-import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { CurvePoints, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import {
   allanDeviationOf,
   type Deviation,

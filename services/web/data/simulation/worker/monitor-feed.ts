@@ -5,6 +5,7 @@
  * A node's watermark is the time up to which it has sent all its events.
  */
 
+import type { Verdict } from '../../../../../shared/checkers/verdict.ts';
 import { notedState } from '../../../../../shared/core/node-state.ts';
 import { release } from '../../../../../shared/core/release.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../../shared/core/time.ts';
@@ -14,7 +15,6 @@ import type {
   HelloFrame,
   ServerFrame,
   SetupView,
-  VerdictView,
 } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { Monitor } from '../../../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../../../shared/monitor/node-record.ts';
@@ -59,7 +59,7 @@ const maxEvents = 10_000;
 /** The run starts at midnight in the user's time zone. */
 const midnight = 86_400_000_000;
 
-type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
+type Qualify = (verdicts: readonly Verdict[]) => readonly Verdict[];
 
 export class MonitorFeed {
   readonly monitor: Monitor;
