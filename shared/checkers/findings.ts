@@ -172,14 +172,8 @@ export class Findings {
    * Returns the verdict, or nothing if the verdict would be `holds` although no case was checked. `checked` counts the
    * cases, such as entries or terms.
    */
-  verdicts(
-    at: TrueTime,
-    checked: number,
-    summary: Text,
-    ongoing?: readonly Violation[],
-    risk?: BrokenAssumption,
-  ): readonly Verdict[] {
-    const found = this.verdict(at, summary, ongoing, risk);
+  verdicts(at: TrueTime, checked: number, summary: Text, ongoing?: readonly Violation[]): readonly Verdict[] {
+    const found = this.verdict(at, summary, ongoing);
     return checked === 0 && found.verdict === 'holds' ? [] : [found];
   }
 

@@ -30,7 +30,7 @@ export interface CheckedCluster {
   /** `null` if the cluster starts without a lock. A switch may give it one. */
   readonly mutex?: MutexCheckerConfig | null | undefined;
   readonly faults?: FaultPlan | undefined;
-  /** With this, the messages of each election are counted: see `lastElection`. */
+  /** With this, the messages of each election are counted: see `ElectionChecker.last`. */
   readonly counting?: Setting | undefined;
   /** Whether a console has collected the events, and has noted which nodes did not report. */
   readonly isFromConsole?: boolean;
@@ -109,11 +109,6 @@ export class RunChecker {
     ];
   }
 
-  /** The last election that has finished by `at`. */
-  lastElection(at: TrueTime): FinishedElection | undefined {
-    return this.elections?.last(at);
-  }
-
   /** `clocksUntil` is the time up to which the rates of the clocks are known. */
   #verdicts(at: TrueTime, clocksUntil: TrueTime): readonly Verdict[] {
     return [
@@ -133,5 +128,5 @@ export function manualElectionOf(
 ): FinishedElection | undefined {
   const checker = new RunChecker({ election, counting: { equalDelays, quiet: forever as number as Duration } });
   for (const event of history) checker.observe(event);
-  return checker.lastElection(forever);
+  return checker.elections?.last(forever);
 }

@@ -2,7 +2,9 @@
  * Building blocks for message schemas. Numbers are safe integers, and every length is bounded. A message's type is
  * inferred from its schema (`MessageOf`).
  */
+
 import { z } from 'zod';
+import { isObject, parseJson } from './json.ts';
 import { maxBodyLength, maxTypeLength } from './program.ts';
 import { type Incarnation, maxMembers, type NodeId, type Term } from './protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from './time.ts';
@@ -92,14 +94,7 @@ export const withEpochField = <S extends Shapes>(
 ): { readonly [K in keyof S]: S[K] & { readonly epoch: typeof term } } =>
   Object.fromEntries(Object.entries(shapes).map(([kind, fields]) => [kind, { ...fields, epoch: term }])) as never;
 
-function isJsonObject(text: string): boolean {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value);
-  } catch {
-    return false;
-  }
-}
+const isJsonObject = (text: string): boolean => isObject(parseJson(text));
 
 /** The fields of a message of a user's program (`shared/core/program.ts`). */
 export const programMessage = {

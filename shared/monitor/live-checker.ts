@@ -9,6 +9,7 @@
  */
 
 import type { ClockChecker } from '../checkers/clock.ts';
+import type { Observer } from '../checkers/observer.ts';
 import { type CheckedCluster, RunChecker } from '../checkers/run-checker.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import type { Assumption } from '../core/assumptions.ts';
@@ -158,7 +159,7 @@ export class LiveChecker {
 
   /** Returns the last finished election, or `null` if there is none. */
   lastElection(nodes: readonly NodeRecord[]): ElectionView | null {
-    const election = this.#checker.lastElection(this.at);
+    const election = this.#checker.elections?.last(this.at);
     return election === undefined ? null : toElectionView(election, nodes, election.verdict);
   }
 
@@ -201,13 +202,7 @@ export class LiveChecker {
     }
   }
 
-  #reportBrokenAssumption(
-    assumption: Assumption,
-    of: readonly NodeId[],
-    why: string,
-    from: TrueTime,
-    until: TrueTime = from,
-  ): void {
-    for (const observer of this.#checker.observers) observer.recordExternal(assumption, of, why, from, until);
+  #reportBrokenAssumption(...report: Parameters<Observer['recordExternal']>): void {
+    for (const observer of this.#checker.observers) observer.recordExternal(...report);
   }
 }

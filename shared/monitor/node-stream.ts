@@ -12,12 +12,12 @@
 
 import { isDeferrable } from '../checkers/deferrable.ts';
 import type { MaybeLate } from '../checkers/silences.ts';
-import { parseTerm } from '../core/protocol.ts';
 import { describeDuration } from '../core/text/duration.ts';
 import type { TrueTime } from '../core/time.ts';
 import { type EventBody, type EventOf, type HistoryEvent, isClockEvent } from '../runtime/history.ts';
 import { clockAt, pendingAt, storedOffsetAt } from '../runtime/oracle.ts';
 import { HistorySummary, topicOf } from '../simulation/replay/history-summary.ts';
+import { leaderIn } from '../simulation/replay/inferred-events.ts';
 import type { NodeRecord } from './node-record.ts';
 import type { HelloFrame } from './types.ts';
 
@@ -284,14 +284,6 @@ export class NodeStream {
 const crash: EventBody = { kind: 'node.stopped', how: 'crashed' };
 
 const isStartOrStop = ({ kind }: HistoryEvent): boolean => kind === 'node.started' || kind === 'node.stopped';
-
-/** A clock segment names the node's leader too. */
-function leaderIn(segment: EventOf<'clock.line'> | undefined): readonly EventBody[] {
-  const term = parseTerm(segment?.term ?? '');
-  return segment?.leader == null || term === undefined
-    ? []
-    : [{ kind: 'election.elected', leader: segment.leader, term }];
-}
 
 /** Returns the part of a clock segment that begins at `at`. */
 function continueSegment(segment: EventOf<'clock.line'>, at: TrueTime): HistoryEvent {

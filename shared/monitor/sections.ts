@@ -4,9 +4,11 @@
  * A node reports when it requests, enters and leaves the critical section. These changes are retained for a while,
  * because the instant of a snapshot is slightly in the past.
  */
+
+import { type FencingToken, formatToken } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
 import { endsRequest } from '../runtime/history.ts';
-import type { ConsoleEvent, LedgerView, MutexView } from './frames/live-frames.ts';
+import type { ConsoleEvent, ConsoleEventOf, LedgerView, MutexView } from './frames/live-frames.ts';
 
 export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
 
@@ -72,11 +74,5 @@ export function applyLedgerEvent(ledger: typeof noWrites, event: ConsoleEvent): 
   return { ...ledger, value, highest, accepted: ledger.accepted + 1, stale: ledger.stale + (stale === true ? 1 : 0) };
 }
 
-/** Formats a fencing token as `formatToken` does. Returns `null` if the value is not a token. */
-function tokenText(token: unknown): string | null {
-  const { term, count } = (token ?? {}) as {
-    readonly term?: { readonly number?: unknown; readonly node?: unknown; readonly incarnation?: unknown };
-    readonly count?: unknown;
-  };
-  return term === undefined ? null : `${term.number}.${term.node}.${term.incarnation}/${count}`;
-}
+const tokenText = (token: ConsoleEventOf<'mutex.entered'>['token']): string | null =>
+  token?.term === undefined ? null : formatToken(token as FencingToken);

@@ -73,14 +73,14 @@ export function describeWaits(waits: readonly WaitView[], tense: Tense = 'presen
 }
 
 /** Who waits, as a sentence; empty if nobody does. */
-export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>, tense?: Tense): string {
+export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>): string {
   const longest = describeDuration(Math.max(0, ...otherWaits.map(({ forUs }) => forUs)));
   const names = formatNames(otherWaits.map(({ node }) => node));
   const others =
     otherWaits.length === 1
       ? `${names} has waited for the lock for ${longest}`
       : `${names} have waited for the lock for up to ${longest}`;
-  const clauses = [...describeWaits(waits, tense), ...(otherWaits.length === 0 ? [] : [others])];
+  const clauses = [...describeWaits(waits), ...(otherWaits.length === 0 ? [] : [others])];
   return clauses.length === 0 ? '' : `${clauses.join('; ')}.`;
 }
 
@@ -95,7 +95,7 @@ export const waitsFor = (waits: readonly WaitView[], nodes: readonly string[]): 
     .filter(({ from }) => from.length > 0);
 
 /** What holds the lock up, as a sentence without its full stop. It does not give the state of an absent node. */
-export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitView[], tense?: Tense): string {
+export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitView[]): string {
   switch (obstacle.until) {
     case 'election':
       return 'The lock has no coordinator';
@@ -109,8 +109,7 @@ export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitVie
         : `The TOKEN was lost with ${formatNames(obstacle.nodes)}`;
     default:
       return (
-        describeWaits(waitsFor(waits, obstacle.nodes), tense).join('; ') ||
-        `The lock needs ${formatNames(obstacle.nodes)}`
+        describeWaits(waitsFor(waits, obstacle.nodes)).join('; ') || `The lock needs ${formatNames(obstacle.nodes)}`
       );
   }
 }

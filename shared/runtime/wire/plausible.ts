@@ -8,7 +8,9 @@
  * limit therefore rises with the wall clock, by a million per second, which is faster than any counter. If a number is
  * accepted, every node also accepts its successors, even a node that has just started.
  */
+
 import { z } from 'zod';
+import { isObject } from '../../core/json.ts';
 import { anyNodeId, id, senderIncarnation, senderTerm, term } from '../../core/schema.ts';
 import { vector } from './event-schema.ts';
 
@@ -67,9 +69,6 @@ export const findIdentityError = (
 ): string | undefined => identityCheckOf(schema)?.(value, cluster, from);
 
 type IdentityCheck = (value: unknown, cluster: Roles, from: Sender | undefined) => string | undefined;
-type Fields = Readonly<Record<string, unknown>>;
-
-const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
 const checkMember: IdentityCheck = (value, cluster) =>
   typeof value === 'number' && cluster.get(value) !== 'member' ? `${value} is not a member of this cluster` : undefined;

@@ -5,8 +5,10 @@
  * its kind. The decoder never throws. A frame also has fields for the oracle, the code that computes the true error of
  * every clock. They are removed before a protocol gets the message, so protocols never see them.
  */
+
 import { z } from 'zod';
 import type { Stamp } from '../../algorithms/logical-clocks/stamp.ts';
+import { isNestedDeeperThan, parseJson } from '../../core/json.ts';
 import { count, integer } from '../../core/schema.ts';
 import type { RawTime, TrueTime } from '../../core/time.ts';
 import type { Node } from '../node/node.ts';
@@ -63,12 +65,8 @@ export function prepareFrame(
 }
 
 export function decode(text: string): Decoded {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return { ok: false, detail: 'not valid JSON' };
-  }
+  const value = parseJson(text);
+  if (value === undefined) return { ok: false, detail: 'not valid JSON' };
   const parsed = parseWithCompiled(compiledSchemaOf(value), frame, value);
   // The schemas are strict and no deeper than `maxDepth`, so a valid frame needs these checks only if a schema may have
   // skipped one of its fields.
@@ -141,15 +139,6 @@ export function findImplausibility(frame: Frame, cluster: Roles, from: Sender, w
     findIdentityError(stamp, frame.stamp, cluster, from) ??
     findIdentityError(messages[kind], frame.message, cluster, from)
   );
-}
-
-/**
- * Whether `value` is nested more than `levels` deep. The recursion stops at that depth, so a frame full of brackets
- * cannot overflow the stack.
- */
-function isNestedDeeperThan(value: unknown, levels: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return levels === 0 || Object.values(value).some((v) => isNestedDeeperThan(v, levels - 1));
 }
 
 /** Record schemas silently skip a field named `__proto__`, so it needs its own check. */

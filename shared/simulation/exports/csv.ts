@@ -4,16 +4,7 @@ import { printable } from '../../core/text/printable.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { formatCsv } from '../formats/csv.ts';
 import { nameOf } from '../report/transcript.ts';
-import {
-  type Excerpt,
-  type ExportedNode,
-  type ExportFold,
-  type ExportResult,
-  exportWithFold,
-  namesIn,
-} from './excerpt.ts';
-
-export const exportCsv = (excerpt: Excerpt): ExportResult => exportWithFold(foldCsv, excerpt);
+import { type ExportedNode, type ExportFold, namesIn } from './excerpt.ts';
 
 const rowsPerCall = 500;
 

@@ -3,9 +3,17 @@
  * them.
  */
 
-import { exportCsv, foldCsv } from './csv.ts';
-import { type Excerpt, type ExportResult, eventsInSpan, namesIn, nodeEvents, type StartExportFold } from './excerpt.ts';
-import { exportMermaid, foldMermaid } from './mermaid.ts';
+import { foldCsv } from './csv.ts';
+import {
+  type Excerpt,
+  type ExportResult,
+  eventsInSpan,
+  exportWithFold,
+  namesIn,
+  nodeEvents,
+  type StartExportFold,
+} from './excerpt.ts';
+import { foldMermaid } from './mermaid.ts';
 import { formatShivizLog, formatTsvizLog } from './shiviz.ts';
 import { exportSvg, type SvgStyle } from './svg.ts';
 
@@ -33,7 +41,7 @@ export const exportFormats = {
     description: 'a table with one row for each event',
     extension: 'csv',
     mediaType: 'text/csv',
-    write: exportCsv,
+    write: (excerpt) => exportWithFold(foldCsv, excerpt),
     fold: foldCsv,
   },
   shiviz: {
@@ -55,7 +63,7 @@ export const exportFormats = {
     description: 'a Mermaid sequence diagram of the messages',
     extension: 'mmd',
     mediaType: 'text/plain',
-    write: exportMermaid,
+    write: (excerpt) => exportWithFold(foldMermaid, excerpt),
     fold: foldMermaid,
   },
   svg: {

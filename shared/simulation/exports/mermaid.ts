@@ -3,22 +3,13 @@
 import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
 import { printable } from '../../core/text/printable.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import {
-  type Excerpt,
-  type ExportedNode,
-  type ExportFold,
-  type ExportResult,
-  exportWithFold,
-  inDisplayOrder,
-} from './excerpt.ts';
+import { type ExportedNode, type ExportFold, inDisplayOrder } from './excerpt.ts';
 
 /** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */
 export const maxMermaidLength = 50_000;
 /** The characters reserved for the note about omitted messages. */
 const noteLength = 200;
 const indent = '  ';
-
-export const exportMermaid = (excerpt: Excerpt): ExportResult => exportWithFold(foldMermaid, excerpt);
 
 export function foldMermaid(exported: readonly ExportedNode[], writeLine: (line: string) => void): ExportFold {
   const nodes = inDisplayOrder(exported);

@@ -1,5 +1,7 @@
 /** The size limits of history files, saved runs and shared URLs. docs/reference/formats.md lists them. */
 
+import { isNestedDeeperThan } from '../../core/json.ts';
+
 const mebibyte = 1024 * 1024;
 
 /** These two limits apply only if the whole history is held in memory, as in the web UI. */
@@ -52,10 +54,7 @@ export function lineCountError(text: string, source: string): string | undefined
   return `${source} has more than ${groupDigits(maxHistoryLines)} lines, the limit for a history in memory. ${longHistoryHint}`;
 }
 
-export function isNestedTooDeeply(value: unknown, levelsLeft = maxNesting): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return levelsLeft === 0 || Object.values(value).some((inner) => isNestedTooDeeply(inner, levelsLeft - 1));
-}
+export const isNestedTooDeeply = (value: unknown): boolean => isNestedDeeperThan(value, maxNesting);
 
 /** Whether JSON text has enough brackets to be nested too deeply. This is much faster than `isNestedTooDeeply`. */
 export function mayBeNestedTooDeeply(json: string): boolean {

@@ -7,7 +7,7 @@ import { isSilent, notedState } from '../../core/node-state.ts';
 import { type NodeId, parseTerm } from '../../core/protocol.ts';
 import type { NamedNode } from '../../core/text/names.ts';
 import type { TrueTime } from '../../core/time.ts';
-import { type EventBody, type HistoryEvent, isNote } from '../../runtime/history.ts';
+import { type EventBody, type EventOf, type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { Switch } from '../formats/run-record.ts';
 
 type Nodes = readonly Required<NamedNode>[];
@@ -152,7 +152,12 @@ function firstLeader(history: readonly HistoryEvent[], node: NodeId): readonly E
   const first = history.find(
     (event) => event.node === node && (event.kind === 'clock.line' || event.kind === 'election.elected'),
   );
-  if (first?.kind !== 'clock.line' || first.leader === null) return [];
-  const term = parseTerm(first.term ?? '');
-  return term === undefined ? [] : [{ kind: 'election.elected', leader: first.leader, term }];
+  return first?.kind === 'clock.line' ? leaderIn(first) : [];
+}
+
+/** A clock segment names the node's leader too. */
+export function leaderIn(segment: EventOf<'clock.line'> | undefined): readonly EventBody[] {
+  const { leader = null, term: text } = segment ?? {};
+  const term = parseTerm(text ?? '');
+  return leader === null || term === undefined ? [] : [{ kind: 'election.elected', leader, term }];
 }

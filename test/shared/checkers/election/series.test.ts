@@ -66,6 +66,6 @@ it('counts a message as delivered if it arrives after its election has ended', (
   });
   cluster.at(seconds(2), () => cluster.startElection(5)).run(seconds(5));
   const outcome = { sent: 4, delivered: 4, winners: [{ node: 5 }] };
-  expect(checker.lastElection(cluster.sim.now())).toMatchObject({ ...outcome, verdict: { verdict: 'at-risk' } });
+  expect(checker.elections.last(cluster.sim.now())).toMatchObject({ ...outcome, verdict: { verdict: 'at-risk' } });
   expect(checker.elections.latest(cluster.sim.now())).toMatchObject(outcome);
 });
