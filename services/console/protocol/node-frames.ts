@@ -13,7 +13,7 @@ import { count, nullable } from '../../../shared/core/schema.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import { maxCountedKinds, type NodeFrame } from '../../../shared/monitor/types.ts';
 import { type EventOrigin, type EventRead, readEvent } from '../../../shared/runtime/wire/events.ts';
-import { setup } from '../../../shared/runtime/wire/node-events.ts';
+import { setup } from '../../../shared/runtime/wire/node.ts';
 import { findImplausibleNumber } from '../../../shared/runtime/wire/plausible.ts';
 import { maxPlausibleNumber, messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { maxFailureLength } from '../../common/program-failure.ts';

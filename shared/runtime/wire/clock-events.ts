@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { averages } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { maxMembers } from '../../core/protocol.ts';
 import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
-import { eventSchema, text } from './event-schema.ts';
+import { text } from './event-schema.ts';
 
 /** The maximum number of exchanges that a node keeps between two `clock.fitted` events. */
 const maxExchanges = 256;
@@ -13,8 +13,8 @@ const status = z.enum(['unknown', 'synchronized', 'free-running', 'disrupted']);
 const reading = { of: id, offset: integer, error: integer, roundTrip: integer };
 
 export const clockEvents = {
-  'clock.status': eventSchema('clock.status', { status, why: text }),
-  'clock.fitted': eventSchema('clock.fitted', {
+  'clock.status': { status, why: text },
+  'clock.fitted': {
     of: id,
     at: integer,
     ahead: integer,
@@ -22,37 +22,23 @@ export const clockEvents = {
     margin: integer,
     exchanges: count,
     heard: z.array(z.strictObject({ at: integer, high: integer, low: integer })).max(maxExchanges),
-  }),
-  'cristian.sampled': eventSchema('cristian.sampled', { of: id, server: integer, roundTrip: integer }),
-  'cristian.read': eventSchema('cristian.read', {
-    of: id,
-    by: integer,
-    how,
-    error: integer,
-    roundTrip: integer,
-    samples: count,
-    attempts: count,
-  }),
-  'cristian.failed': eventSchema('cristian.failed', {
-    reason: z.enum(['timeout', 'contradiction', 'panic', 'server-not-synchronized']),
-    of: id,
-  }),
-  'cristian.ignored': eventSchema('cristian.ignored', {
-    reason: z.enum(['stale-term', 'not-leader', 'unasked', 'slow']),
-    from: anyNodeId,
-  }),
-  'cristian.compared': eventSchema('cristian.compared', {
+  },
+  'cristian.sampled': { of: id, server: integer, roundTrip: integer },
+  'cristian.read': { of: id, by: integer, how, error: integer, roundTrip: integer, samples: count, attempts: count },
+  'cristian.failed': { reason: z.enum(['timeout', 'contradiction', 'panic', 'server-not-synchronized']), of: id },
+  'cristian.ignored': { reason: z.enum(['stale-term', 'not-leader', 'unasked', 'slow']), from: anyNodeId },
+  'cristian.compared': {
     single: integer,
     singleError: integer,
     minRtt: integer,
     minRttError: integer,
     intersection: integer,
     intersectionError: integer,
-  }),
-  'cristian.disproved': eventSchema('cristian.disproved', { leastDelay: integer, roundTrip: integer }),
-  'berkeley.round-started': eventSchema('berkeley.round-started', { round: count, polled: count }),
-  'berkeley.sampled': eventSchema('berkeley.sampled', reading),
-  'berkeley.round-finished': eventSchema('berkeley.round-finished', {
+  },
+  'cristian.disproved': { leastDelay: integer, roundTrip: integer },
+  'berkeley.round-started': { round: count, polled: count },
+  'berkeley.sampled': reading,
+  'berkeley.round-finished': {
     round: count,
     average: integer,
     agreeing: count,
@@ -63,31 +49,18 @@ export const clockEvents = {
       .array(z.object({ of: id, offset: integer }))
       .max(maxMembers)
       .optional(),
-  }),
-  'berkeley.round-refused': eventSchema('berkeley.round-refused', { round: count, reason: text }),
-  'berkeley.adjusted': eventSchema('berkeley.adjusted', { round: count, by: integer, how }),
-  'program.adjusted': eventSchema('program.adjusted', { by: integer, how: z.literal('step'), bound: nullable(count) }),
-  'berkeley.ignored': eventSchema('berkeley.ignored', {
+  },
+  'berkeley.round-refused': { round: count, reason: text },
+  'berkeley.adjusted': { round: count, by: integer, how },
+  'program.adjusted': { by: integer, how: z.literal('step'), bound: nullable(count) },
+  'berkeley.ignored': {
     reason: z.enum(['stale-term', 'stale-round', 'not-leader', 'unasked', 'panic']),
     from: anyNodeId,
-  }),
-  'berkeley.excluded': eventSchema('berkeley.excluded', {
-    of: id,
-    offset: integer,
-    why: z.enum(['beyond-gamma', 'frozen']),
-  }),
-  'berkeley.readmitted': eventSchema('berkeley.readmitted', { of: id, offset: integer }),
-  'marzullo.sampled': eventSchema('marzullo.sampled', reading),
-  'marzullo.selected': eventSchema('marzullo.selected', {
-    by: integer,
-    how,
-    error: integer,
-    truechimers: ids,
-    falsetickers: ids,
-  }),
-  'marzullo.refused': eventSchema('marzullo.refused', { reason: text }),
-  'marzullo.ignored': eventSchema('marzullo.ignored', {
-    reason: z.enum(['unasked', 'stale-term', 'not-synchronized']),
-    from: anyNodeId,
-  }),
+  },
+  'berkeley.excluded': { of: id, offset: integer, why: z.enum(['beyond-gamma', 'frozen']) },
+  'berkeley.readmitted': { of: id, offset: integer },
+  'marzullo.sampled': reading,
+  'marzullo.selected': { by: integer, how, error: integer, truechimers: ids, falsetickers: ids },
+  'marzullo.refused': { reason: text },
+  'marzullo.ignored': { reason: z.enum(['unasked', 'stale-term', 'not-synchronized']), from: anyNodeId },
 };

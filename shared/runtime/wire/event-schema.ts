@@ -1,6 +1,7 @@
 /** Building blocks for event schemas, in addition to those shared with messages (`shared/core/schema.ts`). */
+
 import { z } from 'zod';
-import { anyNodeId, count, integer, term } from '../../core/schema.ts';
+import { anyNodeId, count, integer, type Shapes, term } from '../../core/schema.ts';
 
 const vectorKey = /^\d{1,4}$/;
 
@@ -38,3 +39,9 @@ const header = {
 /** The schema of one event kind. Extra fields from a later version are dropped. */
 export const eventSchema = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
   z.object({ ...header, kind: z.literal(kind), ...shape });
+
+/** The schemas of all the given kinds. */
+export const eventSchemas = <S extends Shapes>(shapes: S) =>
+  Object.fromEntries(Object.entries(shapes).map(([kind, shape]) => [kind, eventSchema(kind, shape)])) as {
+    readonly [K in keyof S & string]: ReturnType<typeof eventSchema<K, S[K]>>;
+  };

@@ -5,23 +5,22 @@
  * A buggy program or another version may omit fields. A checker that read a missing field would crash or report a false
  * violation.
  */
+
 import { z } from 'zod';
 import type { EventBody, EventHeader, HistoryEvent } from '../history.ts';
 import { clockEvents } from './clock-events.ts';
 import { cacheByKind, compileByMessageKind, fieldOf, parseWithCompiled } from './compiled.ts';
 import { electionEvents } from './election-events.ts';
-import { quickVector } from './event-schema.ts';
+import { eventSchemas, quickVector } from './event-schema.ts';
 import { message, messages } from './messages.ts';
 import { mutexEvents } from './mutex-events.ts';
-import { nodeEvents } from './node-events.ts';
+import { clockFaultEvent, nodeEvents } from './node-events.ts';
 import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, type Roles } from './plausible.ts';
 import { tableOf } from './table.ts';
 
 export const events = tableOf<EventBody, keyof EventHeader>()({
-  ...nodeEvents,
-  ...clockEvents,
-  ...electionEvents,
-  ...mutexEvents,
+  ...eventSchemas({ ...nodeEvents, ...clockEvents, ...electionEvents, ...mutexEvents }),
+  'clock.fault': clockFaultEvent,
 });
 
 const [first, ...others] = Object.values(events);

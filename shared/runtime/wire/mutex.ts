@@ -2,6 +2,7 @@
  * The wire schemas of the messages of mutual exclusion and the ledger. Those of the locks are derived from each lock's
  * message fields.
  */
+
 import { z } from 'zod';
 import type { LockMessage } from '../../algorithms/locks/index.ts';
 import { lockMessages } from '../../algorithms/locks/messages.ts';
@@ -9,17 +10,16 @@ import { header, sessionMessages } from '../../algorithms/retransmission/message
 import {
   count,
   incarnation,
-  messageSchema,
   messageSchemas,
   nullable,
   persistedTerm,
   type Shapes,
   senderIncarnation,
-  term,
 } from '../../core/schema.ts';
+import { token } from './event-schema.ts';
 
 const part = z.enum(['open', 'close']);
-const token = z.strictObject({ term, count });
+
 /** The highest token that the ledger has accepted. A former member may have issued it. */
 export const highestToken = z.strictObject({ term: persistedTerm, count });
 
@@ -40,20 +40,16 @@ const linked = Object.fromEntries(
 export const mutexMessages = {
   ...messageSchemas(linked as Linked<typeof lockMessages>),
   ...messageSchemas(sessionMessages(lockMessage)),
-  'ledger.write': messageSchema('ledger.write', {
-    incarnation: senderIncarnation,
-    request: count,
-    part,
-    generation: count,
-    token: nullable(token),
-    value: count,
-  }),
-  'ledger.accepted': messageSchema('ledger.accepted', { incarnation, request: count, part, value: count }),
-  'ledger.refused': messageSchema('ledger.refused', {
-    incarnation,
-    request: count,
-    part,
-    generation: count,
-    highest: nullable(highestToken),
+  ...messageSchemas({
+    'ledger.write': {
+      incarnation: senderIncarnation,
+      request: count,
+      part,
+      generation: count,
+      token: nullable(token),
+      value: count,
+    },
+    'ledger.accepted': { incarnation, request: count, part, value: count },
+    'ledger.refused': { incarnation, request: count, part, generation: count, highest: nullable(highestToken) },
   }),
 };

@@ -4,11 +4,14 @@ import { count, messageSchema, nullable, term } from '../../core/schema.ts';
 import { choices, isVariant, runnable, whichIsSafe } from '../node/switch-arguments.ts';
 import { highestToken } from './mutex.ts';
 
-const algorithms = z.enum(runnable.election);
-const modes = z.enum(choices.mode);
-const clockAlgorithms = z.enum(runnable.clock);
-const disciplines = z.enum(choices.discipline);
-const locks = z.enum(runnable.mutex);
+/** The algorithms that a member runs. */
+export const setup = {
+  election: z.enum(runnable.election),
+  mode: z.enum(choices.mode),
+  clock: z.enum(runnable.clock),
+  discipline: z.enum(choices.discipline),
+  mutex: nullable(z.enum(runnable.mutex)),
+};
 
 export const nodeMessages = {
   'node.leader': messageSchema('node.leader', { term: nullable(term) }),
@@ -16,11 +19,7 @@ export const nodeMessages = {
     number: count,
     since: z.strictObject({ election: count, clock: count, mutex: count }),
     term: nullable(term),
-    election: algorithms,
-    mode: modes,
-    clock: clockAlgorithms,
-    discipline: disciplines,
-    mutex: nullable(locks),
+    ...setup,
     opens: z.boolean(),
   })
     .refine(({ election, mode }) => isVariant(election, mode), whichIsSafe)

@@ -3,6 +3,7 @@
  * its events. Stored files have these keys, so renaming a configuration field needs a migration or a new version. The
  * compiler compares the schema with the type and reports such a rename.
  */
+
 import { z } from 'zod';
 import { averages } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { electionStarts } from '../../algorithms/elections/options.ts';
@@ -11,7 +12,7 @@ import { anyNodeId, count, integer, offset } from '../../core/schema.ts';
 import { type Ppm, ppm, type TrueTime } from '../../core/time.ts';
 import { parseDelay } from '../../runtime/faults/delay.ts';
 import { isVariant, runnable, whichIsSafe } from '../../runtime/node/switch-arguments.ts';
-import { setup } from '../../runtime/wire/node-events.ts';
+import { setup } from '../../runtime/wire/node.ts';
 import { readElectionStart } from './election-start.ts';
 import type { RunRecord } from './run-record.ts';
 
