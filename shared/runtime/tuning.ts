@@ -2,13 +2,14 @@
  * Builds a node's configuration. A default timeout grows if the links or the other settings need a longer one. It never
  * gets shorter, and a value that the user has set never changes. `simulate`, scenarios and real nodes use this file.
  */
+
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/berkeley.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../algorithms/clocks/marzullo/marzullo.ts';
 import { type ElectionConfig, type ElectionSettings, electionDefaults } from '../algorithms/elections/config.ts';
 import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
-import { type Duration, longest, microseconds, sum } from '../core/time.ts';
+import { type Duration, longest, microseconds, seconds, sum } from '../core/time.ts';
 import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
 import type { LinkFault } from './faults/types.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from './node/node.ts';
@@ -21,6 +22,9 @@ export interface Tuning {
   /** The time servers that devices query. */
   readonly servers?: 'leader' | 'all';
 }
+
+/** Disables Cristian's algorithm: its first reading is due after the end of any run. */
+export const withoutClockSync: Tuning = { cristian: { settle: seconds(1_000_000_000) } };
 
 /** Scenarios use the same defaults as a real cluster, so that their results also apply to a real cluster. */
 export const nodeConfig = (

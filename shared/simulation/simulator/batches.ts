@@ -3,14 +3,33 @@
  * batches depend only on the experiment, and their results are combined in order. So the result is the same, however
  * the batches were shared out.
  */
+
 import { moreSevere, type Verdict } from '../../checkers/verdict.ts';
+import type { NodeId } from '../../core/protocol.ts';
 import { stream } from '../../core/random.ts';
+import type { Delay } from '../../runtime/faults/delay.ts';
 import { addCounts, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { mapSlices, type Sliced } from './slices.ts';
 
 export interface Repeated {
   readonly runs: number;
   readonly seed: number;
+}
+
+/** What every experiment has. The ids of the members start at 1. */
+export interface Experiment extends Repeated {
+  readonly nodes: number;
+  readonly delay: Delay;
+  readonly loss: number;
+}
+
+export interface Measured {
+  readonly seed: number;
+  /** The leader at the end of the last run, or `null` if there was none. */
+  readonly leader: NodeId | null;
+  readonly messages: Readonly<Record<string, MessageCount>>;
+  readonly delivered: number;
+  readonly verdicts: readonly Verdict[];
 }
 
 export interface Batch {
@@ -79,10 +98,9 @@ export function addMessages(
 }
 
 /** Adds the message counts of all batches. */
-export function totalMessagesOf(batches: readonly { readonly messages: Readonly<Record<string, MessageCount>> }[]): {
-  readonly messages: Readonly<Record<string, MessageCount>>;
-  readonly delivered: number;
-} {
+export function totalMessagesOf(
+  batches: readonly Pick<Measured, 'messages'>[],
+): Pick<Measured, 'messages' | 'delivered'> {
   const messages: Record<string, MessageCount> = {};
   for (const batch of batches) addMessages(messages, Object.entries(batch.messages));
   return { messages, delivered: Object.values(messages).reduce((n, count) => n + count.delivered, 0) };

@@ -9,7 +9,6 @@ import type { Estimator } from '../../algorithms/clocks/cristian/estimators.ts';
 import { addClockVerdicts, type TalliedVerdicts } from '../../checkers/clock/tally.ts';
 import type { ClockChecker } from '../../checkers/clock.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
-import type { Verdict } from '../../checkers/verdict.ts';
 import { square } from '../../core/maths.ts';
 import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { between, stream } from '../../core/random.ts';
@@ -24,6 +23,8 @@ import {
   addMessages,
   type Batch,
   type BatchResult,
+  type Experiment,
+  type Measured,
   maxOf,
   runEachSeed,
   sumOf,
@@ -34,11 +35,8 @@ import { type CommitWaitFigures, measureCommitWait } from './commit-wait.ts';
 import { Simulator } from './simulator.ts';
 import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
 
-export interface ClockExperiment {
+export interface ClockExperiment extends Experiment {
   readonly clock: ClockAlgorithmName;
-  readonly nodes: number;
-  readonly delay: Delay;
-  readonly loss: number;
   /**
    * From node to node, the drift alternates between `+drift` and `-drift`. The clocks start within `offset` of true
    * time.
@@ -67,19 +65,11 @@ export interface ClockExperiment {
   readonly wait?: boolean;
   /** The length of each run. Default: one reading for Cristian, or one minute for Berkeley. */
   readonly span: Duration | undefined;
-  readonly runs: number;
-  readonly seed: number;
 }
 
-export interface MeasuredClocks {
-  readonly seed: number;
-  /** The leader at the end of the last run, or `null` if there was none. */
-  readonly leader: NodeId | null;
-  readonly messages: Readonly<Record<string, MessageCount>>;
-  readonly delivered: number;
+export interface MeasuredClocks extends Measured {
   readonly clock: ClockFigures;
   readonly commits?: CommitWaitFigures;
-  readonly verdicts: readonly Verdict[];
 }
 
 /**

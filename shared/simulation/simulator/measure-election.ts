@@ -3,8 +3,6 @@
  * from the start, and the initiators start an election at time zero.
  */
 
-import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
-import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
 import {
   type Algorithm,
   type ElectionConfig,
@@ -30,17 +28,18 @@ import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { type NodeId, nodeId, type Protocol } from '../../core/protocol.ts';
-import { type Duration, milliseconds, none, ppm, seconds, type TrueTime } from '../../core/time.ts';
-import type { Delay } from '../../runtime/faults/delay.ts';
+import { type Duration, milliseconds, none, ppm, type TrueTime } from '../../core/time.ts';
 import type { PlannedEntry } from '../../runtime/faults/intervals.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
-import { electionConfigOf } from '../../runtime/tuning.ts';
+import { electionConfigOf, nodeConfig, withoutClockSync } from '../../runtime/tuning.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,
   type Batch,
   type BatchResult,
+  type Experiment,
+  type Measured,
   mostSevereOf,
   runEachSeed,
   sumOf,
@@ -51,36 +50,24 @@ import { findNewestLeader } from './newest-leader.ts';
 import { Simulator } from './simulator.ts';
 import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
 
-export interface ElectionExperiment {
+export interface ElectionExperiment extends Experiment {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
-  /** The number of members. Their ids start at 1. */
-  readonly nodes: number;
   readonly down: readonly number[];
   readonly initiators: readonly number[];
-  readonly delay: Delay;
-  readonly loss: number;
   /** The length of each run. Default: long enough for an election to finish. */
   readonly span: Duration | undefined;
-  readonly runs: number;
-  readonly seed: number;
   /** Overrides of the default settings, such as a timeout that is too short. */
   readonly config?: Partial<ElectionConfig>;
   /** Replaces the protocol of a node, for example by one with a bug. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
 }
 
-export interface MeasuredElection {
-  readonly seed: number;
-  /** The leader at the end of the last run, or `null` if there was none. */
-  readonly leader: NodeId | null;
-  readonly messages: Readonly<Record<string, MessageCount>>;
-  readonly delivered: number;
+export interface MeasuredElection extends Measured {
   /** The predicted message counts of one run. */
   readonly expected: ExpectedCounts;
   /** Set if a run was shorter than an election may take, and its running members had not yet agreed on one of them. */
   readonly endedEarly?: { readonly runs: number; readonly neededUs: Duration };
-  readonly verdicts: readonly Verdict[];
 }
 
 export interface ElectionBatch extends BatchResult, Pick<MeasuredElection, 'leader' | 'messages' | 'verdicts'> {
@@ -174,13 +161,7 @@ function startElection(
   seed: number,
   observe: (event: HistoryEvent) => void,
 ): Simulator {
-  const protocol = node({
-    role: 'member',
-    election: configOf(experiment),
-    clock: 'cristian',
-    cristian: clockSyncDisabled,
-    berkeley: berkeleyDefaults,
-  });
+  const protocol = node(nodeConfig('member', 'cristian', withoutClockSync, configOf(experiment)));
   const processes = nodesOf(experiment).map(({ id, name }) => ({
     id,
     name,
@@ -292,9 +273,6 @@ function findBrokenAssumption(experiment: ElectionExperiment): BrokenAssumption 
     ? exemption('bounded-delay', 'delays are unbounded')
     : minorityOf(experiment);
 }
-
-/** Disables clock synchronisation: the first reading is due after the end of the run. */
-const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000) };
 
 function configOf({ algorithm, mode, delay, loss, span, config }: ElectionExperiment): ElectionConfig {
   const derived = electionConfigOf({ election: { algorithm, mode, begins: 'manual' }, delay });

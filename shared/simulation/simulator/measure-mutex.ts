@@ -4,8 +4,6 @@
  * messages in flight have arrived.
  */
 
-import { defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/berkeley.ts';
-import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
 import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { Cost } from '../../algorithms/locks/descriptor.ts';
@@ -15,7 +13,7 @@ import type { MutexChecker } from '../../checkers/mutex.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { log } from '../../core/maths.ts';
-import { type NodeId, nodeId, type Protocol } from '../../core/protocol.ts';
+import { nodeId, type Protocol } from '../../core/protocol.ts';
 import { stream } from '../../core/random.ts';
 import {
   type Duration,
@@ -28,16 +26,18 @@ import {
   sum,
   type TrueTime,
 } from '../../core/time.ts';
-import { type Delay, maxDelayOf } from '../../runtime/faults/delay.ts';
+import { maxDelayOf } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
-import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
+import { electionConfigOf, mutexConfigOf, nodeConfig, withoutClockSync } from '../../runtime/tuning.ts';
 import { LockWaits } from '../report/lock-waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,
   type Batch,
   type BatchResult,
+  type Experiment,
+  type Measured,
   maxOf,
   mostSevereOf,
   runEachSeed,
@@ -48,32 +48,21 @@ import {
 import { Simulator } from './simulator.ts';
 import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
 
-export interface MutexExperiment {
+export interface MutexExperiment extends Experiment {
   /**
    * The algorithm and overrides of its default settings. By default a critical section takes 20 ms, and every node
    * requests again at once.
    */
   readonly lock: Pick<MutexConfig, 'algorithm'> & Partial<MutexConfig>;
-  /** The number of members. Their ids start at 1. */
-  readonly nodes: number;
   readonly down: readonly number[];
   /** The total over all members. */
   readonly entries: number;
-  readonly delay: Delay;
-  readonly loss: number;
-  readonly runs: number;
-  readonly seed: number;
   /** Replaces the protocol of a node, for example by one with a bug. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
 }
 
-export interface MeasuredMutex {
-  readonly seed: number;
-  readonly leader: NodeId | null;
-  readonly messages: Readonly<Record<string, MessageCount>>;
-  readonly delivered: number;
+export interface MeasuredMutex extends Measured {
   readonly mutex: MutexFigures;
-  readonly verdicts: readonly Verdict[];
 }
 
 export interface MutexFigures {
@@ -220,14 +209,7 @@ function* runOnce(
   let requested = 0;
   let exited = 0;
   let lastProgress: number = none;
-  const protocol = node({
-    role: 'member',
-    election: electionOf(experiment),
-    clock: 'cristian',
-    cristian: clockSyncDisabled,
-    berkeley: berkeleyDefaults,
-    mutex: lock,
-  });
+  const protocol = node({ ...nodeConfig('member', 'cristian', withoutClockSync, electionOf(experiment)), mutex: lock });
   const limitedProtocol: Protocol<Node> = {
     start(member, now, stored) {
       const { state, effects } = protocol.start(member, now, stored);
@@ -309,9 +291,6 @@ function electionOf({ down, delay, loss, nodes, lock }: MutexExperiment): Electi
   const derived = electionConfigOf({ election: { begins: down.includes(nodes) ? 'auto' : 'manual' }, delay });
   return needsDetector ? derived : { ...derived, detector: { every: seconds(1), missed: 1_000_000 } };
 }
-
-/** Disables clock synchronisation: the first reading is due after the end of the run. */
-const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000_000) };
 
 const maxThinkTime = ({ workload: { think } }: MutexConfig): Duration =>
   typeof think === 'number' ? ((20 * think) as Duration) : milliseconds(0);
