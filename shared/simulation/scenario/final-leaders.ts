@@ -1,7 +1,7 @@
 /** The leaders that the members follow at the end of a run. */
 
 import type { NodeId } from '../../core/protocol.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { namesOf, type Run } from './scenario.ts';
 
 /** `finalLeaders` depends only on each node's last event of these kinds. */
@@ -12,22 +12,22 @@ export const leaderKinds: readonly HistoryEvent['kind'][] = [
   'node.stopped',
 ];
 
+const lastChangeOf = (history: Run['history'], id: NodeId): HistoryEvent | undefined =>
+  history.findLast(({ node, kind }) => node === id && leaderKinds.includes(kind));
+
+/** The event in which `id` accepted its final leader, or `undefined` if the node is down or has no leader at the end. */
+export function finalLeaderEvent(history: Run['history'], id: NodeId): EventOf<'election.elected'> | undefined {
+  const last = lastChangeOf(history, id);
+  return last?.kind === 'election.elected' ? last : undefined;
+}
+
 /**
  * Has an entry for each member that is running at the end. Its value is `undefined` if the member follows no leader.
  */
 export function finalLeaders({ history, scenario }: Run): ReadonlyMap<NodeId, NodeId | undefined> {
-  const leaderByNode = new Map<NodeId, NodeId | undefined>();
-  for (const event of history) {
-    if (event.kind === 'election.elected') leaderByNode.set(event.node, event.leader);
-    if (event.kind === 'election.stepped-down' || event.kind === 'node.started')
-      leaderByNode.set(event.node, undefined);
-    if (event.kind === 'node.stopped') leaderByNode.delete(event.node);
-  }
-  return new Map(
-    scenario.nodes
-      .filter(({ id, role }) => role === 'member' && leaderByNode.has(id))
-      .map(({ id }) => [id, leaderByNode.get(id)]),
-  );
+  const isRunning = (id: NodeId): boolean => (lastChangeOf(history, id)?.kind ?? 'node.stopped') !== 'node.stopped';
+  const members = scenario.nodes.filter(({ id, role }) => role === 'member' && isRunning(id));
+  return new Map(members.map(({ id }) => [id, finalLeaderEvent(history, id)?.leader]));
 }
 
 /** For example: `kmc, mit follow mit; sols follows nobody`. */

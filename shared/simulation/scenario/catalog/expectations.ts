@@ -2,7 +2,7 @@
 
 import { amount, clause, joinClauses, type Text } from '../../../core/text/clause.ts';
 import { milliseconds } from '../../../core/time.ts';
-import type { HistoryEvent } from '../../../runtime/history.ts';
+import type { EventOf, HistoryEvent } from '../../../runtime/history.ts';
 import { type ClockAt, errorAt, pendingAt } from '../../../runtime/oracle.ts';
 import { type Expectation, finalClocks, type Run } from '../scenario.ts';
 
@@ -22,7 +22,7 @@ export const endsSynchronised: Expectation = {
     const clocks = [...finalClocks(run).values()];
     const end = run.history.at(-1)?.trueUs ?? run.from;
     const errors = run.scenario.nodes
-      .flatMap(({ name }) => clockSegmentsOf(run, name).slice(-1))
+      .flatMap(({ name }) => runEventsOfKind(run, 'clock.line', name).slice(-1))
       .map((segment) => errorAt(segment, end) + pendingAt(segment, end));
     const bounds = clocks.map((c) => c.boundUs);
     if (clocks.length !== run.scenario.nodes.length || bounds.some((b) => b === null)) return false;
@@ -41,28 +41,22 @@ function describeClock(clock: ClockAt | undefined): Text {
 /** Checks that the clocks differed at the start. Otherwise `endsSynchronised` would prove nothing. */
 export const startsUnsynchronised: Expectation = {
   says: `the clocks begin more than 100 ms apart`,
-  met: ({ history }) => {
-    const initialErrors = new Map(
-      history
-        .filter(isSegmentEvent)
-        .toReversed()
-        .map((e) => [e.node, e.errorUs]),
-    );
+  met: (run) => {
+    const segments = runEventsOfKind(run, 'clock.line').toReversed();
+    const initialErrors = new Map(segments.map((e) => [e.node, e.errorUs]));
     return Math.max(...initialErrors.values()) - Math.min(...initialErrors.values()) > milliseconds(100);
   },
 };
 
-/** The number of events of a kind at the named node, or at all nodes. */
-export const countEvents = ({ history, scenario }: Run, kind: HistoryEvent['kind'], name?: string): number => {
-  const node = scenario.nodes.find((n) => n.name === name)?.id;
-  return history.filter((e) => e.kind === kind && (name === undefined || e.node === node)).length;
-};
-
-/** The segments of a node's clock, in order. */
-export function clockSegmentsOf({ history, scenario }: Run, name: string): readonly SegmentEvent[] {
-  const node = scenario.nodes.find((n) => n.name === name)?.id;
-  return history.filter(isSegmentEvent).filter((e) => e.node === node);
+/** All events of a kind at the named node, or at all nodes. */
+export function runEventsOfKind<K extends HistoryEvent['kind']>(
+  { history, scenario }: Run,
+  kind: K,
+  name?: string,
+): readonly EventOf<K>[] {
+  const id = scenario.nodes.find((n) => n.name === name)?.id;
+  return history.filter((e): e is EventOf<K> => e.kind === kind && (name === undefined || e.node === id));
 }
 
-type SegmentEvent = Extract<HistoryEvent, { kind: 'clock.line' }>;
-const isSegmentEvent = (event: HistoryEvent): event is SegmentEvent => event.kind === 'clock.line';
+export const countEvents = (run: Run, kind: HistoryEvent['kind'], name?: string): number =>
+  runEventsOfKind(run, kind, name).length;

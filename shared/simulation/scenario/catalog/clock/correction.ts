@@ -3,7 +3,7 @@
 import { type Duration, elapsed, milliseconds, none, seconds } from '../../../../core/time.ts';
 import { constantDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { clockSegmentsOf } from '../expectations.ts';
+import { runEventsOfKind } from '../expectations.ts';
 import { serverAndDevice } from './nodes.ts';
 
 const base = {
@@ -18,7 +18,7 @@ const base = {
 
 /** The duration of the first slew of the device's clock. */
 function slewDuration(run: Run): Duration {
-  const segments = clockSegmentsOf(run, 'mobile');
+  const segments = runEventsOfKind(run, 'clock.line', 'mobile');
   const begin = segments.findIndex((segment) => segment.slewing);
   const end = segments.slice(begin).find((segment) => !segment.slewing);
   const first = segments[begin];

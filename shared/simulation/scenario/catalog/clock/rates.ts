@@ -17,7 +17,7 @@ import {
 import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import { errorAt } from '../../../../runtime/oracle.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
-import { clockSegmentsOf } from '../expectations.ts';
+import { runEventsOfKind } from '../expectations.ts';
 import { memberGroup, serverAndDevice } from './nodes.ts';
 
 const base = { seed: 1, loss: 0, timeline: [], span: seconds(30) } as const;
@@ -26,8 +26,8 @@ const settleTime = seconds(12);
 
 /** The absolute difference between two clocks in microseconds, sampled ten times per second from `from` on. */
 export function clockDifferences(run: Run, one: string, other: string, from = settleTime): readonly number[] {
-  const firstSegments = clockSegmentsOf(run, one);
-  const secondSegments = clockSegmentsOf(run, other);
+  const firstSegments = runEventsOfKind(run, 'clock.line', one);
+  const secondSegments = runEventsOfKind(run, 'clock.line', other);
   const instants: TrueTime[] = [];
   for (let at = later(run.from, from); elapsed(run.from, at) < run.scenario.span; at = later(at, milliseconds(100)))
     instants.push(at);

@@ -13,9 +13,8 @@ import { nodeId } from '../../../../core/protocol.ts';
 import { half, milliseconds, ppm, seconds } from '../../../../core/time.ts';
 import { constantDelay } from '../../../../runtime/faults/delay.ts';
 import { electionConfigOf } from '../../../../runtime/tuning.ts';
-import { describeFinalLeaders } from '../../final-leaders.ts';
+import { describeFinalLeaders, finalLeaderEvent } from '../../final-leaders.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
-import { finalLeaderEvent } from './final-leader.ts';
 import { formatBullySheet, formatRingSheet } from './sheet.ts';
 
 /** The five default members, and five more. */

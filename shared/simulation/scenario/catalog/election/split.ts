@@ -3,12 +3,13 @@
  * the algorithm, not a bug. Safe Bully (Bully with majority votes) has at most one leader, on the majority side. After
  * the partition heals, all nodes agree again.
  */
+
 import type { Mode } from '../../../../algorithms/elections/config.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../../core/time.ts';
 import { uniformDelay } from '../../../../runtime/faults/delay.ts';
+import { finalLeaderEvent } from '../../final-leaders.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { finalLeaderEvent } from './final-leader.ts';
 
 const majority = ['kmc', 'mit', 'tapmi'];
 const minority = ['sols', 'master'];

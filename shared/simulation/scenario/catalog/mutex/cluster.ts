@@ -3,8 +3,8 @@
 import type { MutexConfig, Workload } from '../../../../algorithms/locks/config.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../core/time.ts';
-import type { EventOf, HistoryEvent } from '../../../../runtime/history.ts';
 import type { Expectation, Run, ScenarioNode, TimelineEntry } from '../../scenario.ts';
+import { runEventsOfKind } from '../expectations.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 
@@ -36,16 +36,6 @@ export const requestsAt = (atSeconds: number, ...nodes: readonly string[]): read
   nodes.map((node) => ({ at: seconds(atSeconds), verb: 'enter', node }));
 
 export const memberNames: readonly string[] = names;
-
-/** All events of a kind at the named node, or at all nodes. */
-export function runEventsOfKind<K extends HistoryEvent['kind']>(
-  { history, scenario }: Run,
-  kind: K,
-  name?: string,
-): readonly EventOf<K>[] {
-  const id = scenario.nodes.find((n) => n.name === name)?.id;
-  return history.filter((e): e is EventOf<K> => e.kind === kind && (name === undefined || e.node === id));
-}
 
 /** The names of the nodes that entered, in order of entry. */
 export const entryOrder = (run: Run): readonly string[] =>

@@ -8,7 +8,8 @@ import { nodeId } from '../../../../core/protocol.ts';
 import { milliseconds, seconds } from '../../../../core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { entryOrder, manualMutex, mutexNodes, requestsAt, runEventsOfKind } from './cluster.ts';
+import { runEventsOfKind } from '../expectations.ts';
+import { entryOrder, manualMutex, mutexNodes, requestsAt } from './cluster.ts';
 
 const base = {
   seed: 1,

@@ -8,15 +8,8 @@ import { compareTokens } from '../../../../core/protocol.ts';
 import { milliseconds, seconds } from '../../../../core/time.ts';
 import { uniformDelay } from '../../../../runtime/faults/delay.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import {
-  entryOrder,
-  expectEntries,
-  expectRegister,
-  manualMutex,
-  mutexNodes,
-  requestsAt,
-  runEventsOfKind,
-} from './cluster.ts';
+import { runEventsOfKind } from '../expectations.ts';
+import { entryOrder, expectEntries, expectRegister, manualMutex, mutexNodes, requestsAt } from './cluster.ts';
 
 const pausedHolderScenario = (
   fencing: boolean,
