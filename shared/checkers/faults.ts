@@ -229,11 +229,7 @@ export class Faults {
   /** A link that loses frames during the period, however few. Devices do not count. */
   findLoss(period: Period): BrokenAssumption | undefined {
     const nodes = this.#cluster.membersAndLedger;
-    const fault = this.#find(
-      period,
-      (one) => 'rule' in one && lossOf(one.rule) > 0 && linkOf(one.rule, nodes, nodes) !== undefined,
-    );
-    return fault && this.#describe(fault, nodes, nodes);
+    return this.#find(period, nodes, nodes, (one) => losesAmong(one, nodes));
   }
 
   /**
@@ -245,8 +241,7 @@ export class Faults {
     nodes: readonly NodeId[],
     isNeeded: (kind: string) => boolean,
   ): BrokenAssumption | undefined {
-    const fault = this.#find(period, (one) => this.#disturbs(one, nodes, isNeeded));
-    return fault && this.#describe(fault, nodes, nodes);
+    return this.#find(period, nodes, nodes, (one) => this.#disturbs(one, nodes, isNeeded));
   }
 
   /** All the faults from which `findDisturbance` chooses. */
@@ -277,12 +272,7 @@ export class Faults {
           ? []
           : this.#list(period, [second], [first], (one) => this.#silences(one, second, first));
       case 'no-loss':
-        return this.#list(
-          period,
-          of,
-          of,
-          (one) => 'rule' in one && lossOf(one.rule) > 0 && linkOf(one.rule, of, of) !== undefined,
-        );
+        return this.#list(period, of, of, (one) => losesAmong(one, of));
       case 'bounded-delay':
       case 'one-coordinator':
         return this.listDisturbances(period, of, () => true);
@@ -296,8 +286,7 @@ export class Faults {
 
   /** A fault or a delay during the period that can have kept the heartbeats of `sender` from `receiver`. */
   findSilenceCause(period: Period, sender: NodeId, receiver: NodeId): BrokenAssumption | undefined {
-    const fault = this.#find(period, (one) => this.#silences(one, sender, receiver));
-    return fault && this.#describe(fault, [sender], [receiver]);
+    return this.#find(period, [sender], [receiver], (one) => this.#silences(one, sender, receiver));
   }
 
   /**
@@ -312,19 +301,13 @@ export class Faults {
     const first = this.findSilenceCause({ since, at: trueUs }, peer, node);
     if (at <= trueUs || (first !== undefined && first.until >= at)) return first;
     const canCount = (one: Fault): boolean => one.from <= trueUs || 'rule' in one || one.node === peer;
-    const fault = this.#find({ since, at }, (one) => canCount(one) && this.#silences(one, peer, node));
-    return fault && this.#describe(fault, [peer], [node]);
+    return this.#find({ since, at }, [peer], [node], (one) => canCount(one) && this.#silences(one, peer, node));
   }
 
   /** A partition during the period between one of `some` and one of `others`. */
   findCut(period: Period, some: readonly NodeId[], others: readonly NodeId[]): BrokenAssumption | undefined {
-    const findFrom = (senders: readonly NodeId[], receivers: readonly NodeId[]): BrokenAssumption | undefined => {
-      const fault = this.#find(
-        period,
-        (one) => 'rule' in one && one.rule.does === 'cut' && linkOf(one.rule, senders, receivers) !== undefined,
-      );
-      return fault && this.#describe(fault, senders, receivers);
-    };
+    const findFrom = (from: readonly NodeId[], to: readonly NodeId[]): BrokenAssumption | undefined =>
+      this.#find(period, from, to, (one) => 'rule' in one && one.rule.does === 'cut' && !!linkOf(one.rule, from, to));
     return findFrom(some, others) ?? findFrom(others, some);
   }
 
@@ -361,13 +344,13 @@ export class Faults {
   }
 
   /** Of the faults that match, the one that did the most harm during the period, or else the one that began last. */
-  #find(period: Period, matches: (fault: Fault) => boolean): Fault | undefined {
+  #find(period: Period, senders: readonly NodeId[], receivers: readonly NodeId[], matches: (fault: Fault) => boolean) {
     let found: Fault | undefined;
     for (const faults of [this.#recorded, this.#planned, this.#configured])
       for (const fault of faults)
         if (isDuring(fault, period) && (!found || this.#compareHarm(fault, found, period) > 0) && matches(fault))
           found = fault;
-    return found;
+    return found && this.#describe(found, senders, receivers);
   }
 
   #compareHarm(a: Fault, b: Fault, period: Period): number {
@@ -488,6 +471,9 @@ const lossOf = (rule: LinkRule): number =>
     : rule.does === 'cut' || rule.does === 'burst'
       ? 1
       : 0;
+
+const losesAmong = (fault: Fault, nodes: readonly NodeId[]): boolean =>
+  'rule' in fault && lossOf(fault.rule) > 0 && linkOf(fault.rule, nodes, nodes) !== undefined;
 
 function isHarmless(rule: LinkRule, maxDelay: Duration): boolean {
   if (rule.does === 'delay') return maxDelayOf(rule.delay) <= maxDelay;

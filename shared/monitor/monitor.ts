@@ -127,7 +127,7 @@ export class Monitor {
       this.#checker.recordState(id, state, stateSinceUs);
       if (state === 'down') this.#lockTracker.addStop(node);
     });
-    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.#checker.verdicts());
+    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime);
   }
 
   /** The newest snapshot. */
@@ -290,7 +290,7 @@ export class Monitor {
   tick(nowUs: number): Snapshot {
     const atUs = nextSnapshotTime(this.nodes, this.#snapshot.atUs, nowUs);
     this.#states.update(this.nodes, atUs, nowUs);
-    const snapshot = takeSnapshot(this.nodes, atUs, this.runtime, []);
+    const snapshot = takeSnapshot(this.nodes, atUs, this.runtime);
     this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up, nowUs);
     this.suspicions.classifyDue(snapshot.atUs);
     if (snapshot.state.setup !== this.#snapshot.state.setup)

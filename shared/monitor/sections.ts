@@ -46,11 +46,9 @@ export function recordSectionEvent({ changes }: SectionLog, event: ConsoleEvent)
         section: { state: 'held', token: tokenText(event.token), entries: last.entries + 1 },
       });
       break;
-    case 'mutex.exited':
-      changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
-      break;
     default:
-      if (endsRequest(event)) changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
+      if (kind === 'mutex.exited' || endsRequest(event))
+        changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
   }
 }
 

@@ -9,7 +9,6 @@
  * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
  */
 
-import type { Verdict } from '../checkers/verdict.ts';
 import { describeClockReason } from '../core/offset.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { release } from '../core/release.ts';
@@ -75,12 +74,7 @@ export function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, n
   return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
 }
 
-export function takeSnapshot(
-  nodes: readonly NodeRecord[],
-  atUs: TrueTime,
-  runtime: RuntimeName,
-  verdicts: readonly Verdict[],
-): Snapshot {
+export function takeSnapshot(nodes: readonly NodeRecord[], atUs: TrueTime, runtime: RuntimeName): Snapshot {
   const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
   const setup = newestSetup(nodes, up);
   const views = withCatchingUp(
@@ -99,7 +93,7 @@ export function takeSnapshot(
     nodes: views,
     spreadUs: spread(views),
     setup,
-    verdicts,
+    verdicts: [],
     messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
     elections: { last: null, next: null },
     checkDelayUs: 0,
@@ -124,15 +118,11 @@ const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): re
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
   const { id, name, role, state, stateSinceUs, failure } = node;
+  const common = { id, name, role, state, stateSinceUs, up: up.has(id) };
   const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
   if (segment === undefined)
     return {
-      id,
-      name,
-      role,
-      state,
-      stateSinceUs,
-      up: up.has(id),
+      ...common,
       leader: null,
       term: null,
       incarnation: null,
@@ -158,12 +148,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     ...node.clock,
   };
   return {
-    id,
-    name,
-    role,
-    state,
-    stateSinceUs,
-    up: true,
+    ...common,
     leader: leader?.name ?? null,
     term: segment.term,
     incarnation: node.incarnation ?? null,

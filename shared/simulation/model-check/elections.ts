@@ -10,7 +10,6 @@ import { type Election, type ElectionState, election } from '../../algorithms/el
 import { isForwardedKind } from '../../algorithms/elections/index.ts';
 import { isLeader } from '../../algorithms/failure-detector/leadership.ts';
 import {
-  type ClockReadings,
   type Input,
   incarnation,
   type NodeId,
@@ -33,6 +32,7 @@ import {
   type Search,
 } from './explore.ts';
 import { type ReplayableResult, timelinesOf } from './replay.ts';
+import { withTimer } from './trace.ts';
 
 type Timer = { readonly timer: Election['timer']; readonly after: number };
 interface NodeState {
@@ -68,7 +68,7 @@ export interface ElectionBounds {
   readonly nameOf?: (id: number) => string;
 }
 
-const readings: ClockReadings = {
+const now: Reading = {
   mono: 0 as MonoTime,
   raw: 0 as RawTime,
   clock: 0 as ClockTime,
@@ -76,8 +76,8 @@ const readings: ClockReadings = {
   slewing: ppm(0),
   frequency: ppm(0),
   random: 0.5,
+  lamport: 0,
 };
-const now: Reading = { ...readings, lamport: 0 };
 
 export const modelCheckElection = (algorithm: Algorithm, mode: Mode, bounds: ElectionBounds): ReplayableResult =>
   runToEnd(searchElection(algorithm, mode, bounds));
@@ -143,7 +143,7 @@ export function* searchElection(
     const expirations = node.timers.flatMap(({ timer, after }): readonly PossibleStep<ModelState>[] => {
       const early = !isQuiet || after > soonest;
       if (early && current.timers === 0) return [];
-      const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
+      const rest = { ...node, timers: withTimer(node.timers, timer) };
       const expired = {
         ...current,
         nodeStates: current.nodeStates.with(id - 1, rest),
@@ -206,16 +206,9 @@ export function* searchElection(
     const returned: Input<Election>[] = [];
     for (const effect of effects) {
       if (effect.kind === 'persist') updated = { ...updated, stored: effect.keep };
-      if (effect.kind === 'clear-timer' || effect.kind === 'set-timer') {
-        const others = updated.timers.filter(({ timer }) => timer !== effect.timer);
-        updated = {
-          ...updated,
-          timers:
-            effect.kind === 'clear-timer'
-              ? others
-              : [...others, { timer: effect.timer, after: effect.after }].toSorted(byName),
-        };
-      }
+      if (effect.kind === 'clear-timer') updated = { ...updated, timers: withTimer(updated.timers, effect.timer) };
+      if (effect.kind === 'set-timer')
+        updated = { ...updated, timers: withTimer(updated.timers, effect.timer, effect.after) };
       if (effect.kind !== 'send') continue;
       const { to, message } = effect;
       if (to !== nodes) links = addMessage(links, linkOf(id, to), message);
@@ -227,5 +220,3 @@ export function* searchElection(
 }
 
 const electCommand: Input<Election> = { kind: 'command', command: { kind: 'election.call' } };
-
-const byName = (a: Timer, b: Timer): number => (a.timer < b.timer ? -1 : 1);

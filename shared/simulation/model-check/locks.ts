@@ -3,6 +3,7 @@
  * reordering is allowed. In one step a node requests, leaves or restarts, or a message arrives or is lost. The
  * invariants are mutual exclusion and freedom from deadlock.
  */
+
 import { type MutexAlgorithm, mutexDefaults } from '../../algorithms/locks/config.ts';
 import { locks } from '../../algorithms/locks/index.ts';
 import type { Context, Lock, LockEffect, Move, SessionStart } from '../../algorithms/locks/lock.ts';
@@ -23,6 +24,7 @@ import {
 } from './explore.ts';
 import { type ReplayableResult, timelinesOf } from './replay.ts';
 import type { Timer } from './trace.ts';
+import { withTimer } from './trace.ts';
 
 export { quorumsOf };
 
@@ -181,7 +183,7 @@ function* search(
 
   function expireTimer(current: ModelState, id: NodeId, timer: string): PossibleStep<ModelState> {
     const node = nodeOf(current, id);
-    const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
+    const rest = { ...node, timers: withTimer(node.timers, timer) };
     const move = (): Move<unknown, Message> => lock.expire?.(node.state, timer, contextOf(node)) ?? [node.state];
     return [
       { says: `${nameOf(id)} times out (${timer})`, expires: { node: id, timer } },
@@ -243,17 +245,8 @@ function* search(
     let { links } = current;
     const queue: LockEffect<Message>[] = [...effects];
     for (let effect = queue.shift(); effect !== undefined; effect = queue.shift()) {
-      if ('setTimer' in effect || 'clearTimer' in effect) {
-        const timer = 'setTimer' in effect ? effect.setTimer : effect.clearTimer;
-        const rest = node.timers.filter((other) => other.timer !== timer);
-        node = {
-          ...node,
-          timers:
-            'setTimer' in effect
-              ? [...rest, { timer, after: effect.after }].toSorted((a, b) => (a.timer < b.timer ? -1 : 1))
-              : rest,
-        };
-      }
+      if ('clearTimer' in effect) node = { ...node, timers: withTimer(node.timers, effect.clearTimer) };
+      if ('setTimer' in effect) node = { ...node, timers: withTimer(node.timers, effect.setTimer, effect.after) };
       if (!('to' in effect)) continue;
       const { to, message } = effect;
       if (to === id) {

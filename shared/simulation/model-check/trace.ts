@@ -14,6 +14,12 @@ export interface Timer {
   readonly after: number;
 }
 
+/** Sets a timer, or clears it if `after` is omitted. The timers stay sorted, so that equal states look equal. */
+export function withTimer<T extends Timer>(timers: readonly T[], timer: T['timer'], after?: number): readonly T[] {
+  const others = timers.filter((other) => other.timer !== timer);
+  return after === undefined ? others : [...others, { timer, after } as T].sort((a, b) => (a.timer < b.timer ? -1 : 1));
+}
+
 /** How to read the state of a model. */
 export interface Inspector<W> {
   /** The messages in flight, by their kinds. */
