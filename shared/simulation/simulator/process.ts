@@ -36,23 +36,6 @@ import type { EventBody } from '../../runtime/history.ts';
 import type { Node } from '../../runtime/node/node.ts';
 import { requireFiniteEffects } from './finite.ts';
 
-/**
- * The points at which a process can crash in the middle of a step: before and after it persists its state, and before
- * and after each send.
- */
-export const failPoints = ['before-persist', 'after-persist', 'before-send', 'after-send'] as const;
-export type FailPoint = (typeof failPoints)[number];
-
-/** Thrown at a fail point to crash the process in the middle of a step. The simulator catches it. */
-export class FailPointCrash extends Error {
-  readonly process: Process;
-
-  constructor(process: Process) {
-    super(`${process.spec.name} crashes at a fail point`);
-    this.process = process;
-  }
-}
-
 type SuspendReason = 'paused' | 'stalled' | 'slow';
 
 /** A slowed process gets one time slice in each period. */
@@ -99,7 +82,7 @@ export class Process {
   /** The reasons why the process is suspended. `#slowGeneration` invalidates the timers of an earlier `slow`. */
   readonly #suspendReasons = new Set<SuspendReason>();
   #slowGeneration = 0;
-  #failPoint: { readonly point: FailPoint; left: number } | undefined;
+
   /** A new cluster's disks are blank. `undefined` means that the disk was lost. */
   #disk: PersistentState | undefined = { term: null };
 
@@ -156,15 +139,9 @@ export class Process {
     const ports: Ports = {
       now: () => this.#sim.now(),
       wakeAt: (at, wake) => this.#sim.wakeAt(at, wake),
-      transmit: (envelope, at, sender) => {
-        this.#reachFailPoint('before-send');
-        this.#sim.transmit(envelope, at, sender);
-        this.#reachFailPoint('after-send');
-      },
+      transmit: (envelope, at, sender) => this.#sim.transmit(envelope, at, sender),
       persist: (state) => {
-        this.#reachFailPoint('before-persist');
         this.#disk = state;
-        this.#reachFailPoint('after-persist');
       },
       publish: this.#sim.publish,
     };
@@ -174,22 +151,6 @@ export class Process {
       ports,
     );
     this.#sim.connect(this);
-  }
-
-  /**
-   * Makes the process crash when it reaches `point` for the `nth` time from now. The remaining effects of that step are
-   * lost.
-   */
-  failAt(point: FailPoint, nth: number): void {
-    this.#failPoint = { point, left: nth };
-  }
-
-  #reachFailPoint(point: FailPoint): void {
-    if (this.#failPoint?.point !== point || !this.up) return;
-    this.#failPoint.left -= 1;
-    if (this.#failPoint.left > 0) return;
-    this.#failPoint = undefined;
-    throw new FailPointCrash(this);
   }
 
   /** Like SIGKILL: the state, timers, clock correction and injected faults are lost. The oscillator continues. */

@@ -10,13 +10,13 @@ import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
 import { MessageCounter } from '../../runtime/driver/counts.ts';
 import type { Envelope, Sender } from '../../runtime/driver/ports.ts';
-import { type ScheduledTask, TaskQueue } from '../../runtime/driver/task-queue.ts';
+import { TaskQueue } from '../../runtime/driver/task-queue.ts';
 import type { Lie } from '../../runtime/faults/lies.ts';
 import type { LinkRule } from '../../runtime/faults/link-rules.ts';
 import { Links, type OutcomeOverride } from '../../runtime/faults/links.ts';
 import type { LinkFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
-import { FailPointCrash, Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';
+import { Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';
 import { type PlannedWork, WorkLimit } from './work-limit.ts';
 
 export interface SimulatorSetup {
@@ -151,19 +151,10 @@ export class Simulator implements ProcessEnvironment {
     for (let task = this.#tasks.take(until); task !== undefined; task = this.#tasks.take(until)) {
       this.#work.countStep(task.at);
       this.#now = task.at;
-      this.#runTask(task);
+      task.run();
       if (isOver()) return;
     }
     this.#now = until;
-  }
-
-  #runTask(task: ScheduledTask): void {
-    try {
-      task.run();
-    } catch (error) {
-      if (!(error instanceof FailPointCrash)) throw error;
-      error.process.crash();
-    }
   }
 
   wakeAt(at: TrueTime, wake: () => void): void {

@@ -10,15 +10,58 @@ import { electionNames } from '../../../../shared/algorithms/elections/index.ts'
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
-import { later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
+import { elapsed, later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
 import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
-import { failPoints } from '../../../../shared/simulation/simulator/process.ts';
+import type { Process } from '../../../../shared/simulation/simulator/process.ts';
 import { type RandomClusterOptions, randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import type { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
 import { isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
 
 const killedAt = seconds(5);
 const restartedAt = seconds(9);
+
+const failPoints = ['before-persist', 'after-persist', 'before-send', 'after-send'] as const;
+
+/** Leaves a step in its middle, so that its remaining effects are lost. */
+class Crash extends Error {
+  readonly process: Process;
+
+  constructor(process: Process) {
+    super(`${process.spec.name} crashes at a fail point`);
+    this.process = process;
+  }
+}
+
+/** Makes a running process throw a `Crash` when it reaches `point` for the `nth` time from now. */
+function failAt(sim: Simulator, process: Process, point: (typeof failPoints)[number], nth: number): void {
+  const host = process.host ?? expect.fail('the process is down');
+  const [persist, transmit] = [host.persist.bind(host), sim.transmit.bind(sim)];
+  let left = nth;
+  const reach = (reached: typeof point): void => {
+    if (reached === point && --left === 0) throw new Crash(process);
+  };
+  host.persist = (state, inBackground) => {
+    reach('before-persist');
+    persist(state, inBackground);
+    reach('after-persist');
+  };
+  sim.transmit = (envelope, at, sender) => {
+    if (sender === host) reach('before-send');
+    transmit(envelope, at, sender);
+    if (sender === host) reach('after-send');
+  };
+}
+
+function runUntil(sim: Simulator, end: TrueTime): void {
+  try {
+    sim.run(elapsed(sim.now(), end));
+  } catch (error) {
+    if (!(error instanceof Crash)) throw error;
+    error.process.crash();
+    runUntil(sim, end);
+  }
+}
 
 /** Returns the bugs found, and the number of crashes at a fail point. */
 function runWithFailPoints(
@@ -39,7 +82,7 @@ function runWithFailPoints(
     const point = failPoints[seed % failPoints.length] ?? 'after-persist';
     const max = point.endsWith('send') ? 120 : 2;
     for (const id of others.filter(() => random() < 0.5))
-      sim.process(id).failAt(point, 1 + Math.floor(between(random, 0, max)));
+      failAt(sim, sim.process(id), point, 1 + Math.floor(between(random, 0, max)));
   });
   for (let time: number = killedAt; time < restartedAt; time += 200_000)
     at(time + 100_000, () => {
@@ -50,7 +93,7 @@ function runWithFailPoints(
   at(restartedAt, () => {
     for (const id of ids) sim.process(id).start();
   });
-  sim.run(scenario.span);
+  runUntil(sim, later(0 as TrueTime, scenario.span));
   return {
     bugs: checkers
       .verdicts(sim.now())

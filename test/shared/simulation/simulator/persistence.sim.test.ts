@@ -82,29 +82,3 @@ it.each(['classic', 'safe'] satisfies Mode[])(
     expect([...voted].sort()).toEqual(mode === 'safe' ? votes.toSorted() : []);
   },
 );
-
-it('a node crashes at the given occurrence of a fail point', () => {
-  const sentBeforeCrash = (nth: number): number => {
-    let sent = 0;
-    const sim = new Simulator({
-      observe: ({ kind, node: of }) => {
-        if (kind === 'message.sent' && of === 1) sent += 1;
-      },
-      seed: 1,
-      rules: [],
-      processes: [1, 2].map((id) => ({
-        id: nodeId(id),
-        name: `p${id}`,
-        role: 'member',
-        protocol: node({ role: 'member', clock: 'cristian', cristian, berkeley }),
-        offset: none,
-        drift: ppm(0),
-      })),
-    });
-    sim.process(nodeId(1)).failAt('after-send', nth);
-    sim.run(seconds(30));
-    expect(sim.process(nodeId(1)).up).toBe(false);
-    return sent;
-  };
-  expect(sentBeforeCrash(5) - sentBeforeCrash(4)).toBe(1);
-});
