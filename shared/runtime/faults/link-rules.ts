@@ -146,7 +146,3 @@ const matches = (rule: LinkRule, packet: Packet, stateOf: (rule: LinkRule) => Li
   (rule.to?.includes(packet.to) ?? true) &&
   (rule.message === undefined || selectsMessage(rule.message, packet.kind)) &&
   (rule.nth === undefined || ++stateOf(rule).matched === rule.nth);
-
-/** Rules that cut all frames between the sides, in both directions. Frames within a side pass. */
-export const partitionRulesOf = (sides: readonly (readonly NodeId[])[]): readonly LinkRule[] =>
-  sides.flatMap((from, i) => sides.filter((_, j) => j !== i).map((to): LinkRule => ({ from, to, does: 'cut' })));

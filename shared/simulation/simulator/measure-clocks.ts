@@ -29,11 +29,10 @@ import {
   runEachSeed,
   sumOf,
   totalMessagesOf,
-  wholeBatchOf,
 } from './batches.ts';
 import { type CommitWaitFigures, measureCommitWait } from './commit-wait.ts';
 import { Simulator } from './simulator.ts';
-import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
+import { runInSlices, type Sliced, withVerdictsSoFar } from './slices.ts';
 
 export interface ClockExperiment extends Experiment {
   readonly clock: ClockAlgorithmName;
@@ -100,9 +99,6 @@ interface ReadingSums {
   squaredErrors: number;
   maxError: number;
 }
-
-export const measureClocks = (experiment: ClockExperiment): MeasuredClocks =>
-  combineClockBatches(experiment, [runToEnd(runClockBatch(experiment, wholeBatchOf(experiment)))]);
 
 /**
  * The runs of a batch share a checker, which explains a violation by the broken assumptions of any of them. Every run

@@ -44,11 +44,10 @@ import {
   runEachSeed,
   sumOf,
   totalMessagesOf,
-  wholeBatchOf,
 } from './batches.ts';
 import { findNewestLeader } from './newest-leader.ts';
 import { Simulator } from './simulator.ts';
-import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
+import { runInSlices, type Sliced, withVerdictsSoFar } from './slices.ts';
 
 export interface ElectionExperiment extends Experiment {
   readonly algorithm: Algorithm;
@@ -76,14 +75,6 @@ export interface ElectionBatch extends BatchResult, Pick<MeasuredElection, 'lead
   /** The number of runs that ended too early for the members to agree. */
   readonly earlyEnds: number;
 }
-
-export const measureElection = (
-  experiment: ElectionExperiment,
-  observe?: (event: HistoryEvent) => void,
-): MeasuredElection =>
-  combineElectionBatches(experiment, [
-    runToEnd(runElectionBatch(experiment, wholeBatchOf(experiment), observe)) as ElectionBatch,
-  ]);
 
 /**
  * Returns `undefined` if it is stopped before the first election can have finished, because the counts would then

@@ -43,10 +43,9 @@ import {
   runEachSeed,
   sumOf,
   totalMessagesOf,
-  wholeBatchOf,
 } from './batches.ts';
 import { Simulator } from './simulator.ts';
-import { runInSlices, runToEnd, type Sliced, withVerdictsSoFar } from './slices.ts';
+import { runInSlices, type Sliced, withVerdictsSoFar } from './slices.ts';
 
 export interface MutexExperiment extends Experiment {
   /**
@@ -102,9 +101,6 @@ export interface MutexBatch extends BatchResult, Pick<MeasuredMutex, 'messages' 
   readonly bypasses: readonly MutexFigures['bypass'][];
   readonly totals: Readonly<Record<'entries' | 'overlaps' | 'checkedEntries' | 'cost' | 'pending', number>>;
 }
-
-export const measureMutex = (experiment: MutexExperiment, observe?: (event: HistoryEvent) => void): MeasuredMutex =>
-  combineMutexBatches(experiment, [runToEnd(runMutexBatch(experiment, wholeBatchOf(experiment), observe))]);
 
 const lockOf = ({ lock, delay }: MutexExperiment): MutexConfig =>
   mutexConfigOf({ workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold }, ...lock }, delay);

@@ -1,4 +1,5 @@
 /** A random cluster with random faults. Everything derives from one seed, so the seed is enough to reproduce a run. */
+
 import type { Average } from '../../../shared/algorithms/clocks/berkeley/averaging-rules.ts';
 import type { Estimator } from '../../../shared/algorithms/clocks/cristian/estimators.ts';
 import { type Discipline, disciplineNames } from '../../../shared/algorithms/clocks/disciplines/index.ts';
@@ -6,7 +7,7 @@ import type { NodeId } from '../../../shared/core/protocol.ts';
 import { between, pick, type Random, stream } from '../../../shared/core/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../../shared/core/time.ts';
 import type { Delay } from '../../../shared/runtime/faults/delay.ts';
-import { partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../shared/runtime/faults/types.ts';
 import { type Clock, ClockCluster } from './clock-cluster.ts';
 
 const span = seconds(24);
@@ -63,7 +64,7 @@ export function runRandomClocks(seed: number, clocksFail = false): ClockCluster 
     const cut = randomInt(random, 1, cluster.ids.length - 1);
     const sides = [cluster.ids.slice(0, cut), cluster.ids.slice(cut)];
     const at = randomDuration(random, span);
-    cluster.at(at, () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...rules]));
+    cluster.at(at, () => cluster.sim.setLinkRules([...rulesOfFault({ verb: 'partition', sides }), ...rules]));
     cluster.at(sum(at, randomDuration(random, seconds(10))), () => cluster.sim.setLinkRules(rules));
   }
   return cluster.run(span, milliseconds(250));

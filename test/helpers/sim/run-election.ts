@@ -2,7 +2,8 @@ import type { Algorithm } from '../../../shared/algorithms/elections/config.ts';
 import { milliseconds } from '../../../shared/core/time.ts';
 import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { type ElectionExperiment, measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
+import type { ElectionExperiment } from '../../../shared/simulation/simulator/measure-election.ts';
+import { measureElection } from './measure.ts';
 
 /** Simulates one election among the nodes 1 to `nodes`. The keys of `counts` lack the algorithm's name, as in `election`. */
 export const runElection = (

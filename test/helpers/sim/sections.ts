@@ -6,12 +6,9 @@ import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import type { Run, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
-import {
-  type MeasuredMutex,
-  type MutexExperiment,
-  measureMutex,
-} from '../../../shared/simulation/simulator/measure-mutex.ts';
+import type { MeasuredMutex, MutexExperiment } from '../../../shared/simulation/simulator/measure-mutex.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { measureMutex } from './measure.ts';
 
 type Options = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;
 

@@ -27,7 +27,8 @@ import {
   type TrueTime,
 } from '../../../shared/core/time.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../shared/runtime/faults/types.ts';
 import { node, type Role } from '../../../shared/runtime/node/node.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
 
@@ -172,7 +173,10 @@ export class FaultyLockRun {
     this.#log(`split ${side.join('+')} off ${when}`);
     this.#at(from, () => {
       this.#cuts += 1;
-      this.#sim.setLinkRules([...partitionRulesOf([[...rest, ledger], side]), ...this.#links]);
+      this.#sim.setLinkRules([
+        ...rulesOfFault({ verb: 'partition', sides: [[...rest, ledger], side] }),
+        ...this.#links,
+      ]);
     });
     this.#at(over, () => {
       this.#cuts -= 1;

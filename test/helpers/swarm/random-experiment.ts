@@ -1,4 +1,5 @@
 /** Draws experiments of `simulate` from the whole range of every option. Only their total size is limited. */
+
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../shared/core/random.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
@@ -8,9 +9,7 @@ import {
   estimateElectionSteps,
   estimateMutexSteps,
 } from '../../../shared/simulation/simulator/experiment-size.ts';
-import { measureClocks } from '../../../shared/simulation/simulator/measure-clocks.ts';
-import { measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
-import { measureMutex } from '../../../shared/simulation/simulator/measure-mutex.ts';
+import { measureClocks, measureElection, measureMutex } from '../sim/measure.ts';
 
 const hour = 3_600e6;
 

@@ -1,10 +1,11 @@
 /** A verdict names the fault that led to the violation. If several can have done so, the probable one comes first. */
+
 import { expect, it } from 'vitest';
 import { causesOf, describeVerdict } from '../../../shared/checkers/verdict.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
 import { checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
-import { measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { measureElection } from '../../helpers/sim/measure.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 
 const verdictOn = (rule, fields) => verdictsOf(runScenario(scenarioOf(fields))).find((found) => found.rule === rule);

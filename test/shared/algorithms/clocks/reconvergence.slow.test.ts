@@ -1,9 +1,11 @@
 /** If the clocks of a group diverge without a clock fault, the next leader synchronises them again. */
+
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
+import type { LinkRule } from '../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import { ElectionCluster, links } from '../../../helpers/sim/election-cluster.ts';
 
 describe('a group converges again', () => {
@@ -42,10 +44,13 @@ describe('a group converges again', () => {
     const cluster = new ElectionCluster({ size: 4, driftOf: (id) => 80 * (id % 2) - 40 });
     cluster.run(seconds(8));
     cluster.sim.setLinkRules([
-      ...partitionRulesOf([
-        [nodeId(1), nodeId(3)],
-        [nodeId(2), nodeId(4)],
-      ]),
+      ...rulesOfFault({
+        verb: 'partition',
+        sides: [
+          [nodeId(1), nodeId(3)],
+          [nodeId(2), nodeId(4)],
+        ],
+      }),
       ...links,
     ]);
     cluster.run(seconds(span));

@@ -2,15 +2,13 @@
  * Tries every cluster of up to ten nodes (seven without a budget), every set of up to three crashed nodes, and every
  * initiator. The message cost must match the closed form, and the highest live node must win.
  */
+
 import { describe, expect, it } from 'vitest';
 import { microseconds, milliseconds } from '../../../../shared/core/time.ts';
 import { constantDelay, type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import {
-  type ElectionExperiment,
-  type MeasuredElection,
-  measureElection,
-} from '../../../../shared/simulation/simulator/measure-election.ts';
+import type { ElectionExperiment, MeasuredElection } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { algorithms, ringAlgorithms } from '../../../helpers/sim/election-cluster.ts';
+import { measureElection } from '../../../helpers/sim/measure.ts';
 import { amount } from '../../../helpers/swarm/swarm.ts';
 
 const lan: Delay = uniformDelay(milliseconds(5), milliseconds(25));

@@ -14,7 +14,8 @@ import { nodeId } from '../../../../shared/core/protocol.ts';
 import { between, pick, type Random, stream } from '../../../../shared/core/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
+import type { LinkRule } from '../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import type { ClockAlgorithmName, MemberState } from '../../../../shared/runtime/node/node.ts';
 import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
 import { isReplay, swarm } from '../../../helpers/swarm/swarm.ts';
@@ -81,7 +82,10 @@ function injectFault(cluster: ElectionCluster, random: Random, at: Duration, usu
     case 4: {
       const side = cluster.ids.filter(() => random() < 0.5);
       const rest = cluster.ids.filter((other) => !side.includes(other));
-      const cut = random() < 0.3 ? [{ from: side, to: rest, does: 'cut' } as const] : partitionRulesOf([side, rest]);
+      const cut =
+        random() < 0.3
+          ? [{ from: side, to: rest, does: 'cut' } as const]
+          : rulesOfFault({ verb: 'partition', sides: [side, rest] });
       cluster
         .at(at, () => cluster.sim.setLinkRules([...cut, ...usual]))
         .at(over, () => cluster.sim.setLinkRules(usual));

@@ -1,9 +1,10 @@
 /** Elections under common faults: the leader is killed, paused or cut off, and returns. */
+
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '../../../../shared/algorithms/elections/config.ts';
 import { compareTerms, type NodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
-import { partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import { algorithms, ElectionCluster, links } from '../../../helpers/sim/election-cluster.ts';
 
 const modes: readonly Mode[] = ['classic', 'safe'];
@@ -93,7 +94,7 @@ describe('a partition of three and seven', () => {
     const cluster = new ElectionCluster({ size: 10, election: { mode } });
     const sides = [cluster.ids.slice(7), cluster.ids.slice(0, 7)];
     return cluster
-      .at(seconds(5), () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...links]))
+      .at(seconds(5), () => cluster.sim.setLinkRules([...rulesOfFault({ verb: 'partition', sides }), ...links]))
       .at(seconds(15), () => cluster.sim.setLinkRules(links));
   };
 
@@ -210,7 +211,7 @@ it('a node whose own election failed and was postponed follows a leader again', 
   const [, , , four, five] = cluster.ids as [NodeId, NodeId, NodeId, NodeId, NodeId];
   cluster.run(seconds(8));
   for (let i = 0; i < 4; i += 1) {
-    cluster.sim.setLinkRules([...partitionRulesOf([[four], [five]]), ...links]);
+    cluster.sim.setLinkRules([...rulesOfFault({ verb: 'partition', sides: [[four], [five]] }), ...links]);
     cluster.startElection(3);
     cluster.run(milliseconds(600));
     cluster.sim.setLinkRules(links);

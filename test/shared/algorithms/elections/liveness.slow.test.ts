@@ -1,4 +1,5 @@
 /** Elections end with a leader when several start at once, and when a high node can send but not receive. */
+
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
@@ -6,9 +7,9 @@ import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
-import { measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
+import { measureElection } from '../../../helpers/sim/measure.ts';
 
 it.each([
   { seed: 13, runs: 1 },

@@ -1,12 +1,14 @@
 /** Mutation tests of the election checker, with common implementation mistakes. They show that the checker can fail. */
+
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { type Input, type Member, nodeId, type Protocol } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
 import type { Node } from '../../../../shared/runtime/node/node.ts';
-import { type ElectionExperiment, measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
+import type { ElectionExperiment } from '../../../../shared/simulation/simulator/measure-election.ts';
 import { ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
+import { measureElection } from '../../../helpers/sim/measure.ts';
 
 type Mutation = (protocol: Protocol<Node>) => Protocol<Node>;
 const correct: Mutation = (protocol) => protocol;

@@ -2,9 +2,10 @@
  * The election of the BSD `timed` daemon: the first candidate becomes leader and stays leader. If two nodes lead after
  * a partition, one quits.
  */
+
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../../../shared/core/time.ts';
-import { partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 import { ElectionCluster, links } from '../../../helpers/sim/election-cluster.ts';
 
 const cluster = (seed: number): ElectionCluster =>
@@ -42,7 +43,10 @@ describe('the timed election', () => {
     let conflicts = 0;
     for (const seed of seeds) {
       const running = cluster(seed).run(seconds(8));
-      running.sim.setLinkRules([...partitionRulesOf([running.ids.slice(0, 2), running.ids.slice(2)]), ...links]);
+      running.sim.setLinkRules([
+        ...rulesOfFault({ verb: 'partition', sides: [running.ids.slice(0, 2), running.ids.slice(2)] }),
+        ...links,
+      ]);
       running.run(seconds(8));
       expect(running.leaders()).toHaveLength(2);
       running.sim.setLinkRules(links);

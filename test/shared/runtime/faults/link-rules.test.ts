@@ -3,7 +3,8 @@ import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { applyLinkRules, type LinkRule, partitionRulesOf } from '../../../../shared/runtime/faults/link-rules.ts';
+import { applyLinkRules, type LinkRule } from '../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
 
 const one = nodeId(1);
 const two = nodeId(2);
@@ -57,7 +58,7 @@ describe('a message', () => {
 });
 
 describe('a partition', () => {
-  const rules = partitionRulesOf([[one, two], [three], [four]]);
+  const rules = rulesOfFault({ verb: 'partition', sides: [[one, two], [three], [four]] });
   const passes = (from: NodeId, to: NodeId) => outcomeOf(rules, packet(from, to)).kind === 'deliver';
 
   it('cuts every pair of sides, in both directions', () => {

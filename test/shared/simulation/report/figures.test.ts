@@ -1,4 +1,5 @@
 /** The figures that are used to compare runs. */
+
 import { expect, it } from 'vitest';
 import { milliseconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
@@ -6,8 +7,8 @@ import { figuresOf } from '../../../../shared/simulation/report/figures.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
-import { measureMutex } from '../../../../shared/simulation/simulator/measure-mutex.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { measureMutex } from '../../../helpers/sim/measure.ts';
 
 const runNamed = (name: string) => {
   const run = runScenario(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name));

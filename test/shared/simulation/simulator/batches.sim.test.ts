@@ -2,6 +2,7 @@
  * An experiment gives the same bytes whether its runs form one batch or several, and a stopped batch gives a sound
  * result.
  */
+
 import { describe, expect, it } from 'vitest';
 import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
@@ -15,22 +16,20 @@ import {
   type ClockExperiment,
   canSplitClockRuns,
   combineClockBatches,
-  measureClocks,
   runClockBatch,
 } from '../../../../shared/simulation/simulator/measure-clocks.ts';
 import {
   combineElectionBatches,
   type ElectionExperiment,
-  measureElection,
   runElectionBatch,
 } from '../../../../shared/simulation/simulator/measure-election.ts';
 import {
   combineMutexBatches,
   type MutexExperiment,
-  measureMutex,
   runMutexBatch,
 } from '../../../../shared/simulation/simulator/measure-mutex.ts';
 import { runToEnd, type Sliced } from '../../../../shared/simulation/simulator/slices.ts';
+import { measureClocks, measureElection, measureMutex } from '../../../helpers/sim/measure.ts';
 
 const common = { nodes: 4, delay: uniformDelay(milliseconds(5), milliseconds(25)), loss: 0, runs: 5, seed: 3 };
 const clocks: ClockExperiment = {

@@ -1,9 +1,10 @@
 /** The same seed gives the same run, byte for byte, so every simulation result can be reproduced. */
+
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { microseconds } from '../../../../shared/core/time.ts';
-import { measureClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
 import { oneReading } from '../../../helpers/sim/clock-experiment.ts';
+import { measureClocks } from '../../../helpers/sim/measure.ts';
 import { runRandomClocks } from '../../../helpers/sim/random-clocks.ts';
 
 const hash = (seed: number): string =>

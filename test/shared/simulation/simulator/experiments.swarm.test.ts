@@ -1,12 +1,11 @@
 /** Random experiments of `simulate`. None has a bug, and slow links alone stop none. */
+
 import { expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { parseDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
-import { measureClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
-import { measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
-import { measureMutex } from '../../../../shared/simulation/simulator/measure-mutex.ts';
+import { measureClocks, measureElection, measureMutex } from '../../../helpers/sim/measure.ts';
 import { drawExperiment, experimentKinds } from '../../../helpers/swarm/random-experiment.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 

@@ -1,12 +1,11 @@
 /** Experiments of `simulate` at the ends of their options' ranges. */
+
 import { expect, it } from 'vitest';
 import { parseDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
-import { measureClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
-import { measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
-import { measureMutex } from '../../../../shared/simulation/simulator/measure-mutex.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { measureClocks, measureElection, measureMutex } from '../../../helpers/sim/measure.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
 
 const common = { nodes: 5, down: [], delay: parseDelay('constant:10ms'), loss: 0, runs: 1, seed: 1 };

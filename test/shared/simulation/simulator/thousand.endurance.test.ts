@@ -2,11 +2,11 @@
  * The simulator at its maximum of a thousand members: one election and one Berkeley round, each with the message cost
  * from its paper.
  */
+
 import { expect, test } from 'vitest';
 import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { measureClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
-import { measureElection } from '../../../../shared/simulation/simulator/measure-election.ts';
+import { measureClocks, measureElection } from '../../../helpers/sim/measure.ts';
 
 const common = { nodes: 1_000, loss: 0, runs: 1, seed: 1 };
 

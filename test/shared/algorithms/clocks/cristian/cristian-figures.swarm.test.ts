@@ -1,14 +1,15 @@
 /**
  * Cristian's algorithm in numbers: its theoretical bounds and errors, measured over thousands of simulated readings.
  */
+
 import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../../../shared/core/protocol.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { constantDelay, uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import type { LinkRule } from '../../../../../shared/runtime/faults/link-rules.ts';
-import { measureClocks } from '../../../../../shared/simulation/simulator/measure-clocks.ts';
 import { ClockCluster, delayed, lan } from '../../../../helpers/sim/clock-cluster.ts';
 import { oneReading as usual } from '../../../../helpers/sim/clock-experiment.ts';
+import { measureClocks } from '../../../../helpers/sim/measure.ts';
 import { amount } from '../../../../helpers/swarm/swarm.ts';
 
 const [client, server] = [nodeId(1), nodeId(2)] as const;

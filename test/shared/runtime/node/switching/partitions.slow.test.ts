@@ -1,11 +1,12 @@
 /**
  * A switch is requested during a partition. After it heals, all members run the same algorithms and follow one leader.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../../../../shared/algorithms/elections/config.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { seconds } from '../../../../../shared/core/time.ts';
-import { partitionRulesOf } from '../../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../../shared/runtime/faults/types.ts';
 import type { Choice, MemberState } from '../../../../../shared/runtime/node/node.ts';
 import { algorithms, ElectionCluster, links } from '../../../../helpers/sim/election-cluster.ts';
 
@@ -20,7 +21,7 @@ function partitionedCluster(
   const cluster = new ElectionCluster({ seed, size: 5, election });
   const sides = [side.map(nodeId), cluster.ids.filter((id) => !side.includes(id))];
   return cluster
-    .at(seconds(5), () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...links]))
+    .at(seconds(5), () => cluster.sim.setLinkRules([...rulesOfFault({ verb: 'partition', sides }), ...links]))
     .at(seconds(12), () => cluster.sim.setLinkRules(links));
 }
 

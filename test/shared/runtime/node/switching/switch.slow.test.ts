@@ -10,7 +10,8 @@ import { isFailure } from '../../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../../../shared/runtime/faults/link-rules.ts';
+import type { LinkRule } from '../../../../../shared/runtime/faults/link-rules.ts';
+import { rulesOfFault } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { type Choice, type MemberState, node, type Role } from '../../../../../shared/runtime/node/node.ts';
 import { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
@@ -176,7 +177,7 @@ describe('a switch of the lock', () => {
   });
   it('completes if the leader crashes during the switch', () => {
     const cluster = new Cluster();
-    cluster.sim.setLinkRules([...partitionRulesOf([[nodeId(5)], [nodeId(1)]]), ...links]);
+    cluster.sim.setLinkRules([...rulesOfFault({ verb: 'partition', sides: [[nodeId(5)], [nodeId(1)]] }), ...links]);
     cluster.requestSwitch({ mutex: 'central-lease' });
     cluster.sim.run(milliseconds(20));
     cluster.sim.process(nodeId(5)).crash();
@@ -252,7 +253,10 @@ describe('a member that missed a switch', () => {
   });
   it('adopts the later setup if two leaders switched during a partition', () => {
     const cluster = new Cluster();
-    cluster.sim.setLinkRules([...partitionRulesOf([members.slice(0, 3), members.slice(3)]), ...links]);
+    cluster.sim.setLinkRules([
+      ...rulesOfFault({ verb: 'partition', sides: [members.slice(0, 3), members.slice(3)] }),
+      ...links,
+    ]);
     cluster
       .run(5)
       .requestSwitch({ clock: 'cristian' })
