@@ -1,8 +1,10 @@
 /** Plays a correct program that drops, repeats or misdirects one message, in a step that is known. */
+
 import { pick, stream } from '../../shared/core/random.ts';
 import type { Launch } from '../../shared/runtime/program/process.ts';
-import { assignments, runTrial } from '../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../shared/teaching/assignments/run-trial.ts';
 import { assignmentNames, type Failure } from '../../shared/teaching/assignments/types.ts';
+import { assignments } from '../helpers/built-in-assignments.ts';
 import { launcher } from '../helpers/unit/fake.ts';
 import { variants } from '../helpers/unit/variants.ts';
 import { launchInProcess } from './examples.ts';

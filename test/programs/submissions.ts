@@ -1,11 +1,14 @@
 /** Programs in the style of students' work, with the score that each must get. */
+
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { createProgramLauncher, type ProgramLauncher } from '../../services/common/program/launcher.ts';
 import type { Launch } from '../../shared/runtime/program/process.ts';
-import { assignments, runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../shared/teaching/assignments/stage-trials.ts';
 import type { AssignmentName, Failure } from '../../shared/teaching/assignments/types.ts';
+import { assignments } from '../helpers/built-in-assignments.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { type Solution, toSolution } from './solutions.ts';
 

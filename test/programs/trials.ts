@@ -1,6 +1,7 @@
 /** Names one trial of a built-in assignment. */
-import { assignments, trialsOf } from '../../shared/teaching/assignments/index.ts';
+import { trialsOf } from '../../shared/teaching/assignments/stage-trials.ts';
 import type { AssignmentName, Stage, Trial } from '../../shared/teaching/assignments/types.ts';
+import { assignments } from '../helpers/built-in-assignments.ts';
 
 export function trialOf(name: AssignmentName, stageName: string, seed = 1, repeat = false): Trial {
   const assignment = assignments[name];

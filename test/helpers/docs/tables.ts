@@ -5,6 +5,7 @@
  * The registries do not have a text for everything. A cell that is `written` is therefore copied from the page, and is
  * edited there.
  */
+
 import { readFileSync } from 'node:fs';
 import { Help } from 'commander';
 import { parse } from 'yaml';
@@ -26,9 +27,9 @@ import { messages } from '../../../shared/runtime/wire/messages.ts';
 import { scenarioFileSchema } from '../../../shared/simulation/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../../shared/simulation/scenario/file/json-schema.ts';
 import { assignmentFileSchema } from '../../../shared/teaching/assignments/folder/fields.ts';
-import { assignments } from '../../../shared/teaching/assignments/index.ts';
 import { assignmentInvariants } from '../../../shared/teaching/assignments/invariants.ts';
 import { describeSpecialCases } from '../../../shared/teaching/assignments/stages/special-cases.ts';
+import { assignments } from '../built-in-assignments.ts';
 import { loadProgram } from '../interface/source.ts';
 import { composeVariables } from '../interface/variables.ts';
 

@@ -2,13 +2,14 @@
  * The names that users' programs can rely on. Each is its place followed by its own word, such as
  * `lockstep up --nodes` or `json state nodes.clock.errorUs`.
  */
+
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import * as javascript from '../../../services/starter/javascript/lockstep.mjs';
 import { metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import { assignments } from '../../../shared/teaching/assignments/index.ts';
+import { assignments } from '../built-in-assignments.ts';
 import { generators } from '../docs/tables.ts';
 import { packageJson, root } from './cli.ts';
 import { keyPaths } from './key-paths.ts';

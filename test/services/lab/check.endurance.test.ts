@@ -2,10 +2,11 @@
  * `lockstep check`, `grade`, `run --program` and `bench check` with Python programs, as students and lecturers use
  * them.
  */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { assignments } from '../../../shared/teaching/assignments/index.ts';
+import { assignments } from '../../helpers/built-in-assignments.ts';
 import { isRunning } from '../../helpers/integration/is-running.ts';
 import { waitForExit } from '../../helpers/integration/lab/command-line.ts';
 import { createWorkspace, prototypeSource, silentBully, suggestedCommand } from '../../programs/workspace.ts';

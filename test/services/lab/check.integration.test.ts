@@ -5,7 +5,7 @@
 
 import { expect, test } from 'vitest';
 import { createPool } from '../../../services/lab/check/pool.ts';
-import { assignments } from '../../../shared/teaching/assignments/index.ts';
+import { assignments } from '../../helpers/built-in-assignments.ts';
 import { trialOf } from '../../programs/trials.ts';
 import { createWorkspace } from '../../programs/workspace.ts';
 

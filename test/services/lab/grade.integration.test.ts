@@ -2,11 +2,12 @@
  * `grade`, and the options of `check` for graders, from end to end. test/services/lab/grade/messy-class.endurance.test.ts has a whole
  * class.
  */
+
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { assignments } from '../../../shared/teaching/assignments/index.ts';
+import { assignments } from '../../helpers/built-in-assignments.ts';
 import { isRunning } from '../../helpers/integration/is-running.ts';
 import { readTree } from '../../programs/messy-class.ts';
 import { programOf, twoStages } from '../../programs/whole-submissions.ts';

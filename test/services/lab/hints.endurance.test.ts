@@ -1,9 +1,11 @@
 /** A hint says what the faulty step did. Each hint about a logical clock is followed, and the program must then pass. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createProgramLauncher } from '../../../services/common/program/launcher.ts';
 import { loadAssignment } from '../../../services/lab/check/assignment.ts';
-import { runTrial, trialsOf } from '../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../shared/teaching/assignments/stage-trials.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 import { launchInProcess } from '../../programs/examples.ts';
 import { findFalseStatements } from '../../programs/hint-oracle.ts';

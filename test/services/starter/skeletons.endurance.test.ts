@@ -2,6 +2,7 @@
  * Every skeleton runs, and fails its first stage on the algorithm's own invariant. The TypeScript files compile as the
  * task says.
  */
+
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -9,8 +10,10 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { createProgramLauncher } from '../../../services/common/program/launcher.ts';
 import { skeletonOf } from '../../../services/starter/kit.ts';
 import { languages } from '../../../services/starter/languages.ts';
-import { assignments, runTrial, trialsOf } from '../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../shared/teaching/assignments/stage-trials.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
+import { assignments } from '../../helpers/built-in-assignments.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 import { python } from '../../programs/solutions.ts';
 import { answerMs } from '../../programs/submissions.ts';

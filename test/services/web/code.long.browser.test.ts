@@ -1,17 +1,18 @@
 /** The Code view on the static site: Python, endless loops, the keyboard, and the same results as `lockstep check`. */
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { assignments } from '../../../shared/teaching/assignments/index.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { bullyInJavaScript, type CodeView, codeViewOf } from '../../helpers/browser/code-view.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
 import { type Site, serveSite } from '../../helpers/browser/site.ts';
+import { assignments } from '../../helpers/built-in-assignments.ts';
 
 const bullyInPython = readFileSync('test/programs/prototype/bully.py', 'utf8');
 

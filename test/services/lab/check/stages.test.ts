@@ -1,10 +1,11 @@
 /**
  * The result of a check depends on the seeds alone, and not on the number of threads or the order in which they finish.
  */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkStages } from '../../../../services/lab/check/stages.ts';
-import { assignments } from '../../../../shared/teaching/assignments/index.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 
 const { bully } = assignments;
 const [first, second, third] = bully.stages;

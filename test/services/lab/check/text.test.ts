@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { formatLetteredSteps, formatUsualMistakes } from '../../../../services/lab/check/text.ts';
-import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { trialOf } from '../../../programs/trials.ts';
 

@@ -9,7 +9,9 @@ import { readScenarioFile } from '../../../../services/lab/runner/scenario-sourc
 import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { assignments, runTrial, shrinkFailure } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { trialOf } from '../../../programs/trials.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-failures-'));

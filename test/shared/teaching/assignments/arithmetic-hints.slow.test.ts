@@ -1,6 +1,7 @@
 /** Small slips in a correct program get a hint that names them, and that is true of the run. */
+
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { findFalseStatements } from '../../../programs/hint-oracle.ts';
 import { trialOf } from '../../../programs/trials.ts';

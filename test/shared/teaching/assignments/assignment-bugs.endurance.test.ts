@@ -4,9 +4,12 @@
  * plays one of them. `FIRST_SEEDS=5,600` chooses others. It also plays the subtle bugs from all their first seeds, and
  * every wrong submission instead of the day's three.
  */
+
 import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { bugs, writeBug } from '../../../programs/bugs.ts';
 import {
   answerMs,

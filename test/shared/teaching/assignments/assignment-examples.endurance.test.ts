@@ -3,11 +3,14 @@
  * ten fixed first seeds, of which a day plays one. `EXAMPLE_SEEDS=200` plays that many seeds, and all ten first seeds.
  * The built-in elections also work if the lowest id wins.
  */
+
 import { describe, expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { builtInFolderOf } from '../../../../shared/teaching/assignments/catalogue.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
-import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { exampleNames } from '../../../../shared/teaching/assignments/types.ts';
 import { exampleBugs, launchInProcess } from '../../../programs/examples.ts';
 import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';

@@ -1,6 +1,8 @@
 /** Programs with one ordinary mistake fail the stages that they should, and no hint states what its run does not show. */
+
 import { expect, it } from 'vitest';
-import { assignments, shrinkFailure } from '../../../../shared/teaching/assignments/index.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { findFalseStatements } from '../../../programs/hint-oracle.ts';
 import { mistakes } from '../../../programs/mistakes.ts';

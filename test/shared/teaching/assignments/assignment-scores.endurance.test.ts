@@ -1,7 +1,10 @@
 /** Programs with another algorithm than their assignment asks for get these exact scores with the public seeds. */
+
 import { describe, expect, it, vi } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
-import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { answerMs, failuresOf, forkSubmission, wrongSubmissions } from '../../../programs/submissions.ts';
 

@@ -5,13 +5,16 @@
  * `SEEDS=20` plays all public seeds, and the whole check from each of 20 first seeds of the day. These are consecutive, so
  * their runs overlap, and each run is played once. The test prints a table of what it played.
  */
+
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { createPool } from '../../../../services/lab/check/pool.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
-import { assignments, runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { launcher } from '../../../helpers/unit/fake.ts';
 import { variants } from '../../../helpers/unit/variants.ts';
 import { launchInProcess } from '../../../programs/examples.ts';

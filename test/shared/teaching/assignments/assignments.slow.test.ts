@@ -5,7 +5,10 @@
 import { describe, expect, it } from 'vitest';
 import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { berkeley, bully, cristian, launcher, ricartAgrawala, send, timer } from '../../../helpers/unit/fake.ts';
 import { centralLock, changRoberts, edited, follow, lowestWins, variants } from '../../../helpers/unit/variants.ts';
 import { applyEdits, bugs } from '../../../programs/bugs.ts';

@@ -1,7 +1,9 @@
 /** Berkeley's crashed leader returns, and correct programs and stored folders keep their marks. */
+
 import { describe, expect, it } from 'vitest';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
-import { runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 import { trialOf } from '../../../programs/trials.ts';
 

@@ -3,9 +3,11 @@
  * that each hint is true. The record shows when one says less, or marks other steps: run vitest with `--update`, and read
  * the diff.
  */
+
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
-import { runTrial, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { bully, cristian, launcher, ricartAgrawala, send, timer } from '../../../helpers/unit/fake.ts';
 import { centralLock, changRoberts, edited, follow } from '../../../helpers/unit/variants.ts';
 import { exampleBugs, launchInProcess } from '../../../programs/examples.ts';

@@ -1,4 +1,5 @@
 /** Reading an assignment folder: its mistakes, the students' copy, and the scenarios that its stages draw. */
+
 import { describe, expect, it } from 'vitest';
 import { stream } from '../../../../shared/core/random.ts';
 import { readScenarioSource } from '../../../../shared/simulation/scenario/file/source.ts';
@@ -7,7 +8,9 @@ import { formatTimelineLine } from '../../../../shared/simulation/scenario/text.
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
 import { evaluateFormula } from '../../../../shared/teaching/assignments/formula.ts';
-import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { drawFromTemplate } from '../../../../shared/teaching/assignments/stages/template.ts';
 import { bully, launcher, send, timer } from '../../../helpers/unit/fake.ts';
 

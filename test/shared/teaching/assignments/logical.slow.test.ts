@@ -7,7 +7,10 @@ import { toScenarioFile } from '../../../../shared/simulation/scenario/file/writ
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
-import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { launcher, scenarioOf, send } from '../../../helpers/unit/fake.ts';
 import { guesses, launchLogical, logicalBugs, logicalVariants } from '../../../programs/logical.ts';
 import { failuresOf } from '../../../programs/submissions.ts';

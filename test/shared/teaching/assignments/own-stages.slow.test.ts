@@ -1,7 +1,10 @@
 /** What a lecturer's stage can require: each check passes the right algorithm, and fails the one that it is meant for. */
+
 import { describe, expect, it } from 'vitest';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
-import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { berkeley, bully, cristian, launcher, ricartAgrawala, send } from '../../../helpers/unit/fake.ts';
 import { centralLock, changRoberts, edited, follow } from '../../../helpers/unit/variants.ts';
 import { silentPrograms } from '../../../helpers/unit/wrong-algorithms.ts';

@@ -1,7 +1,7 @@
 /** The explanation for a report with secret seeds has no text and no number that the program chose. */
 
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { bully, cristian, launcher, send, timer } from '../../../helpers/unit/fake.ts';
 import { changRoberts, edited, follow } from '../../../helpers/unit/variants.ts';
 import { trialOf } from '../../../programs/trials.ts';

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
-import { runTrial, shrinkFailure, trialsOf } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
+import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
+import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { builtInStages } from '../../../../shared/teaching/assignments/stages/built-in.ts';
 import { findSpecialCase, specialCasesOf } from '../../../../shared/teaching/assignments/stages/special-cases.ts';
 import { launchInProcess } from '../../../programs/examples.ts';

@@ -1,6 +1,7 @@
 /** A special case has the faults that its description names, at the moments that the program's own steps decide. */
+
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { assignmentNames, exampleNames } from '../../../../shared/teaching/assignments/types.ts';
 import { launcher, ricartAgrawala } from '../../../helpers/unit/fake.ts';
 import { launchInProcess } from '../../../programs/examples.ts';

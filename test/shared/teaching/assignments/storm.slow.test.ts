@@ -1,8 +1,9 @@
 /** A program whose messages multiply fails after few steps, and one that stays within the limit on steps does not. */
+
 import { expect, it } from 'vitest';
 import { programLimits } from '../../../../shared/runtime/program/protocol.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { runTrial } from '../../../../shared/teaching/assignments/index.ts';
+import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { launcher, scenarioOf, send } from '../../../helpers/unit/fake.ts';
 import { trialOf } from '../../../programs/trials.ts';
 

@@ -1,13 +1,14 @@
 /** `lockstep new`: the files that it writes, and the files that it leaves alone. */
+
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { quoteArgument } from '../../../../../services/common/program/command.ts';
 import { skeletonOf } from '../../../../../services/starter/kit.ts';
 import { languages } from '../../../../../services/starter/languages.ts';
-import { assignments } from '../../../../../shared/teaching/assignments/index.ts';
 import { assignmentInvariants } from '../../../../../shared/teaching/assignments/invariants.ts';
 import { assignmentNames, exampleNames } from '../../../../../shared/teaching/assignments/types.ts';
+import { assignments } from '../../../../helpers/built-in-assignments.ts';
 import { lockstep, temporaryFolder } from '../../../../helpers/run-command.ts';
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
