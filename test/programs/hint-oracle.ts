@@ -6,7 +6,9 @@
 import { hintRules } from './hint-rules.ts';
 
 const idOf = (name) => Number(name.slice(1));
-const toUs = (text) => Number.parseFloat(text) * (text.endsWith('ms') ? 1e3 : 1e6);
+const unitUs = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 };
+const lengthPattern = '([\\d.]+ (?:h|min|ms|s)(?: \\d+ (?:min|s))?)';
+const toUs = (text) => [...text.matchAll(/([\d.]+) (\w+)/g)].reduce((sum, [, n, unit]) => sum + n * unitUs[unit], 0);
 const isAbout = (us, text) => Math.abs(Math.abs(us) - toUs(text)) <= Math.max(60, 0.006 * toUs(text));
 const actionsOf = (step, type) => step.actions.filter((action) => action.type === type);
 const sendsTo = (step, to) => actionsOf(step, 'send').some((send) => send.to === to);
@@ -240,7 +242,7 @@ const onElections = [
 ];
 
 const amountOf = (step) => actionsOf(step, 'adjust').reduce((total, { by }) => total + by, 0);
-const gapOf = ({ message }) => toUs(/is ([\d.]+ m?s) ahead/.exec(message)[1]);
+const gapOf = ({ message }) => toUs(new RegExp(`is ${lengthPattern} ahead`).exec(message)[1]);
 const offsetOf = ({ input, at }) => input.clock - at;
 const movesBy = (step, direction, length) =>
   isAbout(amountOf(step), length) && Math.sign(amountOf(step)) === (direction === 'back' ? -1 : 1);
@@ -572,10 +574,7 @@ const onAll = [
 ];
 
 function toStatement([text, holds]) {
-  const source = text
-    .replaceAll('NODE', '(n\\d+)')
-    .replaceAll('TYPE', '"([^"]*)"')
-    .replaceAll('LENGTH', '([\\d.]+ m?s)');
+  const source = text.replaceAll('NODE', '(n\\d+)').replaceAll('TYPE', '"([^"]*)"').replaceAll('LENGTH', lengthPattern);
   return { pattern: new RegExp(`^${source}\\.(?: |$)`), holds };
 }
 

@@ -1,10 +1,12 @@
 /** Asks the page, `status` and the console's log about the clocks, and compares their sentences with the true clocks. */
+
 import { expect } from 'vitest';
 import { progressLogger } from '../../../services/console/progress-log.ts';
 import { formatStatus, plain } from '../../../services/lab/terminal/table.ts';
-import { findClockProblem } from '../../../services/web/data/analysis/conditions.ts';
 import { statusLineOf } from '../../../services/web/data/analysis/status-line.ts';
+import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
+import { describeAgreement } from '../../../shared/runtime/sentences/clock-agreement.ts';
 
 const fiveRoundsUs = 10e6;
 /** A node's events reach the console up to this much before the snapshot of their instant. */
@@ -107,7 +109,7 @@ export function watchClockAnswers(cluster, store, faultsUs, tell) {
     if (ticks % 3 !== 0 || atUs === 0) return;
     const shown = store.snapshots.last.state;
     const views = {
-      page: `${statusLineOf(shown, () => undefined, atUs).text} ${findClockProblem(shown) ?? ''}`,
+      page: `${statusLineOf(shown, () => undefined, atUs).text} ${describeAgreement(judgeClocks(shown))}`,
       status: formatStatus(state, { rows: 200, columns: 2_000, paint: plain }).join('\n'),
       log: entries.findLast((text) => /^The clocks|^No clock|^Fewer/.test(text)) ?? '',
     };

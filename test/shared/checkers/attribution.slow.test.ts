@@ -104,5 +104,5 @@ it('gives the whole length of a wait that is over, and not its limit', () => {
   const timeline = [action(5, 'pause', 'mit'), action(6, 'enter', 'kmc'), action(46, 'resume', 'mit')];
   const mutex = { algorithm: 'ricart-agrawala', workload: { ...mutexDefaults.workload, think: 'off' } };
   const { finding } = verdictsOf(55, timeline, { mutex }).find(({ rule }) => rule === 'mutex.progress');
-  expect(finding).toMatch(/^kmc waited 40\.\d s/);
+  expect(finding).toMatch(/^kmc waited 40(\.\d)? s/);
 });

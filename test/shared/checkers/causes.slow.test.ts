@@ -1,7 +1,7 @@
 /** A verdict names the fault that led to the violation. If several can have done so, the probable one comes first. */
 
 import { expect, it } from 'vitest';
-import { causesOf, describeVerdict } from '../../../shared/checkers/verdict.ts';
+import { causesOf } from '../../../shared/checkers/verdict.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
 import { checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
@@ -46,7 +46,7 @@ it.each([
       timeline: ['4s switch --discipline regression', '5.3s kill tapmi --for 20s'],
       span: '40s',
     },
-    /^tapmi (?:is down|restarted after it was down for 20\.0 s)/,
+    /^tapmi (?:is down|restarted after it was down for 20 s)/,
   ],
   [
     'a grant that was held back, not the lease that expired because of it',
@@ -56,7 +56,7 @@ it.each([
       timeline: ['5s hold master:kmc 1050ms', '5s enter kmc', '5.1s enter mit'],
       span: '10s',
     },
-    /grant from master to kmc took 1\.0 s/,
+    /GRANT from master to kmc took 1\.05 s/,
   ],
   [
     'the suspicion between the two holders, not one of a third node',
@@ -134,9 +134,7 @@ it('gives the kind, the nodes and the amounts of a finding and of its cause as d
   });
   expect(sent.nodes.toSorted()).toEqual(['kmc', 'mit']);
   expect(sent.cause.amountsUs[0] / 1e6).toBeCloseTo(1.05, 1);
-  expect(sent.detail).toContain('took 1 s');
-  expect(describeVerdict(sent)).toContain('took 1.05 s');
-  expect(describeVerdict({ ...sent, parts: undefined, cause: { ...sent.cause, parts: undefined } })).toBe(sent.detail);
+  expect(sent.detail).toContain('took 1.05 s');
 });
 
 it('gives no verdict on agreement while the span cuts a manual election short', () => {

@@ -78,7 +78,7 @@ describe('slow settings violate nothing', () => {
     const result = play(fields);
     expect(violated(result)).toEqual([]);
     expect([result.progress.verdict, result.convergence.verdict]).toEqual(['holds', 'holds']);
-    expect(result.convergence.finding).toMatch(/^the clocks are now up to \d\.\d ms apart$/);
+    expect(result.convergence.finding).toMatch(/^the clocks are now up to \d(\.\d\d?)? ms apart$/);
   });
 });
 
@@ -131,7 +131,7 @@ describe('clock.convergence', () => {
     const { convergence } = play({ timeline: ['10s step kmc 1min'], span: '30s' });
     expect(convergence.isViolated).toBe(false);
     expect(convergence.finding).toBe(
-      'kmc is still 59 s from the clock of master. The correction will take another 20 min',
+      'kmc is still 59 s from the clock of master. The correction will take another 19 min 41 s',
     );
   });
 
@@ -141,7 +141,7 @@ describe('clock.convergence', () => {
     expect(play({ timeline: ['10s step master 3s'], span: '40s' }).convergence).toMatchObject({
       verdict: 'holds',
       outlook: expect.stringMatching(
-        /^master is still 1\.\d+ s from the group's time\. The correction will take another 3\d\.\d s$/,
+        /^master is still 1\.\d+ s from the group's time\. The correction will take another 3\d(\.\d)? s$/,
       ),
     }));
 
@@ -152,7 +152,7 @@ describe('clock.convergence', () => {
 
   it.each(['master', 'kmc'])('names %s and the remedy if its clock is beyond the panic limit', (name) => {
     const { ongoing, outlook } = play({ timeline: [`10s step ${name} 1h`], span: '45s' }).convergence;
-    expect(ongoing.finding).toContain(`${name} was 60 min from`);
+    expect(ongoing.finding).toContain(`${name} was 1 h from`);
     expect(ongoing.cause.description).toContain(`${name} refused to move its clock by 60 min`);
     expect(outlook).toContain(`restart ${name}`);
   });
@@ -166,7 +166,7 @@ describe('clock.convergence', () => {
   it('holds soon after a jump of the leader', () =>
     expect(play({ election: 'bully', timeline: ['10s leap master'], span: '60s' }).convergence).toMatchObject({
       verdict: 'holds',
-      finding: expect.stringMatching(/^the clocks are now up to 0\.\d ms apart$/),
+      finding: expect.stringMatching(/^the clocks are now up to 0\.\d\d? ms apart$/),
     }));
 
   it('names a frozen clock, and is over when that clock catches up', () => {
@@ -282,7 +282,7 @@ describe('a file that does not name clock.progress or clock.convergence', () => 
     });
     expect(progress).toMatchObject({
       verdict: 'expected-violation',
-      cause: { description: 'a refused to move its clock by 25 min, because its limit is 1000 s' },
+      cause: { description: 'a refused to move its clock by 25 min, because its limit is 16 min 40 s' },
     });
     expect(held).toBe(false);
   });

@@ -98,7 +98,7 @@ describe('the cause of an overlap', () => {
   it('is the link that held a grant back', () => {
     const timeline = ['5s hold master:kmc 1050ms', '5s enter kmc', '5.1s enter mit'];
     const verdictOn = check({ mutex: { algorithm: 'central-lease', hold: '200ms' }, timeline, span: '10s' });
-    expect(verdictOn('mutex.exclusion')?.cause?.description).toMatch(/grant from master to kmc took 1\.0 s/);
+    expect(verdictOn('mutex.exclusion')?.cause?.description).toMatch(/GRANT from master to kmc took 1\.05 s/);
   });
 
   it('is a new coordinator, which renews no earlier lease', () => {

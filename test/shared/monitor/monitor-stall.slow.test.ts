@@ -26,7 +26,7 @@ describe('a monitor that stalled for five seconds', () => {
     cluster.monitor.tick(6e6);
     expect(cluster.verdict('election.agreement')).toMatchObject({
       verdict: 'inconclusive',
-      detail: expect.stringContaining('the console stalled for 5.0 s'),
+      detail: expect.stringContaining('the console stalled for 5 s'),
     });
   });
   it('notices a node that restarted or was killed meanwhile', () => {
@@ -44,7 +44,7 @@ it('a backward step of the raw clock is an expected violation, not a bug', () =>
   const cluster = new MonitoredCluster('central').run(6).step('kmc', -20).run(6);
   expect(cluster.verdict('clock.monotonic')).toMatchObject({
     verdict: 'expected-violation',
-    detail: expect.stringContaining('the raw clock of kmc jumped by -20.0 ms'),
+    detail: expect.stringContaining('the clock of kmc jumped by -20 ms'),
   });
   expect(cluster.bugs()).toEqual([]);
 });

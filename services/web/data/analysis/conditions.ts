@@ -8,9 +8,6 @@ import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
-import { formatTimeSpan } from '../../text/format.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
 export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>
@@ -22,11 +19,6 @@ export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly st
   ].map(
     ([state, group]) => `${formatAll(group.map(({ name }) => name))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
   );
-
-export function findClockProblem(state: StateView): string | undefined {
-  const agreement = judgeClocks(state);
-  return agreement.kind === 'agree' ? undefined : describeAgreement(agreement, formatTimeSpan);
-}
 
 export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {
   const leaders = leadersOf(state).map(({ name }) => name);

@@ -1,7 +1,8 @@
 /** Finds a long timer that was still running when the time ran out. */
-import { describeDuration } from '../../../core/text/duration.ts';
+
 import { cite, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
+import { formatSeconds } from '../trace.ts';
 import type { TimedExchange } from '../types.ts';
 import type { Hint, Observed, Violation } from './check.ts';
 
@@ -49,6 +50,7 @@ export function explainRunningTimer(observed: Observed, { at, since, nodes }: De
   const [first] = timers.toSorted((a, b) => a.due - b.due);
   if (first === undefined) return undefined;
   const running = `of ${nameOf(first.node)} was still running.`;
-  const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${describeDuration(first.after)}`;
+  // The student must recognise the number in the program, which has seconds.
+  const inFull = `The timer ${JSON.stringify(first.name)} ${running} It was set to ${formatSeconds(first.after)}`;
   return (quote) => quote(phrase`${inFull}${cite(first.setIn)}.`, phrase`A timer ${running}`);
 }

@@ -30,7 +30,7 @@ it('fits in 24 lines of 80 columns, and names every node and every violated inva
     /6 s ago: partition kmc,mit,tapmi\/sols,master\n.*s ago: tapmi won .*Does not hold now .*election.one-leader.*\d+ other invariants hold/s,
   );
   expect(texts[17]).toMatch(
-    /kmc is still [\d.]+ ms from the\s+clock of tapmi\.\s+The\s+correction\s+will\s+take\s+another\s+[\d.]+\s+s/,
+    /kmc is still [\d.]+ ms from the\s+clock\s+of\s+tapmi\.\s+The\s+correction\s+will\s+take\s+another\s+[\d.]+\s+s/,
   );
   expect(texts[29]).toMatch(/Violated earlier .*election.one-leader/s);
   expect(texts[29]).not.toMatch(/Does not hold now .*election.one-leader.*Violated earlier/s);

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { formatStatus, plain as unpainted } from '../../../../services/lab/terminal/table.ts';
-import { findClockProblem } from '../../../../services/web/data/analysis/conditions.ts';
 import { roundsIn } from '../../../../services/web/data/analysis/rounds.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { stepCommand } from '../../../../services/web/data/control/commands.ts';
@@ -24,7 +23,9 @@ import { describeEarlierOverlap, describeScene, lockProblemOf } from '../../../.
 import { lockLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults, partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
 import { explainWaits } from '../../../../shared/monitor/frames/waits.ts';
+import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 
@@ -217,7 +218,8 @@ describe('the Clocks view', () => {
 describe('the page, status and the outlook of run', () => {
   const statesOf = ({ store }, fromS, toS) =>
     store.snapshots.between(fromS * 1e6, toS * 1e6).flatMap(({ atUs, state }) => (atUs <= toS * 1e6 ? state : []));
-  const pageOf = (state) => plain(`${statusLineOf(state, () => undefined, 0).text} ${findClockProblem(state)}`);
+  const pageOf = (state) =>
+    plain(`${statusLineOf(state, () => undefined, 0).text} ${describeAgreement(judgeClocks(state))}`);
   const statusOf = (state) => formatStatus(state, { rows: 200, columns: 2_000, paint: unpainted }).join('\n');
   const outlookOf = ({ verdicts }) => verdicts.find(({ rule }) => rule === 'clock.convergence').outlook;
   const killAll = ['kmc', 'mit', 'tapmi', 'sols', 'master'].map((name) => `6s kill ${name}`);
@@ -235,7 +237,7 @@ describe('the page, status and the outlook of run', () => {
     for (const state of statesOf(run, 15.1, 29.9)) expect(pageOf(state)).not.toContain('converging');
     for (const state of statesOf(run, 28, 29.9))
       for (const text of [pageOf(state), statusOf(state), outlookOf(state)]) expect(text).toMatch(obstacle);
-    expect(findClockProblem(run.state) ?? 'agree').toMatch(remedy === 'thaw kmc' ? /converging/ : /^agree$/);
+    expect(judgeClocks(run.state).kind).toMatch(remedy === 'thaw kmc' ? /converging/ : /^agree$/);
   });
 
   it('do not say that all is well while a device is far off', () => {

@@ -22,7 +22,7 @@ it('passes a version 1 file whose clocks are cut off, and records the verdict fo
 });
 
 it.each([
-  [1, {}, 'clock.future', 'expected-violation', true],
+  [1, {}, 'clock.progress', 'expected-violation', true],
   [1, {}, 'clock.progress', 'bug', false],
   [1, {}, 'clock.bound', 'expected-violation', false],
   [1, { 'clock.progress': 'holds' }, 'clock.progress', 'expected-violation', false],

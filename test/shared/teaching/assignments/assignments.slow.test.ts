@@ -64,7 +64,13 @@ it.each([
     adjusting(cristian, ({ by, bound }) => ({ by: by - bound, bound: null })),
     /15 s after n1 started, the clock of n3 is 2\d\.?\d? ms ahead/,
   ],
-  ['clock.precision', 'cristian', 'drift', without(cristian, (each) => each.after === 2e6), /^85 s after the start/],
+  [
+    'clock.precision',
+    'cristian',
+    'drift',
+    without(cristian, (each) => each.after === 2e6),
+    /^1 min 25 s after the start/,
+  ],
   [
     'clock.bound',
     'cristian',
