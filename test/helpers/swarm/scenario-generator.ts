@@ -238,7 +238,7 @@ function drawTuning(dice: Dice): Fields {
       gather: dice.signedTime('30ms', '100ms', '400ms', '1s'),
       gamma: dice.signedTime('5ms', '100ms', '1s'),
       average: dice.word(['mean', 'gamma', 'median', 'trimmed', 'historical']),
-      firstRound: dice.word(['mean', 'median']),
+      firstRound: dice.word(['usual', 'mean', 'median']),
     }),
     servers: dice.word(['leader', 'all']),
   });

@@ -291,7 +291,7 @@ describe('a screen', () => {
 describe('a table in a small window', () => {
   const verdicts = [
     ...Array.from({ length: 16 }, (_, i) => ({ rule: `rule.${i}`, verdict: 'holds' as const, detail: '' })),
-    { rule: 'clock.bound', verdict: 'bug' as const, detail: 'see' },
+    { rule: 'clock.bound', verdict: 'bug' as const, finding: 'see' },
   ];
   const eight = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => node(name));
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { summariseVerdicts } from '../../../../../services/lab/commands/cluster/demo.ts';
 
 const summarise = (...kinds) =>
-  summariseVerdicts(kinds.map((verdict, i) => ({ rule: `rule.${i}`, verdict, detail: 'why' })));
+  summariseVerdicts(kinds.map((verdict, i) => ({ rule: `rule.${i}`, verdict, finding: 'why' })));
 
 it('do not list an invariant that is only at risk', () =>
   expect(summarise('holds', 'at-risk')).toEqual([
