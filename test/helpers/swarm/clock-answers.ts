@@ -95,7 +95,7 @@ function compareSpreads(text) {
 export function watchClockAnswers(cluster, store, faultsUs, tell) {
   const entries = [];
   const write = (fields, text) => entries.push(text ?? fields);
-  const logProgress = progressLogger({ info: write, warn: write }, undefined, () => cluster.sim.now() / 1_000, 'text');
+  const logProgress = progressLogger({ info: write, warn: write }, undefined, () => cluster.sim.now() / 1_000);
   const promises = [];
   const seen = new Set();
   let ticks = 0;

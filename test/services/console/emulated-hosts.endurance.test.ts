@@ -20,6 +20,6 @@ test('a cluster on two hosts synchronises, and checks that need exact true time 
   const holding = state.verdicts.filter(({ verdict }) => verdict === 'holds').map(({ rule }) => rule);
   expect(holding.filter((rule) => !rule.startsWith('clock.') && rule !== 'berkeley.average')).toEqual([]);
   expect(caveatsOf(state)).toEqual([
-    expect.stringContaining('2 hosts: true time comes from their own clocks, which may be 10.0 ms apart'),
+    expect.stringContaining('2 hosts: true time comes from their own clocks, which may be 10 ms apart'),
   ]);
 });

@@ -153,7 +153,7 @@ describe('clock.convergence', () => {
   it.each(['master', 'kmc'])('names %s and the remedy if its clock is beyond the panic limit', (name) => {
     const { ongoing, outlook } = play({ timeline: [`10s step ${name} 1h`], span: '45s' }).convergence;
     expect(ongoing.finding).toContain(`${name} was 1 h from`);
-    expect(ongoing.cause.description).toContain(`${name} refused to move its clock by 60 min`);
+    expect(ongoing.cause.description).toContain(`${name} refused to move its clock by 1 h`);
     expect(outlook).toContain(`restart ${name}`);
   });
 

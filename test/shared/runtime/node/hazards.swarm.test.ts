@@ -126,7 +126,7 @@ const hazards: Readonly<Record<string, Hazard>> = {
       election: { answerWithin: milliseconds(30), begins: 'auto' },
     }),
     rule: 'election.counts',
-    cause: /took 20.0 ms, more than the allowed 15.0 ms/,
+    cause: /took 20 ms, more than the allowed 15 ms/,
   },
   'a winner that crashes before it announces itself': {
     without: winnerCrashes,
@@ -183,7 +183,7 @@ const hazards: Readonly<Record<string, Hazard>> = {
     'asymmetry-assumed',
     'asymmetry',
     'clock.bound',
-    /less than the assumed 15.0 ms/,
+    /less than the assumed 15 ms/,
   ),
 };
 
