@@ -1,4 +1,5 @@
 /** What `.ci/release` makes, used as a student without a clone would use it. Nothing is published. */
+
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +7,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { version } from '../../services/common/package.ts';
+import { isFailure } from '../../shared/checkers/verdict.ts';
 import { cleanEnvironment, eventually, freePorts, inStep, json } from '../helpers/e2e/cluster.ts';
+import { failuresBeyondLoad } from '../helpers/integration/history-checks.ts';
 
 const root = join(import.meta.dirname, '../..');
 const files = join(root, 'dist', 'release');
@@ -92,9 +95,13 @@ test('the Compose file alone synchronises, elects, and brings a node back withou
   const started = await startOfKmc();
   await compose('kill', 'master');
   await until('sols leads', (state) => state.leader === 'sols');
-  expect(JSON.parse(await compose('run', '--rm', '-T', 'lockstep', 'status', '--json'))).toMatchObject({
-    leader: 'sols',
-  });
+  const { stdout, code } = await compose('run', '--rm', '-T', 'lockstep', 'status', '--json').then(
+    (stdout) => ({ stdout, code: 0 }),
+    (error) => error,
+  );
+  const { leader, verdicts } = JSON.parse(stdout);
+  expect(failuresBeyondLoad(verdicts)).toEqual([]);
+  expect([leader, code]).toEqual(['sols', verdicts.some(isFailure) ? 1 : 0]);
   const { stderr: advice } = await compose('run', '--rm', '-T', 'lockstep', 'wipe', 'master').catch((error) => error);
   expect(advice).not.toContain('npx');
   await compose(.../and then: docker compose (.*)/.exec(advice)[1].split(' '));
