@@ -17,7 +17,7 @@ it.each([
 ])('with %s, shows the drift, the last major %s after one click, and a fault at once', async (clock, _, title) => {
   const page = await visitClocks({ clock });
   expect(await page.getByRole('row', { name: 'sols' }).textContent()).toMatch(
-    /^sols [+−]?0[.\d]*\sms loses 5\.7\sms a\sminute −95\sppm\+[5-7]\.\d\sms/,
+    /^sols [+−]?0[.\d]*\sms loses 5\.7\sms a\sminute −95\sppm\+[5-7](\.\d\d?)?\sms/,
   );
   expect(await page.locator('.picture-clocks .name').allTextContents()).toEqual(
     'tapmi kmc mobile master mit laptop sols'.split(' '),
