@@ -4,13 +4,13 @@
  */
 
 import type { NodeId } from '../../core/protocol.ts';
-import { describeBound, describeExactly, describeSigned } from '../../core/text/duration.ts';
+import { describeBound, describeExactly } from '../../core/text/duration.ts';
 import { printable } from '../../core/text/printable.ts';
 import { formatTable } from '../../core/text/table.ts';
 import type { Duration } from '../../core/time.ts';
 import type { ClockAt } from '../../runtime/oracle.ts';
 import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
-import { type Names, nameOf, nameWidth } from './transcript.ts';
+import { formatOffset, type Names, nameOf, nameWidth } from './transcript.ts';
 
 export interface ReportOptions {
   /** Whether to include the transcript of all messages and events. */
@@ -104,5 +104,3 @@ function formatClocks(clocks: ReportParts['clocks'], names: Names): readonly str
   });
   return formatLabelled(rows, nameWidth(names));
 }
-
-const formatOffset = (us: Duration | null): string => (us === null ? 'unknown' : describeSigned(us, true));

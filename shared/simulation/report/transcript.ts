@@ -103,7 +103,7 @@ function formatSegment({
 }
 
 const formatRate = (ppm: number): string => `${ppm < 0 ? '-' : '+'}${Math.abs(ppm).toFixed(1)} ppm`;
-const formatOffset = (us: number): string => describeSigned(us, true);
+export const formatOffset = (us: number | null): string => (us === null ? 'unknown' : describeSigned(us, true));
 
 /** An event without the common header fields. */
 function protocolFields(event: HistoryEvent): { readonly kind: string } {
