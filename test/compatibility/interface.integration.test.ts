@@ -23,7 +23,7 @@ it('a name is documented if the docs show it as code, and a key beside its paren
   expect(selectDocumented([...shown, ...others], docs)).toEqual(shown);
 });
 
-it('only the top section of the changelog excuses a name, and with a command its options', () => {
+it('a removed name must be in the top section of the changelog, where a command also covers its options', () => {
   const recorded = ['lockstep a', 'lockstep a --of', 'lockstep b', 'lockstep c', 'json state x.y', 'json state x.z'];
   const changelog = '# Changelog\n## 0.2.0\nUse b instead of `a`, and drop `x[].y`.\n## 0.1.0\n`b` and `z` are new.';
   expect(findUnannounced(recorded, ['lockstep c'], changelog)).toEqual(['lockstep b', 'json state x.z']);

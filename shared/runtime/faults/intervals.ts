@@ -1,7 +1,7 @@
 /**
  * When each fault begins and ends. `overlap.ts` has the rules.
  *
- * A process that gets its faults one by one, in the simulator or on a real node, has a `FaultTracker`. Whoever knows a
+ * A process that gets its faults one by one, in the simulator or on a real node, has a `FaultTracker`. Code that has a
  * whole timeline calls `expandTimeline`, which uses the same tracker.
  */
 import { type Duration, sum } from '../../core/time.ts';
