@@ -31,7 +31,7 @@ export interface Entry {
   readonly outputRemark?: OutputRemark | undefined;
   /** HTML. */
   readonly sections: readonly string[];
-  /** A question with a mistake has none. */
+  /** Only the report of a single task shows the command. A question with a mistake has none. */
   readonly source: ReportSource | undefined;
   /** A program that several tasks share. The record has it once, after the tasks. */
   readonly program?: Pick<Entry, 'title' | 'outcome' | 'sections'>;
@@ -49,7 +49,7 @@ h2 { margin: 18px 0 6px; border-bottom: 1px solid #c9ced6; font-size: 1.1em; }
 h3 { margin: 11px 0 4px; color: #4a5362; font-size: 1em; font-style: italic; font-weight: 400; }
 h1, dd, p, td { overflow-wrap: anywhere; }
 h1, h2, h3 { break-after: avoid; break-inside: avoid; }
-article + article, table + article { margin-top: 64px; }
+article + article, table ~ article { margin-top: 64px; }
 article.program { break-inside: avoid; }
 table { width: 100%; margin-top: 24px; border-collapse: collapse; }
 th, td { padding: 6px 16px 6px 0; border-bottom: 1px solid #c9ced6; text-align: left; vertical-align: top; }
@@ -95,7 +95,7 @@ footer code { display: block; }
   svg { width: 85%; }
   h2 { margin-top: 11px; }
   h1 { margin-bottom: 8px; }
-  article + article, table + article { margin-top: 28px; }
+  article + article, table ~ article { margin-top: 28px; }
   .table { overflow-x: visible; white-space: pre-wrap; }
   /* Firefox and WebKit ignore break-after, so a heading reserves the space for three lines below it. */
   :is(h1, h2, h3)::after { content: ''; display: block; height: 4.5em; margin-bottom: -4.5em; }
@@ -115,10 +115,11 @@ export const writeGiven = (given: readonly (readonly [label: string, value: stri
 const writeSource = ({ command, runtime, release }: ReportSource): string =>
   `<footer>${runtime === undefined ? 'Calculated' : `Run ${escapeXml(runtime)}`} with Lockstep ${escapeXml(release)}: ${tag('code', command)}</footer>`;
 
-const writeEntry = ({ title, sections, source }: Entry, blanks: readonly string[]): string =>
-  ['<article>', tag('h1', title), ...blanks, ...sections, ...(source ? [writeSource(source)] : []), '</article>'].join(
-    '\n',
-  );
+const writeEntry = (
+  { title, sections }: Entry,
+  before: readonly string[] = [],
+  after: readonly string[] = [],
+): string => ['<article>', tag('h1', title), ...before, ...sections, ...after, '</article>'].join('\n');
 
 const writeContents = (heading: string, rows: readonly Pick<Entry, 'title' | 'outcome'>[]): readonly string[] =>
   rows.length === 0
@@ -132,12 +133,14 @@ const writeContents = (heading: string, rows: readonly Pick<Entry, 'title' | 'ou
 
 function writeParts(entries: readonly Entry[], blanks: string): readonly string[] {
   const programs = [...new Map(entries.flatMap(({ program }) => (program ? [[program.title, program]] : []))).values()];
+  const release = entries.find(({ source }) => source !== undefined)?.source?.release;
   return [
     tag('h1', recordTitle),
     blanks,
     ...writeContents('Program', programs),
     ...writeContents('Task', entries),
-    ...entries.map((entry) => writeEntry(entry, [])),
+    ...(release === undefined ? [] : [tag('p', `Written with Lockstep ${release}.`, 'note')]),
+    ...entries.map((entry) => writeEntry(entry)),
     ...programs.flatMap(({ sections }) => ['<article class="program">', ...sections, '</article>']),
   ];
 }
@@ -168,7 +171,10 @@ export function layOutRecord(entries: readonly Entry[], signature?: Signature): 
   const only = entries.length === 1 ? entries[0] : undefined;
   const title = only?.title ?? recordTitle;
   const blanks = writeBlanks(signature ?? {});
-  const parts = only === undefined ? writeParts(entries, blanks) : [writeEntry(only, [blanks])];
+  const parts =
+    only === undefined
+      ? writeParts(entries, blanks)
+      : [writeEntry(only, [blanks], only.source && [writeSource(only.source)])];
   return {
     title: signature === undefined ? title : nameFile(title, signature),
     pageStyle: writePageStyle(signature ?? {}),

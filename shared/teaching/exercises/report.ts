@@ -31,14 +31,10 @@ function writeWorking(blocks: readonly WorkingBlock[]): string {
   return element('pre', { class: 'working' }, parts.join(''));
 }
 
-const caption = 'Time runs from left to right. Each horizontal line is a process, and each arrow is a message.';
+const chartCaption = tag('figcaption', 'The skew grows until the clocks are synchronised.');
 
-const chartCaption = 'Time runs from left to right. The skew grows until the clocks are synchronised.';
-
-export const writeFigure = (diagram: AnyDiagram): string => `<figure>
-${drawDiagram(diagram)}
-${tag('figcaption', diagram.kind === 'skew' ? chartCaption : caption)}
-</figure>`;
+export const writeFigure = (diagram: AnyDiagram): string =>
+  `<figure>\n${drawDiagram(diagram)}${diagram.kind === 'skew' ? chartCaption : ''}\n</figure>`;
 
 export const writeInput = ({ exercise, given, remarks }: Omit<WorkedAnswer, 'sections'>): readonly string[] => [
   '<h2>Input</h2>',

@@ -113,7 +113,9 @@ export async function handInLabRecord(url) {
   const html = record.bytes.toString();
   expect(record.name).toBe('Lab record - 180905 - Zoë img src x.html');
   expect(html.split('<body>')[1].split(student.Number)).toHaveLength(2);
-  expect(html).not.toMatch(/<img|synchroniztion|2021-06-01|To count from 0|The processes are|Correct:|is correct/);
+  expect(html).not.toMatch(
+    /<img|synchroniztion|2021-06-01|To count from 0|The processes are|Correct:|is correct|lockstep exercise/,
+  );
   expect(html.match(/npx lockstep check/g)).toHaveLength(4);
 
   const [folder, submissions] = [temporaryFolder(), temporaryFolder()];

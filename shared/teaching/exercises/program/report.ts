@@ -109,7 +109,7 @@ export function toProgramEntry(
     ...(isBrief ? [] : writeSources(sources)),
     tag('h2', `Output of ${isBrief ? program.title : 'the program'}`),
     ...('reason' in run ? [tag('p', run.reason)] : writeRun(run, isBrief)),
-    isBrief ? tag('p', `${program.outcome} The program is at the end of this record.`, 'note') : writeCheck(check),
+    ...(isBrief ? [] : [writeCheck(check)]),
     '<h2>Worked answer</h2>',
     ...note('Lockstep worked this answer out with its own algorithm, not with the program.'),
     ...note(!('reason' in run) && run.hasRandomDelays ? otherDelays : ''),
