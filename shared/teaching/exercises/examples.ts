@@ -72,6 +72,7 @@ export const sheetTasks: readonly SheetTask[] = [
     title: 'The ring election',
     exercise: 'ring',
     input: { nodes: '8', down: '8', initiator: '5' },
+    more: ['algorithm'],
   },
   {
     task: 'task-4b',
@@ -79,6 +80,7 @@ export const sheetTasks: readonly SheetTask[] = [
     title: 'Ring, second case',
     exercise: 'ring',
     input: { nodes: '8', down: '6, 7, 8', initiator: '5' },
+    more: ['algorithm'],
   },
 ];
 

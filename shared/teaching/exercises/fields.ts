@@ -204,6 +204,7 @@ export const fields: Readonly<Record<Flag, Field>> = {
 const ownWords: Readonly<Partial<Record<AnyExerciseName, Partial<Record<Flag, Partial<Field>>>>>> = {
   berkeley: { 'round-trip': { hint: "One for each clock but the master's, as in 12ms, 20ms" } },
   bully: { down: { hint: 'Ids, or none. A second crash: 6, 5 after OK' } },
+  ring: { nodes: { hint: 'How many, or their ids in the order of the ring, as in 3, 5, 1, 4, 2' } },
   drift: {
     rates: { label: 'Drift', hint: 'As in 40 ppm, 0.1%, 1e-6 or 2 s a day, or the ticks of each clock' },
     limit: { label: 'Largest skew allowed', hint: 'To find the interval, as in 2 ms' },

@@ -6,6 +6,7 @@ import { calculations, exercises, formatCommand, isCalculation } from '../../../
 import { InputError } from '../../../../shared/teaching/exercises/reader/form.ts';
 import { type WorkedAnswer, writeWorkedAnswer } from '../../../../shared/teaching/exercises/report.ts';
 import { describeMistake } from '../../../../shared/teaching/exercises/sentences/mistakes.ts';
+import { chooseReadings } from '../../../../shared/teaching/exercises/sentences/readings.ts';
 import { describeRemark, type Remark } from '../../../../shared/teaching/exercises/sentences/remarks.ts';
 import { labelVoice } from '../../../../shared/teaching/exercises/sentences/voice.ts';
 import { simulateTask } from '../../../../shared/teaching/exercises/simulate.ts';
@@ -17,7 +18,7 @@ export type Question = Pick<ExerciseUrl, 'exercise' | 'input'>;
 export interface Answered extends Pick<Solution, 'input' | 'summary' | 'lines' | 'blocks'> {
   readonly is: 'answered';
   readonly difference: string;
-  /** For each list that was given or assumed. */
+  /** For each list that was assumed, or is not read just as it was typed. */
   readonly readings: Solution['readings'];
   /** The text is empty if the reading says it all. */
   readonly remarks: readonly (Pick<Remark, 'flag' | 'kind'> & { readonly text: string })[];
@@ -40,18 +41,6 @@ export type Reply =
 /** About 1,000 messages. Laying out more would block the page while the student types. */
 const maxDrawnEvents = 2_000;
 
-/** An empty field keeps its hint, unless the answer depends on what is assumed for it. */
-function chooseReadings({ readings, remarks }: Solution, typed: Question['input']): Solution['readings'] {
-  const entries = Object.entries(readings).flatMap(([flag, words]) => {
-    const kinds = remarks.flatMap((remark) => (remark.flag === flag ? remark.kind : []));
-    const isTyped = /[^\s,;]/.test(typed[flag as Flag] ?? '');
-    const isAssumed = kinds.some((kind) => kind === 'default' || kind === 'highest-down' || kind === 'no-messages');
-    if (isAssumed) return [[flag, `${isTyped ? 'Partly assumed' : 'Assumed'}: ${words}`]];
-    return isTyped ? [[flag, words]] : [];
-  });
-  return Object.fromEntries(entries);
-}
-
 export function answerQuestion({ exercise: name, input: typed }: Question): Reply {
   const voice = labelVoice(name);
   try {
@@ -68,7 +57,7 @@ export function answerQuestion({ exercise: name, input: typed }: Question): Repl
       lines: solution.workedLines ?? solution.lines,
       blocks,
       difference: description.difference,
-      readings: chooseReadings(solution, typed),
+      readings: chooseReadings(solution.readings, remarks, typed),
       remarks: remarks.map((remark) => ({
         flag: remark.flag,
         kind: remark.kind,

@@ -120,9 +120,9 @@ export function readRing(form: Form): Read<ElectionQuestion<(typeof ringAlgorith
   const { nodes, order } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ring'), ringAlgorithms);
   const mentioned = Object.values(parseMentions(form.typed, false));
-  if (nodes !== undefined && order === undefined)
-    return readElection(form, algorithm, readProcesses(form, nodes, mentioned), 'nodes');
-  const ring = parseIds('order', textOr(form, 'order', '1-8'), 2);
+  if (order === undefined)
+    return readElection(form, algorithm, readProcesses(form, textOr(form, 'nodes', '1-8'), mentioned), 'nodes');
+  const ring = parseIds('order', order, 2);
   const count = nodes === undefined ? ring.ids.length : parseCount(nodes);
   const agrees =
     count === undefined

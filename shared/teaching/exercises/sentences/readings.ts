@@ -4,7 +4,7 @@
  */
 import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import { half, none } from '../../../core/time.ts';
-import type { Flag } from '../fields.ts';
+import type { Flag, Input } from '../fields.ts';
 import { countDecimals, describeOffset, formatClock, formatTwelveHourClock } from '../format.ts';
 import { describeIds, type Processes, processNamer } from '../processes.ts';
 import type { BerkeleyQuestion } from '../reader/berkeley.ts';
@@ -15,6 +15,7 @@ import type { LogicalQuestion } from '../reader/logical.ts';
 import type { MutexQuestion } from '../reader/mutex.ts';
 import type { NtpQuestion } from '../reader/ntp.ts';
 import { unitsOf } from '../units.ts';
+import type { Remark } from './remarks.ts';
 
 export type Readings = Readonly<Partial<Record<Flag, string>>>;
 
@@ -25,6 +26,30 @@ const shorten = (items: readonly string[]): readonly string[] =>
 /** `3 clocks: 140, 134, 146`. */
 const countAndList = (items: readonly string[], noun: string, joiner = ', '): string =>
   items.length === 0 ? `no ${noun}s` : `${pluralise(items.length, noun)}: ${shorten(items).join(joiner)}`;
+
+/** Whether a reading only repeats the typed items. `20,5` is not repeated by `20, 5`, because it may be one number. */
+function repeats(reading: string, typed: string): boolean {
+  const itemsOf = (text: string): string =>
+    text
+      .trim()
+      .replaceAll(/,\s+|\n/g, ';')
+      .replaceAll(' ', '')
+      .toUpperCase();
+  return itemsOf(reading.replace(/^\d+ [a-z ]+: /, '')) === itemsOf(typed);
+}
+
+/** A field keeps its hint, unless the reading says more than its text, or the answer depends on what is assumed for it. */
+export function chooseReadings(readings: Readings, remarks: readonly Remark[], typed: Input): Readings {
+  const entries = Object.entries(readings).flatMap(([flag, words]) => {
+    const kinds = remarks.flatMap((remark) => (remark.flag === flag ? remark.kind : []));
+    const text = typed[flag as Flag] ?? '';
+    const isTyped = /[^\s,;]/.test(text);
+    const isAssumed = kinds.some((kind) => kind === 'default' || kind === 'highest-down' || kind === 'no-messages');
+    if (isAssumed) return [[flag, `${isTyped ? 'Partly assumed' : 'Assumed'}: ${words}`]];
+    return isTyped && !repeats(words, text) ? [[flag, words]] : [];
+  });
+  return Object.fromEntries(entries);
+}
 
 const withName = (name: string | undefined, text: string): string => (name === undefined ? text : `${name} = ${text}`);
 
@@ -106,7 +131,7 @@ export function restateElection(question: ElectionQuestion): Readings {
   return {
     ...(algorithm === 'bully' ? { nodes: countProcesses(question) } : { nodes: ring, order: ring }),
     down: `${say(down, 'is', 'are')} down from the start${later}`,
-    initiator: say(initiators, 'starts the election', 'start at the same time'),
+    initiator: initiators.length === 1 ? initiators.map(nameOf).join() : say(initiators, '', 'start at the same time'),
     recover: say(recovering, 'recovers after the election', 'recover, in this order'),
   };
 }

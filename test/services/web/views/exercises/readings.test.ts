@@ -1,16 +1,11 @@
-/** Under each list, the page says what it has read. */
+/** Under a list, the page says what it has read, unless that only repeats the list. */
 import { expect, it } from 'vitest';
 import { answerQuestion } from '../../../../../services/web/views/exercises/answer.ts';
 import { examples } from '../../../../../shared/teaching/exercises/examples.ts';
-import { fields } from '../../../../../shared/teaching/exercises/fields.ts';
 import { writeInput } from '../../../../../shared/teaching/exercises/report.ts';
 
-it.each(examples)('has a reading for each list of "$title", and for no empty field', ({ exercise, input }) =>
-  expect(Object.keys(answerQuestion({ exercise, input }).readings).toSorted()).toEqual(
-    Object.keys(input)
-      .filter((flag) => fields[flag].separator)
-      .toSorted(),
-  ),
+it.each(examples)('has no reading for an empty field of "$title"', ({ exercise, input }) =>
+  expect(Object.keys(input)).toEqual(expect.arrayContaining(Object.keys(answerQuestion({ exercise, input }).readings))),
 );
 
 it.each([
@@ -23,17 +18,15 @@ it.each([
   [
     'cristian',
     { t1: '3:00:05, 3:00:09', 'round-trip': '22 and 20 ms', 'min-delay': '8ms, 6ms' },
-    { t1: /3:00:05, 3:00:09$/, 'round-trip': /22 ms, 20 ms$/, 'min-delay': /^8 ms for the request, 6 ms/ },
+    { 'round-trip': /22 ms, 20 ms$/, 'min-delay': /^8 ms for the request, 6 ms/ },
   ],
-  [
-    'cristian',
-    { t0: '8:00:01', 'round-trip': '6s', 'server-time': '7:59:40' },
-    { t0: /^1 time: 8:00:01$/, 'round-trip': /: 6 s$/, 'server-time': /^1 time: 7:59:40$/ },
-  ],
+  ['cristian', { t0: '8:00:01', 'round-trip': '6s', 'server-time': '7:59:40' }, {}],
+  ['berkeley', { clocks: 'Master=3:00\nkmc = 3:15, MIT=3:25' }, {}],
+  ['cristian', { 'round-trip': '20,5', 'server-time': '7, 9' }, { 'round-trip': /^2 round trips: 20, 5$/ }],
   [
     'cristian',
     { 'round-trip': 'A=20ms, B=40ms', 'server-time': 'B=10:00:05, A=10:00:01' },
-    { 'round-trip': /A = 20 ms, B = 40 ms$/, 'server-time': /A = 10:00:01, B = 10:00:05$/ },
+    { 'server-time': /A = 10:00:01, B = 10:00:05$/ },
   ],
   ['drift', { rates: 'B=+20ppm, A=-5ppm', limit: '1s' }, { rates: /B = 20 ppm fast, A = 5 ppm slow$/ }],
   ['mutex', { nodes: '5', requests: '4, 2' }, { nodes: /1 to 5$/, requests: /process 2, all at the same time$/ }],
