@@ -99,6 +99,8 @@ export interface ChartPicture {
   /** The end of the lines at which their names stand. */
   readonly namesAt: 'start' | 'end';
   readonly lines: readonly ChartLine[];
+  /** Single readings, each with a bar of its error bound. One at the position of a mark stands out. */
+  readonly dots?: readonly { readonly position: number; readonly us: number; readonly boundUs: number }[];
   /** The labels of the time axis. Of two that would touch, the earlier one in this list stays. */
   readonly times: readonly ChartLabel[];
   /** What was done to the cluster. */
