@@ -45,7 +45,6 @@ it.each([
 ])('in the %s view: %s', async (view, remedy, commands) => {
   const { lab, page } = await stickClocks(commands);
   await showView(page, view);
-  if (view === 'Verdicts') await page.getByRole('switch', { name: 'Operate' }).setChecked(true);
   await page.getByText(`to repair it, ${remedy}.`).waitFor();
   const button = page.getByRole('button', { name: new RegExp(`^${remedy}$`, 'i') });
   await button.waitFor();

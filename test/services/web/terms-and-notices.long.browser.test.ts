@@ -72,7 +72,7 @@ it('removes an error by itself, and retains it in the log', async () => {
   const error = page.locator('.toasts li', { hasText: 'refused for the test' });
   await error.waitFor();
   await error.waitFor({ state: 'detached' });
-  await press('More faults');
+  await press('More commands');
   await page.locator('.notice-log li', { hasText: 'refused for the test' }).waitFor();
   expect(await seriousViolationsOn(page)).toEqual([]);
   await press('Links');

@@ -2,7 +2,7 @@
 
 import type { FaultView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { calmCommand, undoCommandOf } from '../../data/control/commands.ts';
-import { operatorCapabilities } from '../../data/control/operator.ts';
+import { isOperating, operatorCapabilities } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
 import { describeFault } from '../../text/faults.ts';
 import { Menu } from '../widgets/menu.tsx';
@@ -25,8 +25,8 @@ export function ActiveFaultList() {
         </Menu>
       )}
       {faults.length > 0 && (
-        <SendButton commands={[calmCommand]} aria-keyshortcuts="b">
-          Undo all <kbd>b</kbd>
+        <SendButton commands={[calmCommand]} aria-keyshortcuts={isOperating.value ? 'b' : undefined}>
+          Undo all {isOperating.value && <kbd>b</kbd>}
         </SendButton>
       )}
     </fieldset>

@@ -1,6 +1,6 @@
 /**
- * The operator's toolbar, shown in the detailed views while the Operate switch is on. It has commands for the leader,
- * the selected node, the links and the algorithms, followed by the active faults.
+ * The operator's toolbar, with its keys and dialogs. Its commands need the Operate switch, and leave out what the view
+ * has itself. What undoes a fault appears without the switch.
  */
 
 import { useSignal } from '@preact/signals';
@@ -63,47 +63,9 @@ export function Operate() {
   if (operatorCapabilities.value === null) return null;
   const node = store.selected.value ?? '';
   const dialog = openDialog.value;
-  // The Clocks view has this button in its picture.
-  const repair = view.value === 'clocks' ? undefined : findShownRepair();
   return (
     <>
-      {isOperating.value && view.value !== 'home' && (
-        <section class="operate" aria-label="Operate">
-          <SendButton class="kill-leader" commands={killLeaderCommands()} aria-keyshortcuts="k">
-            Kill leader <kbd>k</kbd>
-          </SendButton>
-          <SendButton commands={electionCommands()} aria-keyshortcuts="e">
-            Elect <kbd>e</kbd>
-          </SendButton>
-          <button
-            type="button"
-            onClick={opener('partition')}
-            aria-keyshortcuts="p"
-            aria-busy={isAnyWorking(['partition'])}
-          >
-            Partition <kbd>p</kbd>
-          </button>
-          <button type="button" onClick={opener('algorithms')} aria-busy={isAnyWorking(['switch'])}>
-            Algorithms
-          </button>
-          <Menu
-            label="More faults"
-            isBusy={isAnyWorking(['scramble', 'delay', 'lose', 'duplicate', 'nemesis', 'scenario'])}
-          >
-            <SendButton commands={store.shown.value?.leader ? [scrambleCommand] : []}>Scramble clocks</SendButton>
-            <button type="button" onClick={opener('links')}>
-              Links
-            </button>
-            <button type="button" onClick={opener('nemesis')}>
-              Nemesis
-            </button>
-            <NoticeLog />
-          </Menu>
-          <NodeCommands node={node} />
-          {repair && <SendButton commands={[repair.command]}>{repair.label}</SendButton>}
-          <ActiveFaultList />
-        </section>
-      )}
+      {view.value !== 'home' && <Toolbar node={node} />}
       {dialog?.kind === 'partition' && <PartitionDialog initialSide={dialog.initialSide} />}
       {dialog?.kind === 'links' && <LinksDialog />}
       {dialog?.kind === 'algorithms' && <AlgorithmsDialog />}
@@ -113,6 +75,55 @@ export function Operate() {
     </>
   );
 }
+
+function Toolbar({ node }: { readonly node: string }) {
+  const hasCommands = isOperating.value && view.value !== 'verdicts' && view.value !== 'history';
+  // The Clocks view has this button in its picture.
+  const repair = view.value === 'clocks' ? undefined : findShownRepair();
+  // The views restart a killed node themselves, and a new row would move the picture of its crash.
+  const hasFaults = store.shown.value?.faults.some(({ verb }) => verb !== 'kill');
+  if (!hasCommands && !hasFaults && repair === undefined) return null;
+  return (
+    <section class="operate" aria-label="Operate">
+      {hasCommands && <ClusterCommands />}
+      {hasCommands && <NodeCommands node={node} />}
+      {repair && <SendButton commands={[repair.command]}>{repair.label}</SendButton>}
+      <ActiveFaultList />
+    </section>
+  );
+}
+
+const ClusterCommands = () => (
+  <>
+    {view.value !== 'elections' && (
+      <SendButton commands={killLeaderCommands()} aria-keyshortcuts="k">
+        Kill leader <kbd>k</kbd>
+      </SendButton>
+    )}
+    <SendButton commands={electionCommands()} aria-keyshortcuts="e">
+      Elect <kbd>e</kbd>
+    </SendButton>
+    <button type="button" onClick={opener('partition')} aria-keyshortcuts="p" aria-busy={isAnyWorking(['partition'])}>
+      Partition <kbd>p</kbd>
+    </button>
+    <Menu
+      label="More commands"
+      isBusy={isAnyWorking(['scramble', 'delay', 'lose', 'duplicate', 'nemesis', 'scenario', 'switch'])}
+    >
+      <SendButton commands={store.shown.value?.leader ? [scrambleCommand] : []}>Scramble clocks</SendButton>
+      <button type="button" onClick={opener('links')}>
+        Links
+      </button>
+      <button type="button" onClick={opener('nemesis')}>
+        Nemesis
+      </button>
+      <button type="button" onClick={opener('algorithms')}>
+        Algorithms
+      </button>
+      <NoticeLog />
+    </Menu>
+  </>
+);
 
 const selectedNode = (): string => store.selected.peek() ?? '';
 
