@@ -22,7 +22,6 @@ const countControls = (page: Page) =>
 
 async function choose(page: Page, list: string, name: string): Promise<void> {
   await page.getByLabel(list).selectOption(name);
-  await page.getByRole('button', { name: 'Continue' }).click();
   await expect.poll(() => page.getByLabel(list).inputValue(), { timeout: 30_000 }).toBe(name);
 }
 

@@ -3,7 +3,7 @@
 import { useSignal } from '@preact/signals';
 import { programPartsOf } from '../../../../shared/core/program.ts';
 import { switchCommand } from '../../data/control/commands.ts';
-import { closeDialog, sendCommand } from '../../data/control/operator.ts';
+import { closeDialog, requestCommand } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 import { Select } from '../widgets/select.tsx';
@@ -31,10 +31,8 @@ export function AlgorithmsDialog() {
     <FormDialog
       title="Algorithms for all nodes"
       submitLabel="Switch"
-      // A change of algorithms needs the user's confirmation. Submitting this dialog counts as that, so the command is
-      // sent directly.
       submit={() =>
-        state !== undefined && Object.keys(changed).length > 0 && void sendCommand(switchCommand(changed, state))
+        state !== undefined && Object.keys(changed).length > 0 && requestCommand(switchCommand(changed, state))
       }
       onClose={closeDialog}
     >

@@ -227,10 +227,7 @@ export const scenarioCommand = (name: string): OperatorCommand => ({
 export function warningFor(
   { verb, args: [node] }: OperatorCommand,
   { nodes, setup }: Pick<StateView, 'nodes' | 'setup'>,
-  hasOtherViewers = true,
 ): string | undefined {
-  if (verb === 'switch')
-    return `This changes the algorithms of every node${hasOtherViewers ? ', for all viewers' : ''}.`;
   const members = nodes.filter(({ role }) => role === 'member');
   const isHolder = verb === 'kill' && meansHolder(nodes, node);
   const remaining = members.filter(({ up, name }) => up && name !== node).length - Number(isHolder);

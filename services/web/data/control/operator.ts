@@ -46,7 +46,7 @@ export type OperatorDialog =
 export function requestCommand(command: OperatorCommand, { reportsSuccess = true } = {}): void {
   if (isWorking(command)) return;
   const state = store.shown.peek();
-  const reason = state === undefined ? undefined : warningFor(command, state, !isSimulated);
+  const reason = state === undefined ? undefined : warningFor(command, state);
   if (reason === undefined) void sendCommand(command, { reportsSuccess });
   else pendingConfirmation.value = { command, reason };
 }

@@ -11,21 +11,20 @@ const labels = { clock: 'Clock algorithm', election: 'Election algorithm', mutex
 export function AlgorithmChoice({ part }: { readonly part: keyof typeof labels }) {
   const isWatching = useIsWatching();
   const state = store.shown.value;
-  const { setup } = store.shown.value ?? {};
-  if (setup == null) return null;
-  const running = setup[part] ?? 'off';
+  if (state?.setup == null) return null;
+  const running = state.setup[part] ?? 'off';
   const others = store.hello.value?.choices[part].filter((name) => name !== 'off') ?? [];
   const choose = (list: HTMLSelectElement): void => {
     const chosen = list.value;
-    // The list shows what runs, and the switch may yet be cancelled or refused.
+    // The list shows what runs, and the switch may yet be refused.
     list.value = running;
-    if (state !== undefined) requestCommand(switchCommand({ [part]: chosen }, state), { reportsSuccess: false });
+    requestCommand(switchCommand({ [part]: chosen }, state));
   };
   return (
     <select
       aria-label={labels[part]}
       value={running}
-      disabled={isWatching || state === undefined || running === 'program'}
+      disabled={isWatching || running === 'program'}
       onChange={({ currentTarget }) => choose(currentTarget)}
     >
       {(others.includes(running) ? others : [running, ...others]).map((name) => (

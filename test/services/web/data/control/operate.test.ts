@@ -50,8 +50,6 @@ describe('a warning appears', () => {
   ])('before %s is killed', (_, before, why) =>
     expect(commands.warningFor(commands.killCommand('n0'), before)).toMatch(why),
   );
-  it('before a switch', () =>
-    expect(commands.warningFor(commands.switchCommand({ election: 'ring' }, state), state)).toBeDefined());
   it('only if a kill leaves too few members', () => {
     expect(
       commands.warningFor(commands.killCommand('n0'), stateView({ nodes: members(true, true, false) })),
