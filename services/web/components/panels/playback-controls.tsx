@@ -5,15 +5,19 @@ import { useEffect, useRef } from 'preact/hooks';
 import { describeAge, describeDuration } from '../../../../shared/core/text/duration.ts';
 import * as format from '../../../../shared/monitor/steps/format.ts';
 import { speeds } from '../../data/playback/playback.ts';
-import { recording } from '../../data/playback/run-progress.ts';
+import { runProgress } from '../../data/playback/run-progress.ts';
 import { everyFrame, everyInterval } from '../../data/state/animation.ts';
 import { isLecture, store, timeOfDay, toggleLecture } from '../../data/state/model.ts';
+import { isSimulated } from '../../data/state/simulated.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
 import { Select } from '../widgets/select.tsx';
 
-/** Each speed is written as `1/50`, `1` or `10`. */
-const speedOptions = speeds.map((speed) => [speed, speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`] as const);
+/** Each speed is written as `1/10` or `1`. A URL may have set one that the list lacks. */
+const listSpeeds = (current: number) =>
+  [...new Set([...speeds, current])]
+    .toSorted((a, b) => a - b)
+    .map((speed) => [speed, speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`] as const);
 
 export function PlaybackControls() {
   const { playback } = store;
@@ -38,7 +42,7 @@ export function PlaybackControls() {
       <label class="speed soft">
         speed{' '}
         <Select
-          options={speedOptions}
+          options={listSpeeds(playback.speed.value)}
           value={playback.speed.value}
           onChange={(speed) => playback.setSpeed(speed, performance.now())}
         />
@@ -66,8 +70,8 @@ const refreshMs = 100;
 const minLagUs = 50_000;
 
 /**
- * Shows the time of day at the playhead, and a button that returns to live mode. In a recording, the button returns to
- * the latest instant that has been shown.
+ * Shows the time of day at the playhead, and a button that returns to live mode. In a simulation, the button returns to
+ * the latest instant that has been shown, unless that is its end.
  */
 function PlayheadTime() {
   const { playback } = store;
@@ -88,16 +92,17 @@ function PlayheadTime() {
     });
   }, []);
   const { atUs, behindUs } = shown.value;
-  const isRecording = recording.value !== undefined;
+  const isFinished = runProgress.isOver && runProgress.seenUs >= runProgress.uptoUs;
+  const canReadMs = playback.motion.value === 'still' || playback.speed.value < 1;
   const lag = format.unbroken(behindUs < 10e6 ? describeDuration(behindUs, 100_000) : describeAge(behindUs));
   return (
     <p class="instant">
-      <time>{atUs < 0 ? '–' : timeOfDay(atUs)}</time>
+      <time>{atUs < 0 ? '–' : timeOfDay(atUs).slice(0, canReadMs ? undefined : 8)}</time>
       {store.isCutOff.value ? (
         <LastUpdate />
-      ) : playback.motion.value === 'live' || behindUs < minLagUs ? null : (
+      ) : playback.motion.value === 'live' || behindUs < minLagUs || isFinished ? null : (
         <button type="button" class="to-live" onClick={() => playback.toLive()} title={keyNames.end}>
-          {isRecording ? `skip ${lag} ahead` : `${lag} behind · go live`}
+          {isSimulated ? `skip ${lag} ahead` : `${lag} behind · go live`}
         </button>
       )}
     </p>

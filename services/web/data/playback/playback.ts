@@ -16,7 +16,7 @@ export type PlaybackMode = 'live' | 'playing' | 'still';
  */
 export const liveDelayUs = 350_000;
 /** Seconds of true time per second of playback. */
-export const speeds = [0.001, 0.005, 0.02, 0.05, 0.1, 1, 10] as const;
+export const speeds = [0.01, 0.1, 1] as const;
 
 export interface Playback {
   readonly motion: ReadonlySignal<PlaybackMode>;
