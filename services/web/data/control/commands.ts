@@ -18,6 +18,8 @@ export interface OperatorCommand {
   readonly args: readonly (string | number)[];
   /** The text shown after the command succeeds, such as `master crashed`. */
   readonly summary: string;
+  /** The text shown before the reason if the command is refused. By default, it is the command itself. */
+  readonly failure?: string;
   /**
    * Makes the console refuse the command if the current term is not the one that the operator saw. With `always`, the
    * console always checks this. With `leader`, it checks only if the command targets the leader.
@@ -63,7 +65,12 @@ export const killCommand = (node: string): OperatorCommand => ({
 });
 
 /** The cluster chooses the member, and kills it while it is in the critical section. */
-export const killHolderCommand: OperatorCommand = { verb: 'kill', args: [holderWord], summary: 'The holder crashed' };
+export const killHolderCommand: OperatorCommand = {
+  verb: 'kill',
+  args: [holderWord],
+  summary: 'The holder crashed',
+  failure: 'No node was killed',
+};
 
 /** `resumable` is true if the console can end the pause early. */
 export const pauseCommand = (node: string, duration: string, resumable: boolean): OperatorCommand => ({

@@ -53,18 +53,13 @@ export function requestCommand(command: OperatorCommand, { reportsSuccess = true
 
 /** If the command is not executed, a notice gives the reason. */
 export async function sendCommand(command: OperatorCommand, { reportsSuccess = true } = {}): Promise<void> {
-  const { verb, args, summary, guarded, undo, next } = command;
+  const { verb, args, summary, failure = [verb, ...args].join(' '), guarded, undo, next } = command;
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const response = post({ id: newId(), verb, args, ...when });
   void markWorking(command, response);
   const { ok, error, fault, shellCommand } = await response;
-  if (!ok)
-    showNotice({
-      ok,
-      text: `${[verb, ...args].join(' ')}: ${error}`,
-      shellCommand,
-    });
+  if (!ok) showNotice({ ok, text: `${failure}: ${error}`, shellCommand });
   const undoFault: OperatorCommand['undo'] = {
     label: 'Undo',
     command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' },
