@@ -55,7 +55,8 @@ it.each([
     .getByText(/^No node was killed: nobody can enter\. master is waiting for RELEASE/)
     .waitFor();
   await page.getByRole('button', { name: /^Restart \w+$/ }).click();
-  await page.getByText(/took the lock back from \w+: it had restarted/).waitFor();
+  await page.locator('.picture-crash').waitFor({ state: 'detached' });
+  await page.locator('.part-status', { hasText: 'The lock is stuck' }).waitFor({ state: 'detached' });
 
   await showView(page, 'Elections');
   await choose(page, 'Election algorithm', 'ring');

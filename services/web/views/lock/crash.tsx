@@ -11,18 +11,14 @@ import { nameOf, store } from '../../data/state/model.ts';
 import { Picture } from '../overview/picture.tsx';
 import { isDismissed, type KeptEpisode } from './kept-episode.ts';
 
-/** After the restart, the story stays for this long. */
-const maxAgeUs = 60_000_000;
-
 const isDown = ({ nodes }: StateView, node: number): boolean =>
   nodes.some(({ id, role, state }) => id === node && role === 'member' && (state === 'down' || state === 'starting'));
 
-/** The last crash that affected the running lock, with its steps up to `nowUs`. */
+/** The last crash that affected the running lock, with its steps up to `nowUs`, until the member is back. */
 function findCrash(state: StateView, nowUs: number): Crash | undefined {
   const last = store.journal.lastAt('crash', nowUs);
   if (last === undefined || last.fromUs < store.journal.switchedUs('mutex', nowUs)) return undefined;
-  const crash = lockEpisodeUpTo(last, nowUs);
-  return isDown(state, crash.node) || nowUs - (crash.steps.at(-1)?.atUs ?? crash.fromUs) < maxAgeUs ? crash : undefined;
+  return isDown(state, last.node) ? lockEpisodeUpTo(last, nowUs) : undefined;
 }
 
 interface Props {
