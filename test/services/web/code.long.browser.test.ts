@@ -46,14 +46,15 @@ async function expectSameFailure(interpreter: string, extension: string): Promis
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const args = [resolve('services/lab/main.ts'), 'check', 'bully', '--json', '--', interpreter, `bully.${extension}`];
   const { stages } = JSON.parse(spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }).stdout);
-  const { seed, message, trace } = stages.find(({ failure }) => failure !== undefined).failure;
+  const failed = stages.find(({ failure }) => failure !== undefined);
+  const { message, trace } = failed.failure;
   expect(trace.join('\n')).toMatch(/print: 1 \d+/);
   const inTerminal = trace.join('').replaceAll(/\.\.\. (\d+ steps?) not shown/g, 'Show $1');
   expect((await page.getByRole('table', { name: 'Trace' }).textContent()).replaceAll(' ', '')).toBe(
     inTerminal.replaceAll(' ', ''),
   );
   expect(result).toContain(message);
-  expect(result).toContain(`seed ${seed} failed`);
+  expect(result).toContain(`Stage “${failed.name}”`);
 }
 
 it('is offered on the home page, and loads each part on demand', async () => {
@@ -94,7 +95,7 @@ describe('with JavaScript', () => {
       readFileSync('test/programs/subtle-bugs/bully-follows-lower.mjs', 'utf8').replace(/'\.\..*\//, "'./"),
     );
     expect(await code.check()).toMatch(
-      /seed 1 failed.*election\.highest.*Stage “restarts”.*just before its successor wins.*Usual mistakes/s,
+      /failed.*election\.highest.*Stage “restarts”.*just before its successor wins.*Usual mistakes/s,
     );
   });
 

@@ -82,11 +82,7 @@ function Stages({ assignment: { stages }, check }: Pick<Props, 'assignment' | 'c
               <span aria-hidden="true">{symbol}</span> {name}
             </b>
             <progress max={seeds} value={passed} aria-hidden="true" />
-            {state === 'failed'
-              ? `seed ${progress?.trial.seed} failed`
-              : state === 'waiting'
-                ? 'not run'
-                : `${passed}/${seeds} passed`}
+            {state === 'failed' ? 'failed' : state === 'waiting' ? 'not run' : `${passed}/${seeds} passed`}
           </li>
         );
       })}

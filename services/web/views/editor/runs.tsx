@@ -8,7 +8,6 @@ import { writeHistory } from '../../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../../shared/simulation/formats/run-record.ts';
 import { diagramSpan } from '../../../../shared/teaching/assignments/diagram-span.ts';
 import type { Failure, ShownRun, Trial } from '../../../../shared/teaching/assignments/types.ts';
-import { download } from '../../components/input/download.ts';
 import { Select } from '../../components/widgets/select.tsx';
 import { fitDiagram } from '../../data/state/diagram-span.ts';
 import { openView, store } from '../../data/state/model.ts';
@@ -82,9 +81,7 @@ function PassedDetails({ passed }: { readonly passed: PassedRun }) {
   const printed = formatPrinted(shown.steps);
   return (
     <>
-      <p class="soft">
-        Seed {trial.seed}. {trial.description}
-      </p>
+      <p class="soft">{trial.description}</p>
       <PassedDiagram shown={shown} focusUs={focusUs} />
       <div class="code-actions">
         <h2>Output</h2>
@@ -110,15 +107,16 @@ interface OpenProps {
   readonly name: string;
 }
 
-const OpenRun = (props: OpenProps) => (
-  <button type="button" onClick={() => void openRun(props)}>
-    {isSimulated ? 'Open this run in the Cluster view' : 'Download this run'}
-  </button>
-);
+/** A page that shows a live cluster cannot play another run. */
+const OpenRun = (props: OpenProps) =>
+  isSimulated ? (
+    <button type="button" onClick={() => void openRun(props)}>
+      Open this run in the Cluster view
+    </button>
+  ) : null;
 
 const layers = { clock: 'clock', logical: 'clock', election: 'election', mutex: 'lock' } as const;
 
-/** A page that shows a live cluster cannot play another run, but the Scenarios view opens the file. */
 async function openRun({ shown, trial, name }: OpenProps): Promise<void> {
   const { run } = shown;
   const record = scenarioRunRecord(
@@ -128,7 +126,6 @@ async function openRun({ shown, trial, name }: OpenProps): Promise<void> {
   );
   const text = writeHistory({ run: record }, run.history);
   const fileName = `${trial.assignment}-${name}.jsonl`;
-  if (!isSimulated) return download(text, fileName, 'application/jsonl');
   const { fromUs, untilUs: toUs } = diagramSpan(shown);
   const { workload } = trial.rules;
   const { openFile } = await import('../../data/simulation/source.ts');
