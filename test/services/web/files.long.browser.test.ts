@@ -111,7 +111,10 @@ it.each([
 ])('opens a URL of version %i, from %s, with its changes', async (_, release, name, change) => {
   const page = await open(site.url + readReleased(name).trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText(change).waitFor();
-  await page.locator('.share .soft', { hasText: new RegExp(`the same run|recorded with ${release}`) }).waitFor();
+  await page.locator('.share').waitFor();
+  expect([[], [`recorded with ${release}, run with this version`]]).toContainEqual(
+    await page.locator('.share span').allTextContents(),
+  );
 });
 
 it('opens the text that the editor of 0.2.0 saved, which still passes', async () => {

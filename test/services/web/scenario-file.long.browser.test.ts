@@ -36,17 +36,17 @@ it('opens a printed scenario, and opens the same run from its URL', async () => 
   await openText(text.replace('kill p8', 'kill p7'));
   const unmet = 'all members follow p7 at the end; instead, all running members follow p8';
   await page.getByText(unmet).waitFor();
-  const digest = await page.locator('.share .soft').textContent();
 
   // The page writes its run to the URL a moment later.
   await expect
     .poll(async () => {
       const other = await browser.newPage();
       await other.goto(page.url());
-      const shown = await other.locator('.share span').textContent();
+      await other.getByRole('button', { name: /Copy the URL/ }).waitFor();
+      const shown = [await other.getByText(unmet).count(), await other.locator('.share span').allTextContents()];
       await other.close();
       return shown;
     })
-    .toBe(`the same run, ${digest}`);
+    .toEqual([1, []]);
   expect(errors).toEqual([]);
 });

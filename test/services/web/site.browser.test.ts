@@ -324,25 +324,29 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('shares a whole run in its URL, and confirms that it is the same run', async () => {
+  it('shares a whole run in its URL, and the other page computes the same run', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-    const untouched = await page.locator('.share span').textContent();
+    const digestOf = async (shown: Page) =>
+      (await decodeSharedRun(parseUrlState(new URL(shown.url()).hash).run ?? '')).shared?.recorded?.digest;
+    await expect.poll(() => digestOf(page), { timeout: 30_000 }).toBeDefined();
+    const untouched = await digestOf(page);
     await page.keyboard.press('k');
     await page.getByText(/kill master/).waitFor();
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-    const digest = await page.locator('.share span').textContent();
     await page.locator('.transport .play').click();
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: /Copy the URL/ }).click();
     await page.getByText('URL copied').waitFor();
     const other = await open(new URL(await page.evaluate<string>('navigator.clipboard.readText()')).hash);
-    await other.getByText(`the same run, ${digest?.trim()}`).waitFor();
+    await other.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    expect(await other.locator('.share span').count(), 'a remark that the runs differ').toBe(0);
     await other.getByText(/kill master/).waitFor();
     expect(await other.locator('.instant time').textContent()).toBe(await page.locator('.instant time').textContent());
     await other.close();
+    await expect.poll(() => digestOf(page), { timeout: 30_000 }).not.toBe(untouched);
     await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Remove last' }).click();
-    await page.locator('.share span', { hasText: untouched?.trim() ?? '' }).waitFor();
+    await expect.poll(() => digestOf(page), { timeout: 30_000 }).toBe(untouched);
     await page.close();
   });
 
@@ -430,6 +434,7 @@ describe('the site', () => {
       ['violated, as expected', '-'],
       ['-', 'holds'],
     ]);
+    await expect.poll(() => page.url(), { timeout: 30_000 }).toContain('compare=split-safe');
     await page.close();
   });
 

@@ -166,7 +166,7 @@ describe.each([
       await page.textOf('button', 'URL copied');
       const url = new URL(await pasteClipboard(page));
       const { shared } = await decodeSharedRun(parseUrlState(url.hash).run);
-      expect(await page.textOf('.share span')).toContain(shared.recorded.digest);
+      expect(shared.recorded.digest).toMatch(/^[\da-f]+$/);
     });
 
     it('copies the URL of an assignment', async () => {

@@ -22,6 +22,7 @@ import { currentVisit, onNavigation } from '../state/navigation.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import { type EditAnswer, type EditAnswers, refusal } from './experiment/answers.ts';
+import { findComparison } from './experiment/comparisons.ts';
 import { formatCommand, formatHeal } from './experiment/edit-text.ts';
 import type { Experiment } from './experiment/experiment.ts';
 import { canContinue, isHomeRun } from './experiment/home.ts';
@@ -43,18 +44,18 @@ import { SentCommands } from './sent-commands.ts';
 import { firstWorker } from './workers.ts';
 
 export const experiment = signal<Experiment>({ scenario: 'split-classic', edits: [] });
-/** The second experiment of a comparison. */
-export const comparedExperiment = signal<Experiment | undefined>(undefined);
-/** The captions of the two runs of a comparison. */
-export const comparisonCaptions = signal<readonly [string, string]>(['', '']);
+/** The second run of a comparison. It gets the user's changes too, so that the two differ in only one setting. */
+export const comparison = computed(() =>
+  compareText.value === undefined ? undefined : findComparison(experiment.value, compareText.value),
+);
 /** `undefined` while the run is being computed. */
 export const runResult = signal<RunResult | undefined>(undefined);
 /** Whether the Scenarios view shows its list in place of the run. It does until the user has chosen a run. */
 export const isScenarioListOpen = signal(false);
 /** The version of Lockstep and the digest (hash of the history) that were recorded when the run was shared. */
 const sharedProvenance = signal<Provenance | undefined>(undefined);
-/** How this run relates to the one that was shared. */
-export const comparison = computed(
+/** How this run differs from the one that was shared. */
+export const differenceFromShared = computed(
   () =>
     sharedProvenance.value && runResult.value && compareWithRecorded(sharedProvenance.value, runResult.value.digest),
 );
@@ -221,8 +222,6 @@ function captureRun(): () => void {
   const isPaused = playback.motion.peek() === 'still';
   const { seenUs } = runProgress;
   const repeat = repeatRequested;
-  const other = comparedExperiment.peek();
-  const captions = comparisonCaptions.peek();
   const compare = compareText.peek();
   const isListOpen = isScenarioListOpen.peek() && !hasOwnChanges();
   return () =>
@@ -232,8 +231,6 @@ function captureRun(): () => void {
       if (isPaused) playback.seek(atUs);
       else playback.play(atUs, playback.speed.peek(), performance.now());
       repeat?.();
-      comparedExperiment.value = other;
-      comparisonCaptions.value = captions;
       compareText.value = compare;
       isScenarioListOpen.value = isListOpen;
     });
@@ -255,30 +252,15 @@ function replaceRun(open: () => void): void {
 /** Opens a run that the user has chosen, in a way that can be undone. */
 export const chooseRun = (shared: SharedRun): void => replaceRun(() => openRun(shared));
 
-/** Shows `other` next to the current run. */
-export function compareWith(other: Experiment, captions: readonly [string, string]): void {
-  comparisonCaptions.value = captions;
-  comparedExperiment.value = other;
+/** Shows a second run next to the current one. */
+export function compareWith(name: string): void {
+  if (findComparison(experiment.peek(), name) === undefined)
+    showError(`Cannot compare ${name}: use election.NAME or mutex.NAME.`);
+  else compareText.value = name;
 }
 
 export function endComparison(): void {
-  comparedExperiment.value = undefined;
   compareText.value = undefined;
-}
-
-/** Opens the comparison that a URL names. */
-function compareAlgorithms(text: string): void {
-  const [setting, name = ''] = text.split('.');
-  if (setting !== 'election' && setting !== 'mutex') {
-    showError(`Cannot compare ${text}: use election.NAME or mutex.NAME.`);
-    return;
-  }
-  const current = experiment.peek();
-  compareText.value = text;
-  compareWith({ ...current, instead: { ...current.instead, [setting]: name } }, [
-    current.instead?.[setting] ?? 'this run',
-    name,
-  ]);
 }
 
 /** Opens a saved run, a scenario file or a history. Any other file gives an error and changes nothing. */
@@ -313,6 +295,7 @@ export const loadHistoryReader = (): Promise<
 /** Plays a recorded history. It accepts no commands. */
 function playRecording(name: string, file: HistoryFile): void {
   leaveRun();
+  endComparison();
   startRun(() => playRecording(name, file));
   recording.value = name;
   isOpeningRecording.value = true;
@@ -320,16 +303,9 @@ function playRecording(name: string, file: HistoryFile): void {
   sendToWorker({ is: 'recording', ...createRunRequest(), file });
 }
 
-/**
- * Replaces the edits. If the compared run has the same edits, it changes too, so that the two runs still differ in only
- * one setting.
- */
 function setEdits(edits: Experiment['edits'], provenance?: Provenance): void {
   sharedProvenance.value = provenance;
-  const now = experiment.peek();
-  const other = comparedExperiment.peek();
-  if (other?.edits.join() === now.edits.join()) comparedExperiment.value = { ...other, edits };
-  runExperiment({ ...now, edits });
+  runExperiment({ ...experiment.peek(), edits });
 }
 
 /** Gives the run in which the edit never happened. */
@@ -448,8 +424,6 @@ simulatorApi.canExtend = (endUs) => endUs < maxSpan && runResult.value?.stopReas
 simulatorApi.extend = () => {
   const endUs = runProgress.uptoUs;
   const spanS = Math.ceil(endUs / 1e6) + extensionS;
-  const other = comparedExperiment.peek();
-  if (other !== undefined) comparedExperiment.value = { ...other, spanS };
   sharedProvenance.value = undefined;
   runExperiment({ ...experiment.peek(), spanS });
   store.playback.play(endUs, store.playback.speed.peek(), performance.now());
@@ -481,7 +455,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     batch(() => {
       (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
       isScenarioListOpen.value = view !== 'lab' && (text === undefined || isHomeRun(experiment.peek()));
-      if (read?.ok && compare !== undefined) compareAlgorithms(compare);
+      if (read?.ok && compare !== undefined) compareWith(compare);
       if (read?.ok !== false) return;
       labErrors.value = [read.error, 'The page shows its default run instead, not the run that was shared.'];
       unreadableRun = run;

@@ -25,7 +25,7 @@ export interface UrlState {
   readonly speed?: number | undefined;
   /** The encoded run that is simulated in the browser. */
   readonly run?: string | undefined;
-  /** The setting in which a second run differs from `run`, and its value there: `election.ring`. */
+  /** How a second run differs from `run`, such as `election.ring`. */
   readonly compare?: string | undefined;
   /** The name of the current lesson. */
   readonly lesson?: string | undefined;

@@ -11,46 +11,28 @@ import { comparisonRowsOf } from '../../../../shared/simulation/report/side-by-s
 import { useFocus } from '../../components/input/focus.ts';
 import { TableHead } from '../../components/widgets/table-head.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
-import type { Experiment } from '../../data/simulation/experiment/experiment.ts';
+import { type Comparison, variants, withoutChanges } from '../../data/simulation/experiment/comparisons.ts';
+import { withoutParsedFile } from '../../data/simulation/experiment/file-scenario.ts';
 import type { RunResult } from '../../data/simulation/experiment/result.ts';
 import { encodeSharedRun } from '../../data/simulation/experiment/shared-run.ts';
-import {
-  comparisonCaptions as captions,
-  comparedExperiment,
-  compareWith,
-  endComparison,
-  experiment,
-  runResult,
-} from '../../data/simulation/source.ts';
+import { compareWith, endComparison, experiment, runResult } from '../../data/simulation/source.ts';
 import { store } from '../../data/state/model.ts';
 import { RunPane } from './run-pane.tsx';
-
-/** The settings that the second run can override, by menu label. */
-const variants: Readonly<Record<string, Experiment['instead'] & object>> = {
-  'Bully with majority votes': { election: 'bully', mode: 'safe' },
-  'a ring election': { election: 'ring', mode: 'classic' },
-  'Cristian instead of Berkeley': { clock: 'cristian' },
-  'Ricart and Agrawala’s lock': { mutex: 'ricart-agrawala' },
-  'a token ring lock': { mutex: 'token-ring' },
-  'no fencing': { fencing: false },
-};
+import { hasLock } from './set-up.tsx';
 
 export const CompareMenu = () => (
   <label class="field" ref={useFocus()}>
     <span>Compare with</span>
-    <select
-      value=""
-      onChange={({ currentTarget: { value } }) => {
-        const current = experiment.peek();
-        if (value === 'nothing') compareWith({ ...current, edits: [] }, ['this run', 'without your changes']);
-        else compareWith({ ...current, instead: { ...current.instead, ...variants[value] } }, ['this run', value]);
-      }}
-    >
+    <select value="" onChange={({ currentTarget }) => compareWith(currentTarget.value)}>
       <option value="">…</option>
-      {Object.keys(variants).map((name) => (
-        <option key={name}>{name}</option>
-      ))}
-      {experiment.value.edits.length > 0 && <option value="nothing">this run without your changes</option>}
+      {[...variants]
+        .filter(([, { needsLock }]) => !needsLock || hasLock())
+        .map(([name, { title }]) => (
+          <option key={name} value={name}>
+            {title}
+          </option>
+        ))}
+      {experiment.value.edits.length > 0 && <option value={withoutChanges}>this run without your changes</option>}
     </select>
   </label>
 );
@@ -65,13 +47,11 @@ const other = signal<RunResult | undefined>(undefined);
 /** The iframe advances its own playhead. The parent corrects it at this interval. */
 const resyncIntervalMs = 1_000;
 
-export function SideBySide() {
+export function SideBySide({ other: run, captions }: Comparison) {
   const frame = useRef<HTMLIFrameElement>(null);
-  const run = comparedExperiment.value;
 
   useEffect(() => {
     other.value = undefined;
-    if (run === undefined) return;
     void encodeSharedRun(run).then((text) => {
       // Setting `src` instead would add an entry to the browser history on every change.
       frame.current?.contentWindow?.location.replace(`${location.pathname}?beside#run=${text}`);
@@ -98,17 +78,17 @@ export function SideBySide() {
       clearInterval(resyncTimer);
       stop();
     };
-  }, [run]);
+  }, [JSON.stringify(withoutParsedFile(run))]);
 
   return (
     <div class="compared">
       <figure>
-        <figcaption>{captions.value[0]}</figcaption>
+        <figcaption>{captions[0]}</figcaption>
         <RunPane />
       </figure>
       <figure>
-        <figcaption>{captions.value[1]}</figcaption>
-        <iframe ref={frame} title={`The other run: ${captions.value[1]}`} />
+        <figcaption>{captions[1]}</figcaption>
+        <iframe ref={frame} title={`The other run: ${captions[1]}`} />
       </figure>
     </div>
   );
@@ -118,40 +98,41 @@ export function SideBySide() {
 const inWords = (cell = ''): string =>
   Object.hasOwn(verdictStyles, cell) ? verdictStyles[cell as keyof typeof verdictStyles].text : cell;
 
-export function ComparisonTable() {
+export function ComparisonTable({ captions }: Comparison) {
   const [one, two] = [runResult.value, other.value];
-  const rows =
+  const [titles, ...rows] =
     one === undefined || two === undefined
       ? []
       : comparisonRowsOf([
-          [captions.value[0], one.figures],
-          [captions.value[1], two.figures],
+          [captions[0], one.figures],
+          [captions[1], two.figures],
         ]);
-  const [titles = [], ...bodyRows] = rows;
-  // Sort the interesting rows first: different verdicts, then different numbers, then equal values.
-  const rank = ([, a = '', b = '']: readonly string[]): number => (a === b ? 2 : /[a-z]/.test(a + b) ? 0 : 1);
+  // Verdicts come before numbers.
+  const rank = ([, a = '', b = '']: readonly string[]): number => (/[a-z]/.test(a + b) ? 0 : 1);
+  const differences = rows.filter(([, a, b]) => a !== b).toSorted((first, second) => rank(first) - rank(second));
+  const isEqual = titles !== undefined && differences.length === 0;
   return (
     <section class="panel comparison" aria-label="Comparison" tabIndex={0} ref={useFocus()}>
       <p>
-        Both runs have the same seed and faults. They diverge at the first message that differs.{' '}
+        <strong>{isEqual ? 'The two runs have the same numbers and verdicts.' : 'Where the two runs differ'}</strong>{' '}
         <button type="button" onClick={endComparison}>
           Back to one run
         </button>
       </p>
-      <table>
-        <TableHead columns={titles} />
-        <tbody>
-          {bodyRows
-            .toSorted((one, other) => rank(one) - rank(other))
-            .map(([rowTitle = '', a, b]) => (
-              <tr key={rowTitle} class={a === b ? 'soft' : ''}>
+      {titles !== undefined && !isEqual && (
+        <table>
+          <TableHead columns={titles} />
+          <tbody>
+            {differences.map(([rowTitle = '', a, b]) => (
+              <tr key={rowTitle}>
                 <th scope="row">{rowTitle}</th>
                 <td>{inWords(a)}</td>
                 <td>{inWords(b)}</td>
               </tr>
             ))}
-        </tbody>
-      </table>
+          </tbody>
+        </table>
+      )}
     </section>
   );
 }

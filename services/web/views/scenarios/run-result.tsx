@@ -1,6 +1,6 @@
 /**
- * The result of a simulated run: its verdicts, and a button to share it. For a run that someone has shared, the panel
- * also shows whether the run matches the original.
+ * The result of a simulated run: its verdicts, and buttons to share and save it. For a run that someone has shared, the
+ * panel also says if the run differs from the original.
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
@@ -9,17 +9,18 @@ import { copyText } from '../../components/input/clipboard.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { recording, runProgress } from '../../data/playback/run-progress.ts';
-import { comparisons } from '../../data/simulation/experiment/presets.ts';
+import { scenarioPairs } from '../../data/simulation/experiment/comparisons.ts';
 import {
   encodeSharedRun,
   maxUrlLength,
   provenanceOf,
   writeSavedRun,
 } from '../../data/simulation/experiment/shared-run.ts';
-import { chooseRun, compareWith, comparison, experiment, runResult } from '../../data/simulation/source.ts';
+import { chooseRun, compareWith, differenceFromShared, experiment, runResult } from '../../data/simulation/source.ts';
 import { currentUrlState, runText } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
+import { isReportOpen } from '../report/open-report.ts';
 import { Cause } from '../verdicts/verdict-item.tsx';
 import { CompareMenu } from './compare.tsx';
 
@@ -70,16 +71,16 @@ export function RunResultPanel() {
       )}
       <details>
         <summary>Compare a broken algorithm with a correct one</summary>
-        {comparisons.map(({ title, names, runs: [broken, correct] }) => (
+        {scenarioPairs.map(({ title, captions, broken, correct }) => (
           <button
             key={title}
             type="button"
             onClick={() => {
-              chooseRun(broken);
-              compareWith(correct, names);
+              chooseRun({ scenario: broken, edits: [] });
+              compareWith(correct);
             }}
           >
-            {title}: {names.join(' vs. ')}
+            {title}: {captions.join(' vs. ')}
           </button>
         ))}
       </details>
@@ -100,6 +101,7 @@ function Share({ digest }: { readonly digest: string }) {
     return location.href.replace(/#.*/, '') + formatUrlState(isMidRun ? { ...place, atUs } : place);
   };
   const shared = { ...experiment.value, recorded: provenanceOf(digest) };
+  const difference = differenceFromShared.value;
   const isTooLong = urlOf(runText.value).length > maxUrlLength;
 
   // The run is encoded before the click, because `copyText` cannot wait for it.
@@ -134,13 +136,10 @@ function Share({ digest }: { readonly digest: string }) {
           {copied.value?.run === digest ? copied.value.text : 'Copy the URL of this run'}
         </button>
       )}{' '}
-      <span
-        class={comparison.value?.isWarning ? 'warn' : 'soft'}
-        title="A digest of the run’s history. Runs with the same digest are identical."
-      >
-        {comparison.value && `${comparison.value.text}, `}
-        {digest}
-      </span>
+      <button type="button" onClick={() => (isReportOpen.value = true)}>
+        Save a report
+      </button>{' '}
+      {difference && <span class={difference.isWarning ? 'warn' : 'soft'}>{difference.text}</span>}
     </p>
   );
 }

@@ -7,7 +7,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { AsideNotes } from '../../components/panels/aside-notes.tsx';
 import { StatusPanel } from '../../components/panels/status-panel.tsx';
 import { Topology } from '../../components/topology/topology.tsx';
-import { chooseRun, comparedExperiment, isScenarioListOpen } from '../../data/simulation/source.ts';
+import { chooseRun, comparison, isScenarioListOpen } from '../../data/simulation/source.ts';
 import { isLecture } from '../../data/state/model.ts';
 import { ComparisonTable, SideBySide } from './compare.tsx';
 import { EditList } from './edit-list.tsx';
@@ -46,11 +46,11 @@ export function Scenarios() {
 }
 
 function Run() {
-  if (comparedExperiment.value !== undefined)
+  if (comparison.value !== undefined)
     return (
       <>
-        <SideBySide />
-        <ComparisonTable />
+        <SideBySide {...comparison.value} />
+        <ComparisonTable {...comparison.value} />
       </>
     );
   return (

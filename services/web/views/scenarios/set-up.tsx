@@ -18,6 +18,8 @@ import { scenarioTopics } from './built-in.ts';
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;
 type Setting = keyof typeof settingLabels;
 
+export const hasLock = (): boolean => store.shown.value?.mutex !== null;
+
 export function SetUp() {
   const current = experiment.value;
   const { scenario, instead = {} } = current;
@@ -49,11 +51,13 @@ export function SetUp() {
             />
           </Field>
         ))}
-        <Checkbox
-          label="Fencing"
-          isOn={instead.fencing ?? true}
-          set={(fencing) => change({ instead: { ...instead, fencing } })}
-        />
+        {hasLock() && (
+          <Checkbox
+            label="Fencing"
+            isOn={instead.fencing ?? true}
+            set={(fencing) => change({ instead: { ...instead, fencing } })}
+          />
+        )}
         <NumberField label="Seed" value={current.seed ?? 1} min={0} max={999_999} change={(seed) => change({ seed })} />
       </details>
     </section>
@@ -121,13 +125,15 @@ function CustomClusterFields({
         max={50}
         change={(percent) => change({ loss: percent / 100 })}
       />
-      <NumberField
-        label="Think time, ms"
-        value={thinkMs ?? 1_500}
-        min={50}
-        max={60_000}
-        change={(ms) => change({ thinkMs: ms })}
-      />
+      {hasLock() && (
+        <NumberField
+          label="Think time, ms"
+          value={thinkMs ?? 1_500}
+          min={50}
+          max={60_000}
+          change={(ms) => change({ thinkMs: ms })}
+        />
+      )}
     </>
   );
 }

@@ -44,27 +44,3 @@ export const customClusters: readonly {
     },
   },
 ];
-
-const builtIn = (scenario: string): Experiment => ({ scenario, edits: [] });
-/** Pairs of runs to compare: the first shows a problem, and the second shows its solution. */
-export const comparisons: readonly {
-  readonly title: string;
-  readonly names: readonly [string, string];
-  readonly runs: readonly [Experiment, Experiment];
-}[] = [
-  {
-    title: 'A late write',
-    names: ['without fencing tokens', 'with them'],
-    runs: [builtIn('holder-paused-unfenced'), builtIn('holder-paused')],
-  },
-  {
-    title: 'Maekawa’s lock',
-    names: ['votes are kept', 'votes are given back'],
-    runs: [builtIn('maekawa-deadlock'), builtIn('maekawa-yields')],
-  },
-  {
-    title: 'A network partition',
-    names: ['Bully', 'Bully with a majority'],
-    runs: [builtIn('split-classic'), builtIn('split-safe')],
-  },
-];

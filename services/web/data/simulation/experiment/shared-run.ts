@@ -146,14 +146,14 @@ function isExperiment(value: unknown): value is SharedRun {
 export const provenanceOf = (digest: string): Provenance => ({ release, digest });
 
 /**
- * Compares the run that just finished with the shared one. Another version may give a different history, which is not
- * an error.
+ * Compares the run that just finished with the shared one. Returns `undefined` if they are the same. Another version
+ * may give a different history, which is not an error.
  */
 export function compareWithRecorded(
   recorded: Provenance,
   digest: string,
-): { readonly text: string; readonly isWarning: boolean } {
-  if (recorded.digest === digest) return { text: 'the same run', isWarning: false };
+): { readonly text: string; readonly isWarning: boolean } | undefined {
+  if (recorded.digest === digest) return undefined;
   if (recorded.release !== release)
     return { text: `recorded with ${recorded.release}, run with this version`, isWarning: false };
   return { text: 'not the same run as the one that was shared', isWarning: true };

@@ -108,10 +108,7 @@ it('names the field that a saved run lacks', () =>
   expect(readSavedRun('{"format":"lockstep-run","version":2}', 'run.json').error).toContain('needs a "scenario"'));
 
 it('warns only if the same version plays the run differently', () => {
-  expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'a')).toEqual({
-    text: 'the same run',
-    isWarning: false,
-  });
+  expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'a')).toBeUndefined();
   expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'b')).toEqual({
     text: 'recorded with 9.0.0, run with this version',
     isWarning: false,
