@@ -40,6 +40,7 @@ async function open(url) {
 async function saveHistory(page, format = 'JSONL') {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByText('For other tools').click();
   await page.getByRole('button', { name: format }).click();
   const path = join(temporaryFolder(), `saved.${format.toLowerCase()}`);
   await (await download).saveAs(path);

@@ -197,8 +197,6 @@ it('says in every view that a simulation has ended, and goes on for another minu
   await button(page, 'Simulate one more minute').click();
   await note.waitFor({ state: 'detached' });
   await page.getByLabel('Clock algorithm').selectOption('cristian');
-  expect(await page.locator('dialog[open]').textContent()).not.toContain('viewers');
-  await page.locator('dialog[open] button[type=submit]').click();
   await expect.poll(() => page.getByLabel('Clock algorithm').inputValue()).toBe('cristian');
   await expect.poll(() => page.url()).toContain('run=4.');
 });

@@ -22,7 +22,8 @@ import { allNodes, store, timeOfDay } from '../../data/state/model.ts';
 import { capturePageRun } from '../report/page-run.ts';
 
 type FormatName = ExportFormatName | 'jsonl';
-const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
+const usualFormats: readonly FormatName[] = ['svg', 'csv', 'jsonl'];
+const otherFormats = exportFormatNames.filter((name) => !usualFormats.includes(name));
 const formats = { jsonl: { title: 'JSONL', extension: 'jsonl', mediaType: 'application/jsonl' }, ...exportFormats };
 
 export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episode | undefined }) {
@@ -36,15 +37,20 @@ export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episo
       outcome.value = { text: `Nothing was saved: ${(error as Error).message}.`, isSaved: false };
     }
   };
+  const buttonOf = (name: FormatName) => (
+    <button key={name} type="button" onClick={() => void save(name)}>
+      {formats[name].title}
+    </button>
+  );
   const { text, isSaved } = outcome.value;
   return (
     <>
       <Menu label="Save">
-        {formatNames.map((name) => (
-          <button key={name} type="button" onClick={() => void save(name)}>
-            {formats[name].title}
-          </button>
-        ))}
+        {usualFormats.map(buttonOf)}
+        <details class="other-formats">
+          <summary>For other tools</summary>
+          {otherFormats.map(buttonOf)}
+        </details>
       </Menu>
       {text !== '' && (
         <p class={`saved ${isSaved ? 'soft' : 'error-box warn'}`} role="alert">
