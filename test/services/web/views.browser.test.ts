@@ -31,13 +31,12 @@ it('reports a deadlock and says whom each node waits for', async () => {
   expect(await page.locator('.queue li', { hasText: 'waiting for' }).count()).toBeGreaterThan(2);
 });
 
-it('marks the selected row, and shows its fields', async () => {
+it('marks the selected row, and moves the playhead to it', async () => {
   await show('History');
   await page.getByLabel('Show', { exact: true }).selectOption('all events and messages');
   await page.getByLabel('Filter').fill('mutex.requested');
   await page.locator('.rows .to-details').first().click();
-  await page.locator('.rows .chosen', { hasText: 'mutex.requested' }).waitFor();
-  await page.getByRole('complementary', { name: 'Selected event' }).getByText('"kind":"mutex.requested"').waitFor();
+  await page.locator('.rows .chosen', { hasText: 'requested the lock' }).waitFor();
   // The requests came before the page was opened, so the playhead cannot go there.
   expect(await page.locator('.line.paused').count()).toBe(0);
   visit.lab.fastForward(5);

@@ -1,6 +1,5 @@
 /** The history as table rows, newest first: events and individual messages together. */
 
-import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Message } from './messages.ts';
 import type { Series } from './series.ts';
@@ -17,7 +16,7 @@ export interface Row {
 /** To find an older row, the user can set a filter. */
 const maxRows = 2_000;
 
-/** Omits rows after `toUs` and rows that `isWanted` rejects. */
+/** Omits rows after `toUs`, events without a sentence, and rows that `isWanted` rejects. */
 export function rowsOf(
   events: Series<ConsoleEvent>,
   messages: Series<Message> | undefined,
@@ -41,12 +40,12 @@ export function rowsOf(
       row = {
         atUs: message.sentUs,
         node: message.from,
-        kind: messageNameOf(message.kind),
+        kind: message.kind,
         text: describe.message(message),
         message,
       };
     }
-    if (isWanted(row)) rows.push(row);
+    if (row.text !== '' && isWanted(row)) rows.push(row);
   }
   return rows;
 }

@@ -1,7 +1,8 @@
-/** The events and messages that the page has, up to the playhead. A row opens its details. */
+/** The events and messages that the page has, up to the playhead. A click on a row moves the playhead there. */
 
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import { toLogSentence, toWebSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
 import { formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
@@ -25,10 +26,9 @@ const remarks: Readonly<Record<string, string>> = {
 };
 
 const formatters = {
-  event: (event: ConsoleEvent): string =>
-    `${(toLogSentence(event, nameOf) ?? toWebSentence(event, nameOf))?.text ?? ''}${remarks[event.kind] ?? ''}`,
-  message: ({ kind, to, delayUs, outcome }: Message): string =>
-    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome} (${kind})${remarks[kind] ?? ''}`,
+  event: (event: ConsoleEvent): string => (toLogSentence(event, nameOf) ?? toWebSentence(event, nameOf))?.text ?? '',
+  message: ({ kind, from, to, delayUs, outcome }: Message): string =>
+    `${nameOf(from)} sent ${messageNameOf(kind)} to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome}${remarks[kind] ?? ''}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
@@ -91,7 +91,7 @@ export function EventTable({ text, node, hasMessages }: Props) {
         }
       >
         <table aria-rowcount={rows.value.length}>
-          <TableHead columns={['time', 'node', 'kind', 'description']} />
+          <TableHead columns={['time', 'node', 'description']} />
           <tbody>
             <tr class="spacer" style={{ height: `${first * rowHeight}px` }} />
             {rows.value.slice(first, last).map((row) => (
@@ -101,10 +101,9 @@ export function EventTable({ text, node, hasMessages }: Props) {
               >
                 <td>{timeOfDay(row.atUs)}</td>
                 <td class={`hue-${hueOf(row.node)}`}>{nameOf(row.node)}</td>
-                <td>{row.kind}</td>
                 <td>
                   <button type="button" class="link to-details" title={row.text} onClick={() => selectRow(row)}>
-                    {row.text || 'Details'}
+                    {row.text}
                   </button>
                 </td>
               </tr>
@@ -114,16 +113,7 @@ export function EventTable({ text, node, hasMessages }: Props) {
         </table>
         {rows.value.length === 0 && <p class="soft">This page has no event that matches.</p>}
       </section>
-      {selectedRow.value !== undefined && <Details row={selectedRow.value} />}
+      {selectedRow.value?.message !== undefined && <SelectedMessageFields />}
     </>
-  );
-}
-
-function Details({ row: { event, message } }: { readonly row: Row }) {
-  return (
-    <aside class="details" aria-label="Selected event">
-      <code>{JSON.stringify(event ?? message)}</code>
-      {message !== undefined && <SelectedMessageFields />}
-    </aside>
   );
 }
