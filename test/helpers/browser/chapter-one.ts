@@ -54,7 +54,6 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   await page.locator('.picture-entry').waitFor();
 
   await showView(page, 'Elections');
-  await page.getByRole('switch', { name: 'Operate' }).setChecked(true);
   await button(/^Partition/).click();
   await page.getByLabel('Duration').selectOption('2 min');
   await button('Cut 12 links').click();

@@ -40,7 +40,7 @@ import { listenToOperateKeys } from './keys.ts';
 import { LinksDialog } from './links.tsx';
 import { NemesisDialog } from './nemesis.tsx';
 import { NoticeLog } from './notices.tsx';
-import { PartitionDialog } from './partition.tsx';
+import { PartitionButton, PartitionDialog } from './partition.tsx';
 import { findShownRepair } from './shown-repair.ts';
 import './operate.css';
 
@@ -103,9 +103,11 @@ const ClusterCommands = () => (
     <SendButton commands={electionCommands()} aria-keyshortcuts="e">
       Elect <kbd>e</kbd>
     </SendButton>
-    <button type="button" onClick={opener('partition')} aria-keyshortcuts="p" aria-busy={isAnyWorking(['partition'])}>
-      Partition <kbd>p</kbd>
-    </button>
+    {view.value !== 'elections' && (
+      <PartitionButton aria-keyshortcuts="p">
+        Partition <kbd>p</kbd>
+      </PartitionButton>
+    )}
     <Menu
       label="More commands"
       isBusy={isAnyWorking(['scramble', 'delay', 'lose', 'duplicate', 'nemesis', 'scenario', 'switch'])}

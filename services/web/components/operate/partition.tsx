@@ -1,12 +1,23 @@
-/** The partition dialog. Each node has a checkbox that moves it to the other side. */
+/** The partition dialog, and its button. Each node has a checkbox that moves it to the other side. */
 
 import { useSignal } from '@preact/signals';
+import type { ComponentProps } from 'preact';
 import { partitionCommand } from '../../data/control/commands.ts';
-import { closeDialog, requestCommand } from '../../data/control/operator.ts';
+import { closeDialog, openDialog, requestCommand } from '../../data/control/operator.ts';
 import { countLinksBetween, defaultSecondSide } from '../../data/control/sides.ts';
+import { isAnyWorking } from '../../data/control/working.ts';
 import { store } from '../../data/state/model.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { DurationField, Tick } from './fields.tsx';
+
+export const PartitionButton = (attributes: ComponentProps<'button'>) => (
+  <button
+    {...attributes}
+    type="button"
+    onClick={() => (openDialog.value = { kind: 'partition' })}
+    aria-busy={isAnyWorking(['partition'])}
+  />
+);
 
 export function PartitionDialog({ initialSide }: { readonly initialSide: readonly string[] | undefined }) {
   const nodes = store.hello.value?.cluster ?? [];

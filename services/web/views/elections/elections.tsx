@@ -5,13 +5,14 @@ import { describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { formatCount, formatLimits, formatTermNumber } from '../../../../shared/monitor/steps/format.ts';
+import { PartitionButton } from '../../components/operate/partition.tsx';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { findLeaderProblem } from '../../data/analysis/conditions.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { KillLeaderButton } from '../overview/leader.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
-import { Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { Picture, useCoarseInstant, useIsWatching } from '../overview/picture.tsx';
 import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { BarTimeline } from '../part-view/bar-timeline.tsx';
 import { PartView } from '../part-view/part-view.tsx';
@@ -21,6 +22,7 @@ import './elections.css';
 export function Elections() {
   const state = store.shown.value;
   const rejoin = describeLastRejoin(store.journal, useCoarseInstant(), nameOf);
+  const isWatching = useIsWatching();
   return (
     <PartView
       part="election"
@@ -38,6 +40,7 @@ export function Elections() {
             <div class="buttons">
               {!store.hello.value?.hasFixedLeader && <AlgorithmChoice part="election" />}
               <RestartButton state={state} />
+              {!isWatching && <PartitionButton>Partition</PartitionButton>}
               <KillLeaderButton leader={state.leader} />
             </div>
           )
