@@ -3,7 +3,11 @@
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { type ProgramRun, runProgram } from '../../../shared/simulation/simulator/run-program.ts';
+import {
+  type ProgramRun,
+  type ProgramRunOptions,
+  runProgram,
+} from '../../../shared/simulation/simulator/run-program.ts';
 import { readBuiltIn } from '../../../shared/teaching/assignments/catalogue.ts';
 import { formatStage } from '../../../shared/teaching/assignments/result-lines.ts';
 import type { Assignment } from '../../../shared/teaching/assignments/types.ts';
@@ -146,8 +150,8 @@ function findLanguage(command: Program['command']): ProgramSetting['language'] {
 
 function play(task: ProgramTask, { command, cwd, answerMs }: Program): Account {
   const launcher = createProgramLauncher(command, { cwd });
-  function run(scenario: Scenario): ProgramRun {
-    const played = runProgram(scenario, launcher.launch, { answerMs, vectors: false });
+  function run(scenario: Scenario, options: ProgramRunOptions): ProgramRun {
+    const played = runProgram(scenario, launcher.launch, { ...options, answerMs });
     if (played.error?.wrongCommand !== undefined) throw new StartFailure(played.error);
     return played;
   }

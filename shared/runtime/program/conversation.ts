@@ -27,6 +27,8 @@ export interface ConversationOptions {
   /** The real time that the program has for one answer. */
   readonly answerMs?: number | undefined;
   readonly observe?: ((exchange: Exchange) => void) | undefined;
+  /** Changes each line before the program and `observe` get it. */
+  readonly adaptInput?: ((line: InputLine) => InputLine) | undefined;
   /** Default: the name of the part. */
   readonly workload?: Workload | undefined;
   readonly ring?: readonly number[] | undefined;
@@ -109,11 +111,12 @@ export class Conversation<W extends ProgramPart> {
   }
 
   ask(input: ProgramInput, messageId?: number): readonly AdapterAction<W>[] {
-    const { answerMs = programLimits.answerMs, observe, nextMessageId } = this.#options;
+    const { answerMs = programLimits.answerMs, observe, nextMessageId, adaptInput } = this.#options;
     const received = messageId === undefined ? {} : { received: messageId };
     const { self: node, members: nodes } = this.member;
     const step = this.#position.step + 1;
-    const line: InputLine = { step, now: this.now.mono - this.#start.mono, clock: this.now.clock, ...input };
+    const original: InputLine = { step, now: this.now.mono - this.#start.mono, clock: this.now.clock, ...input };
+    const line = adaptInput?.(original) ?? original;
     this.#position = { node, step, input: input.type };
     let printed: readonly string[] = [];
     let actions: readonly ProgramAction[];

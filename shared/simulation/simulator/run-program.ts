@@ -4,6 +4,7 @@ import type { Protocol } from '../../core/protocol.ts';
 import { none, type TrueTime } from '../../core/time.ts';
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { type Node, type NodeConfig, node } from '../../runtime/node/node.ts';
+import type { ConversationOptions } from '../../runtime/program/conversation.ts';
 import { type ProgramMember, programMember } from '../../runtime/program/member.ts';
 import { messageIdOf, withoutMessageId } from '../../runtime/program/message-ids.ts';
 import { EndlessProgramError, type Launch, type Position, ProgramError } from '../../runtime/program/process.ts';
@@ -30,8 +31,7 @@ export interface ProgramRun {
   readonly endedAt: TrueTime;
 }
 
-export interface ProgramRunOptions {
-  readonly answerMs?: number | undefined;
+export interface ProgramRunOptions extends Pick<ConversationOptions, 'answerMs' | 'adaptInput'> {
   /** Whether events get vector clocks. Default: true. */
   readonly vectors?: boolean | undefined;
 }
@@ -56,7 +56,7 @@ const isAboutMessage = (event: HistoryEvent): event is Extract<HistoryEvent, { r
 export function runProgram(
   scenario: Scenario,
   launch: Launch,
-  { answerMs, vectors = true }: ProgramRunOptions = {},
+  { answerMs, adaptInput, vectors = true }: ProgramRunOptions = {},
 ): ProgramRun {
   const history: HistoryEvent[] = [];
   const steps: ProgramStep[] = [];
@@ -68,6 +68,7 @@ export function runProgram(
   const answers = new Set<number | undefined>();
   const { protocolOf, end } = createProgramMembers(launch, {
     answerMs,
+    adaptInput,
     now: () => now(),
     onStep: addStep,
     nextMessageId: () => ++messageCount,
@@ -117,7 +118,7 @@ export function runProgram(
   }
 }
 
-interface MemberOptions extends Pick<ProgramRunOptions, 'answerMs'> {
+interface MemberOptions extends Pick<ProgramRunOptions, 'answerMs' | 'adaptInput'> {
   readonly now: () => TrueTime;
   readonly onStep: (step: ProgramStep) => void;
   readonly nextMessageId?: () => number;
@@ -135,7 +136,7 @@ export interface ProgramMembers {
 
 export function createProgramMembers(
   launch: Launch,
-  { answerMs, now, onStep, nextMessageId }: MemberOptions,
+  { answerMs, adaptInput, now, onStep, nextMessageId }: MemberOptions,
 ): ProgramMembers {
   const members: ProgramMember[] = [];
   let stepCount = 0;
@@ -153,7 +154,7 @@ export function createProgramMembers(
   return {
     protocolOf(config) {
       if (config.role !== 'member') return node(config);
-      const member = programMember(config, launch, { answerMs, observe, nextMessageId });
+      const member = programMember(config, launch, { answerMs, adaptInput, observe, nextMessageId });
       members.push(member);
       return member;
     },

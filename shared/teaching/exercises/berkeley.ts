@@ -85,8 +85,6 @@ export const berkeley: Exercise = {
         ...(hasOwnTimes(question) ? [] : [['Network', 'a message takes 10 ms'] as const]),
       ],
       scenario: isRealTime ? withStepsToOffsets(scenario) : scenario,
-      ...(limit !== undefined && { programError: { flag: 'limit', kind: 'program-limit' } }),
-      ...(roundTrips.length > 0 && { programError: { flag: 'round-trip', kind: 'program-round-trips' } }),
       answer: (run) => answerOf(question, run),
     };
   },

@@ -51,9 +51,6 @@ export const bully: Exercise = {
         ...(hasRecovery ? [['Recovers afterwards', recovering.join(', then ')] as const] : []),
       ],
       scenario: addRecoveries(electionScenario(election, title, isRealTime), election, isRealTime),
-      ...(election.areLetters && { programError: { flag: 'nodes', kind: 'program-letters' } }),
-      ...(election.crashing.length > 0 && { programError: { flag: 'down', kind: 'program-crash' } }),
-      ...(hasRecovery && { programError: { flag: 'recover', kind: 'program-recovery' } }),
       answer: (run) => (hasRecovery ? answerWithRecoveries(election, run) : answerOf(election, run)),
     };
   },

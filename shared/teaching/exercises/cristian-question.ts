@@ -83,7 +83,6 @@ export function prepareQuestion(
       return text === undefined ? [] : [[label, text.replaceAll(/, ?/g, ', ')] as const];
     }),
     scenario: scenarioOf(question, title, isRealTime),
-    programError: { flag: input['round-trip'] === undefined ? 't0' : 'round-trip', kind: 'program-times' },
     answer: (run) => answerOf(question, run),
   };
 }

@@ -14,7 +14,7 @@ export interface ReportSource {
   readonly release: string;
 }
 
-/** Tells a student how to improve what a program prints. */
+/** Tells a student how to improve a program's output. */
 export interface OutputRemark {
   readonly fact: string;
   readonly advice: string;

@@ -92,7 +92,6 @@ export const ring: Exercise = {
         ...describeElection(election),
       ],
       scenario: electionScenario(election, title, isRealTime),
-      ...(election.areLetters && { programError: { flag: 'order', kind: 'program-letters' } }),
       answer(run) {
         const outcome = outcomeOf(run, kinds);
         if (outcome === undefined) return undefined;

@@ -1,5 +1,6 @@
 /** Writes lengths of time as the question does: with units, or as plain numbers, which count as seconds. */
-import { formatLength, formatOperand, formatSigned } from './format.ts';
+import { formatClock, formatLength, formatOperand, formatSigned, formatTwelveHourClock } from './format.ts';
+import type { Notation } from './reader/times.ts';
 
 export interface Units {
   /** Without a sign. */
@@ -21,6 +22,22 @@ const plainNumbers: Units = {
 };
 
 export const unitsOf = ({ isPlain }: { readonly isPlain: boolean }): Units => (isPlain ? plainNumbers : timeUnits);
+
+/** How a question writes the readings of its clocks. */
+export interface TimeStyle {
+  readonly notation: Notation;
+  readonly isPlain: boolean;
+  /** If so, a full minute is written with its seconds too. */
+  readonly hasSeconds?: boolean;
+}
+
+/** A clock's reading, in the style of the question. `decimals` is that of `formatClock`. */
+export function formatReading(style: TimeStyle, us: number, decimals?: number): string {
+  if (style.notation === 'duration')
+    return style.isPlain && us > 0 ? plainNumbers.length(us) : unitsOf(style).signed(us);
+  const format = style.notation === '12-hour' ? formatTwelveHourClock : formatClock;
+  return format(us, decimals ?? (style.hasSeconds && us % 1e6 === 0 ? 0 : undefined));
+}
 
 /** `(0 + 25 min + (-10 min)) / 3 = 15 min / 3 = +5 min`. A mean that is rounded follows `≈`. */
 export function formatMean(terms: readonly number[], mean: number, { operand, signed }: Units): string {

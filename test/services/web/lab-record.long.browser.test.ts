@@ -270,7 +270,7 @@ it('spoils only the task of a wrong, endless or missing program, or of a mistake
   expect(textOf(html)).toContain('Program: cristian.mjs\n</pre><img src=x><style>');
   expect(tasks['Example 1']).not.toContain('Worked answer');
   expect(tasks['Task 1']).toMatch(/Lockstep worked this answer out. No program.*ends at 3:05/s);
-  expect(tasks['Task 2']).toMatch(/cannot be given the value of “Round trips”.*10:00:00.020/s);
+  expect(tasks['Task 2']).toMatch(/Failed: .*10:00:00.020/s);
   expect(tasks['Task 3a']).toMatch(/Failed: .*endless loop.*Process 9 wins/s);
   expect(textOf(html)).toMatch(/cristian\.mjs.*0 of \d stages.*bully\.mjs.*6 of 6 stages.*Example 1/s);
   expect(tasks['Task 3b']).toMatch(/As expected: process 8.*Process 8 wins/s);

@@ -53,7 +53,7 @@ const enduranceTests = (names: RegExp): readonly string[] =>
 const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
 const releases = enduranceTests(/^released-/);
 const simulations = enduranceTests(
-  /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|statements|thousand)$/,
+  /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|sheet-programs|statements|thousand)$/,
 );
 const commandLine = enduranceTests(/^(?:bundle|check|doubt|hints|long-commands|long-runs|own-exercise)$/);
 /** These files start small processes that mostly wait, so two can run at a time. */

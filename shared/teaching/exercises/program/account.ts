@@ -13,9 +13,11 @@ import type { HistoryEvent } from '../../../runtime/history.ts';
 import type { ProgramError } from '../../../runtime/program/process.ts';
 import type { ProgramAction } from '../../../runtime/program/protocol.ts';
 import type { ProgramRun, ProgramStep } from '../../../simulation/simulator/run-program.ts';
+import { sendsOf } from '../../assignments/checks/check.ts';
 import { endSentence } from '../../assignments/failure.ts';
 import { describeMessage, shorten } from '../../assignments/trace.ts';
 import { formatLength, formatSigned } from '../format.ts';
+import { processNamer } from '../processes.ts';
 import type { OutputRemark } from '../record.ts';
 import type { Diagram, Mark, Message } from '../types.ts';
 import { type ProgramSetting, remarkOnOldClock } from './old-clock.ts';
@@ -79,6 +81,29 @@ const remarksOnIds = ({ scenario: { nodes } }: ProgramTask): readonly string[] =
     ? []
     : ['The ids here are not 1 to n, as they are in a check. A program must take them from its list of nodes.'];
 
+const ringNames = { python: 'self.ring', javascript: 'this.ring' } as const;
+
+/** Every ring of a check is in the order of the ids, so a program that passes may ignore the order of the question. */
+function remarkOnRing(
+  { assignment, election }: ProgramTask,
+  steps: readonly ProgramStep[],
+  { language }: ProgramSetting,
+): OutputRemark | undefined {
+  if (assignment !== 'ring' || election === undefined) return undefined;
+  const ring = election.ids.filter((id) => !election.down.includes(id));
+  const links = ring.map((from, i) => ({ from, to: ring[(i + 1) % ring.length] ?? from }));
+  const sent = sendsOf(steps);
+  const unused = links.find((link) => !sent.some(({ from, to }) => from === link.from && to === link.to));
+  const isAscending = links.filter(({ from, to }) => from > to).length <= 1;
+  if (isAscending || unused === undefined) return undefined;
+  const nameOf = processNamer(election);
+  const list = language === undefined ? 'the field ring of init' : ringNames[language];
+  return {
+    fact: `The program does not follow this ring: process ${nameOf(unused.from)} sent nothing to process ${nameOf(unused.to)}.`,
+    advice: `Take each successor from ${list}, which lists the ids in the order of the ring.`,
+  };
+}
+
 export function describeRun(given: ProgramTask, played: ProgramRun, setting: ProgramSetting = {}): Account {
   const { error, run, endedAt } = played;
   // A program that fails before the exercise begins is shown from its start.
@@ -93,6 +118,7 @@ export function describeRun(given: ProgramTask, played: ProgramRun, setting: Pro
   const skipsElection = task.workload === 'election' && task.from > 0;
   const earlier = skipsElection ? [] : played.steps.filter(({ at }) => at < task.from);
   const { counts, total, sentence } = countMessages(task, all);
+  const ringRemark = outcome.isCorrect ? remarkOnRing(task, all, setting) : undefined;
   const diagram: Diagram = {
     kind: 'run',
     lanes: task.from === given.from ? task.lanes : task.lanes.map(({ id, name }) => ({ id, name })),
@@ -105,7 +131,7 @@ export function describeRun(given: ProgramTask, played: ProgramRun, setting: Pro
     result: { ...outcome.result, messages: counts, total },
     printed: printedLinesOf([...earlier, ...all], names),
     output: printedLinesOf([...earlier, ...all], names, task.workload === 'clock'),
-    outputRemark: remarkOnOldClock(all, names, setting),
+    outputRemark: ringRemark ?? remarkOnOldClock(all, names, setting),
     steps: formatSteps(task, shown, names),
     extent: [
       task.from < given.from && 'The program failed before the exercise began, so these steps are from its start.',
@@ -117,7 +143,13 @@ export function describeRun(given: ProgramTask, played: ProgramRun, setting: Pro
       .filter(Boolean)
       .join(' '),
     diagram: diagram.events.length + diagram.marks.length === 0 ? undefined : diagram,
-    summary: [...(outcome.isCorrect ? [] : remarksOnIds(task)), sentence, ...outcome.lines],
+    summary: [
+      ...(task.notes ?? []),
+      ...(ringRemark ? [ringRemark.fact] : []),
+      ...(outcome.isCorrect ? [] : remarksOnIds(task)),
+      sentence,
+      ...outcome.lines,
+    ],
   };
 }
 

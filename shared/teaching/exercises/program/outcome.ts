@@ -2,7 +2,10 @@
 import { formatElapsed } from '../../../core/text/duration.ts';
 import { formatTable } from '../../../core/text/table.ts';
 import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
-import { formatClock, formatLength, formatSigned } from '../format.ts';
+import { formatLength } from '../format.ts';
+import { ascending, type Namer, processNamer } from '../processes.ts';
+import type { Lane } from '../types.ts';
+import { formatReading, unitsOf } from '../units.ts';
 import type { ClockGoal, ProgramTask } from './task.ts';
 
 export interface Outcome {
@@ -20,17 +23,43 @@ export interface Outcome {
 /** `steps` are all steps of a run that the program completed. */
 export function judgeSteps(task: ProgramTask, steps: readonly ProgramStep[]): Outcome {
   if (task.clocks !== undefined) return judgeAdjustments(task, task.clocks, steps);
-  return task.workload === 'election' ? judgeElection(task, steps) : judgeLock(steps);
+  return task.workload === 'election' ? judgeElections(task, steps) : judgeLock(steps);
 }
 
-const describeProcesses = (ids: readonly number[], one: string, several: string): string =>
+const describeProcesses = (ids: readonly (number | string)[], one: string, several: string): string =>
   ids.length === 1 ? `Process ${ids[0]} ${one}` : `Processes ${ids.join(', ')} ${several}`;
 
-function judgeElection({ lanes, from }: ProgramTask, steps: readonly ProgramStep[]): Outcome {
-  const running = lanes.filter(({ isDown }) => isDown !== true).map(({ id }) => id);
-  const choices = steps.flatMap(({ at, node, actions }) =>
-    actions.flatMap((action) => (action.type === 'leader' ? [{ at, node, leader: action.id }] : [])),
-  );
+/** Each process that recovers ends one election, and begins the next. */
+function judgeElections(task: ProgramTask, steps: readonly ProgramStep[]): Outcome {
+  const nameOf = processNamer({ areLetters: task.election?.areLetters ?? false });
+  const recoveries = task.lanes
+    .flatMap(({ id, recoversUs }) => (recoversUs === undefined ? [] : { id, at: recoversUs }))
+    .toSorted((a, b) => a.at - b.at);
+  const judgeFrom = (from: number, until = Number.POSITIVE_INFINITY): Outcome =>
+    judgeElection(
+      task,
+      from,
+      steps.filter(({ at }) => at < until),
+      nameOf,
+    );
+  let all = judgeFrom(task.from, recoveries[0]?.at);
+  for (const [i, { id, at }] of recoveries.entries()) {
+    const next = judgeFrom(at, recoveries[i + 1]?.at);
+    const lines = [...all.lines, `After process ${nameOf(id)} recovers:`, ...next.lines];
+    all = { ...next, isCorrect: all.isCorrect && next.isCorrect, lines };
+  }
+  return all;
+}
+
+function judgeElection({ lanes }: ProgramTask, from: number, steps: readonly ProgramStep[], nameOf: Namer): Outcome {
+  const isRunning = ({ isDown, crashesUs, recoversUs }: Lane): boolean =>
+    (isDown !== true && crashesUs === undefined) || (recoversUs !== undefined && recoversUs <= from);
+  const running = ascending(lanes.filter(isRunning).map(({ id }) => id));
+  // A process forgets its leader when it restarts.
+  const choices = steps.flatMap(({ at, node, input, actions }) => [
+    ...(input.type === 'init' ? [{ at, node, leader: null }] : []),
+    ...actions.flatMap((action) => (action.type === 'leader' ? [{ at, node, leader: action.id }] : [])),
+  ]);
   const groups = Map.groupBy(running, (id) => choices.findLast(({ node }) => node === id)?.leader ?? null);
   const highest = Math.max(...running);
   const reachedAt = choices.findLast(({ at }) => at >= from)?.at;
@@ -40,14 +69,14 @@ function judgeElection({ lanes, from }: ProgramTask, steps: readonly ProgramStep
   const verdict = !hasElected
     ? 'Wrong: the program held no election.'
     : isAgreed
-      ? `As expected: process ${highest} is the highest running process.`
-      : `Wrong: every running process must follow process ${highest}, which is the highest.`;
+      ? `As expected: process ${nameOf(highest)} is the highest running process.`
+      : `Wrong: every running process must follow process ${nameOf(highest)}, which is the highest.`;
   return {
     isCorrect: hasElected && isAgreed,
     lines: [
       ...[...groups].map(
         ([leader, ids]) =>
-          `${describeProcesses(ids, 'follows', 'follow')} ${leader === null ? 'nobody' : `process ${leader}`}.`,
+          `${describeProcesses(ids.map(nameOf), 'follows', 'follow')} ${leader === null ? 'nobody' : `process ${nameOf(leader)}`}.`,
       ),
       verdict,
     ],
@@ -92,11 +121,12 @@ const toleranceUs = 30_000;
 const headings = ['Clock', 'Starts at', 'First adjustment', 'Made after', 'New time', 'Adjustments', 'Final error'];
 
 function judgeAdjustments(
-  { lanes, scenario, acceptance }: ProgramTask,
+  { lanes, scenario, acceptance, exchanges, slowdown = 1 }: ProgramTask,
   goal: ClockGoal,
   steps: readonly ProgramStep[],
 ): Outcome {
-  const reading = (us: number): string => (goal.isTimeOfDay ? formatClock(us) : formatSigned(us));
+  const reading = (us: number): string => formatReading(goal, us);
+  const { signed } = unitsOf(goal);
   const clocks = lanes.map(({ id, name }) => {
     const adjustments = steps.flatMap(({ at, node, input, actions }) =>
       actions.flatMap((action) =>
@@ -105,18 +135,22 @@ function judgeAdjustments(
     );
     const startUs = scenario.nodes.find((node) => node.id === id)?.offset ?? 0;
     const adjustmentUs = adjustments.reduce((total, { by }) => total + by, 0);
-    return { name, adjustments, startUs, adjustmentUs, errorUs: startUs + adjustmentUs - goal.targetUs };
+    // In a run of its own, a client's clock starts at the time of its exchange.
+    const init = steps.find(({ node }) => node === id);
+    const shownUs = init === undefined ? startUs : init.input.clock - init.at;
+    return { name, adjustments, shownUs, startUs, adjustmentUs, errorUs: startUs + adjustmentUs - goal.targetUs };
   });
-  const rows = clocks.map(({ name, startUs, adjustments, errorUs }) => {
+  const rows = clocks.map(({ name, shownUs, adjustments, errorUs }) => {
     const [first] = adjustments;
     const firstCells =
       first === undefined
         ? ['none', '', '']
-        : [formatSigned(first.by), formatElapsed(first.at), reading(first.clockUs + first.by)];
-    return [name, reading(startUs), ...firstCells, `${adjustments.length}`, formatSigned(errorUs)];
+        : [signed(first.by), formatElapsed(first.at), reading(first.clockUs + first.by)];
+    return [name, reading(shownUs), ...firstCells, `${adjustments.length}`, signed(errorUs)];
   });
   const wrong = clocks.filter(({ errorUs }) => Math.abs(errorUs) > toleranceUs).map(({ name }) => name);
-  const aim = `within ${formatLength(toleranceUs)} of ${goal.target}, ${reading(goal.targetUs)} at the start`;
+  const start = exchanges === undefined ? `, ${reading(goal.targetUs)} at the start` : '';
+  const aim = `within ${formatLength(toleranceUs)} of ${goal.target}${start}`;
   const firstTimes = clocks.flatMap(({ adjustments }) => adjustments[0]?.at ?? []);
   const starts = clocks.map(({ startUs }) => startUs);
   const ends = clocks.map(({ startUs, adjustmentUs }) => startUs + adjustmentUs);
@@ -128,7 +162,7 @@ function judgeAdjustments(
     isCorrect: wrong.length === 0 || acceptance !== undefined,
     lines: [
       ...formatTable([headings, ...rows], { leftColumns: headings.length }),
-      `The run ends after ${formatLength(scenario.span)}.`,
+      `The run ends after ${formatLength(slowdown * scenario.span)}.`,
       ...(acceptance ?? [
         wrong.length === 0
           ? `As expected: every clock is ${aim}.`

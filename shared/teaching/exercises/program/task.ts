@@ -3,22 +3,22 @@
  * that it keeps the promises of the assignment for which the program was written.
  */
 
-import { type NodeId, nodeId } from '../../../core/protocol.ts';
-import { type Duration, microseconds, none, sum } from '../../../core/time.ts';
+import type { NodeId } from '../../../core/protocol.ts';
+import { type Duration, microseconds, sum } from '../../../core/time.ts';
 import type { Workload } from '../../../runtime/program/protocol.ts';
-import type { Scenario } from '../../../simulation/scenario/scenario.ts';
-import { labSheetEpoch, runScenario } from '../../../simulation/simulator/run-scenario.ts';
-import { convergenceTime } from '../../assignments/checks/clock.ts';
+import type { Scenario, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { electionTime } from '../../assignments/checks/election.ts';
 import { waitLimit } from '../../assignments/checks/mutex.ts';
 import type { AssignmentName } from '../../assignments/types.ts';
-import { never } from '../cluster.ts';
-import { dayUs } from '../format.ts';
+import { never, processName } from '../cluster.ts';
 import type { ExerciseName } from '../index.ts';
-import { readBerkeley } from '../reader/berkeley.ts';
+import { ascending, processNamer } from '../processes.ts';
+import { type ElectionQuestion, readBully, readRing } from '../reader/election.ts';
 import { InputError } from '../reader/form.ts';
 import { readQuestion } from '../reader/index.ts';
 import type { Lane, Task } from '../types.ts';
+import type { TimeStyle } from '../units.ts';
+import { berkeleyTask, cristianTask } from './clock-tasks.ts';
 
 export interface ProgramTask {
   readonly exercise: ExerciseName;
@@ -35,20 +35,33 @@ export interface ProgramTask {
   readonly from: Duration;
   /** Only in the clock exercises. */
   readonly clocks?: ClockGoal;
+  /** The program's timers take this many times as long as it asks for. Default: 1. */
+  readonly slowdown?: number;
+  /** Only in a question on Cristian's algorithm that gives its times. */
+  readonly exchanges?: readonly ClientExchange[];
+  /** Only in the elections. */
+  readonly election?: ElectionQuestion;
+  /** Sentences on where the run differs from the question. */
+  readonly notes?: readonly string[];
   /** If set, clocks that miss their goal are correct, and these sentences say why. */
   readonly acceptance?: readonly string[];
 }
 
-export interface ClockGoal {
+export interface ClientExchange {
+  readonly client: NodeId;
+  readonly delay: Scenario['delay'];
+  /** When this client asks, its clock and the server's are this far ahead of their offsets in the scenario. */
+  readonly shiftUs: number;
+}
+
+export interface ClockGoal extends TimeStyle {
   /** What every clock should show at the start of the run, once it is corrected. */
   readonly targetUs: number;
   /** Names the target, as in `the server's time`. */
   readonly target: string;
-  /** Whether the clocks count from midnight. Otherwise they are offsets. */
-  readonly isTimeOfDay: boolean;
 }
 
-/** Throws an `InputError` for an input that a program cannot be given. */
+/** Throws an `InputError` for an input that a program cannot be given. A task of the lab sheet has none. */
 export function toProgramTask(exercise: ExerciseName, task: Task): ProgramTask {
   if (task.programError !== undefined) throw new InputError(task.programError.flag, task.programError);
   // The program chooses its own algorithm and timestamps.
@@ -61,109 +74,77 @@ export function toProgramTask(exercise: ExerciseName, task: Task): ProgramTask {
   };
 }
 
-type Adapted = Omit<ProgramTask, 'exercise' | 'remarks' | 'hasRandomDelays'>;
+export type AdaptedTask = Omit<ProgramTask, 'exercise' | 'remarks' | 'hasRandomDelays'>;
 
-function adaptTask(name: ExerciseName, task: Task): Adapted {
+function adaptTask(name: ExerciseName, task: Task): AdaptedTask {
   switch (name) {
     case 'cristian':
       return cristianTask(task);
     case 'berkeley':
       return berkeleyTask(task);
     case 'bully':
+      return electionTask(name, task, readQuestion(readBully, task.input).question);
     case 'ring':
-      return electionTask(name, task);
+      return electionTask(name, task, readQuestion(readRing, task.input).question);
     case 'mutex':
       return mutexTask(task);
   }
 }
 
-/**
- * A clock program follows the node with the highest id, so the node `leader` comes last. Its clock starts at
- * `leaderUs`, so that the program reads the times that the student typed.
- */
-function clockTask({ given, scenario }: Task, leader: NodeId, leaderUs: number, note?: string) {
-  const { tuning: _, ...rest } = scenario;
-  const shift = leaderUs - (scenario.nodes.find(({ id }) => id === leader)?.offset ?? 0);
-  const nodes = scenario.nodes
-    .toSorted((a, b) => Number(a.id === leader) - Number(b.id === leader))
-    .map((node, i) => ({
-      ...node,
-      id: nodeId(i + 1),
-      role: 'member' as const,
-      offset: microseconds(node.offset + shift),
-    }));
-  const lanes = nodes.map(({ id, name }) => ({
-    id,
-    name: name.toUpperCase(),
-    note: id === nodes.length ? note : undefined,
-  }));
-  return {
-    workload: 'clock',
-    given: [...given, ['Ids in the program', lanes.map(({ id, name }) => `${name} is ${id}`).join(', ')]],
-    scenario: { ...rest, nodes, clock: 'program', span: convergenceTime },
-    lanes: [...lanes.slice(-1), ...lanes.slice(0, -1)],
-    from: none,
-  } as const;
-}
-
-function cristianTask(task: Task): Adapted {
-  const serverUs = labSheetEpoch % dayUs;
-  return {
-    ...clockTask(task, nodeId(1), serverUs),
-    assignment: 'cristian',
-    clocks: { targetUs: serverUs, target: "the server's time", isTimeOfDay: true },
-  };
-}
-
-function berkeleyTask(task: Task): Adapted {
-  const { masterUs, notation } = readQuestion(readBerkeley, task.input).question;
-  const averageUs = Number(task.answer(runScenario(task.scenario))?.result.averageUs);
-  return {
-    ...clockTask(task, nodeId(task.scenario.nodes.length), masterUs, 'master'),
-    assignment: 'berkeley',
-    clocks: { targetUs: masterUs + averageUs, target: 'the average', isTimeOfDay: notation !== 'duration' },
-  };
-}
-
 /** That row describes Lockstep's algorithm, and the program may be another. */
 const withoutAlgorithm = (given: Task['given']): Task['given'] => given.filter(([label]) => label !== 'Algorithm');
 
-function requireRingOfIds(ring: readonly NodeId[]): void {
-  const descents = ring.filter((id, i) => id > (ring[(i + 1) % ring.length] ?? id));
-  if (descents.length > 1)
-    throw new InputError('order', { kind: 'program-ring', source: 'order', ids: ring.toSorted((a, b) => a - b) });
-}
-
-/** A program holds an election when it starts. That election must end before the processes crash. */
-function electionTask(assignment: 'bully' | 'ring', { given, scenario }: Task): Adapted {
-  requireRingOfIds(scenario.election?.ring ?? []);
-  const timeline = scenario.timeline.map((entry) => ({ ...entry, at: sum(entry.at, electionTime) }));
-  const starts = timeline.filter(({ verb }) => verb === 'elect').map(({ at }) => at);
-  const has = (verb: string, name: string): boolean =>
-    timeline.some((entry) => entry.verb === verb && 'node' in entry && entry.node === name);
+/**
+ * A program holds an election when it starts. That election must end before the processes crash. A process that recovers
+ * starts one by itself.
+ */
+function electionTask(
+  assignment: 'bully' | 'ring',
+  { given, scenario }: Task,
+  election: ElectionQuestion,
+): AdaptedTask {
+  const { ids, down, crashing, initiators, recovering, areLetters } = election;
+  const nameOf = processNamer(election);
+  const firstRecovery = scenario.timeline.find(({ verb }) => verb === 'restart')?.at ?? never;
+  const first = scenario.timeline
+    .filter(({ at }) => at < firstRecovery)
+    .map((entry) => ({ ...entry, at: sum(entry.at, electionTime) }));
+  const from = microseconds(Math.min(...first.flatMap(({ verb, at }) => (verb === 'elect' ? at : []))));
+  const endOf = (count: number): Duration => microseconds(from + count * electionTime);
+  const recoveries = recovering.map(
+    (id, i): TimelineEntry => ({ at: endOf(i + 1), verb: 'restart', node: processName(id) }),
+  );
+  const timeline = [...first, ...recoveries];
+  const timeOf = (verb: string, id: NodeId): Duration | undefined =>
+    timeline.find((entry) => entry.verb === verb && 'node' in entry && entry.node === processName(id))?.at;
+  const numbers = ascending(ids).map((id) => `${nameOf(id)} is ${id}`);
   return {
     assignment,
     workload: 'election',
-    given: withoutAlgorithm(given),
+    election,
+    given: [...withoutAlgorithm(given), ...(areLetters ? [['Ids in the program', numbers.join(', ')] as const] : [])],
     scenario: {
       ...scenario,
-      election: { algorithm: 'program', begins: 'manual' },
+      // The assignment promises a failure detector if a process crashes during an election.
+      election: { ...scenario.election, algorithm: 'program', begins: crashing.length > 0 ? 'auto' : 'manual' },
       tuning: { berkeley: { settle: never } },
       timeline,
-      span: sum(microseconds(Math.max(...starts)), electionTime),
+      span: endOf(recovering.length + 1),
     },
-    lanes: scenario.nodes.map(({ id, name }) => ({
+    lanes: ids.map((id) => ({
       id,
-      name: `Process ${id}`,
-      isDown: has('kill', name),
-      note: has('elect', name) ? 'initiator' : undefined,
+      name: `Process ${nameOf(id)}`,
+      isDown: down.includes(id),
+      crashesUs: crashing.includes(id) ? timeOf('kill', id) : undefined,
+      recoversUs: timeOf('restart', id),
+      note: crashing.includes(id) ? 'crashes' : initiators.includes(id) ? 'initiator' : undefined,
     })),
-    from: microseconds(Math.min(...starts)),
+    from,
   };
 }
 
 /** Only Ricart-Agrawala has an assignment of its own, so a program for another lock is checked as any lock. */
-function mutexTask({ input, given, scenario }: Task): Adapted {
+function mutexTask({ input, given, scenario }: Task): AdaptedTask {
   return {
     assignment: input.algorithm === 'ricart-agrawala' ? 'ricart-agrawala' : 'mutex',
     workload: 'mutex',

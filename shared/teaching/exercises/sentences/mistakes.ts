@@ -256,13 +256,6 @@ const onRuntimes = {
   'real-id': (m: { id: number }) =>
     `a real cluster reserves the id ${m.id} for its console: use another id, or --on simulator`,
   'real-crash': () => 'a real node cannot be stopped just after its OK: use --on simulator',
-  'program-times': (_: unknown, { field }: Voice) =>
-    `your program chooses when it asks the server, so it cannot be given a question's times: use only ${field('clients')}`,
-  'program-limit': (_: unknown, { omit }: Voice) => `your program cannot be given a limit: ${omit('limit')}`,
-  'program-round-trips': (_: unknown, { omit }: Voice) =>
-    `your program measures its own round trips: ${omit('round-trip')}`,
-  'program-recovery': (_: unknown, { omit }: Voice) => `your program is run in one election only: ${omit('recover')}`,
-  'program-crash': () => 'your program has its own messages, so a process cannot crash after its OK',
   'program-letters': () => 'the ids in your program are numbers: write numbers instead of letters',
   'program-ring': (m: { source: Flag; ids: readonly number[] }, { setting }: Voice) =>
     `a program's ring is in the order of the ids: use ${setting(m.source, m.ids.join())}`,

@@ -21,7 +21,7 @@ function play(task, code) {
   const amount = task.exercise === 'cristian' ? 'const by = time + oneWay - this.clock;' : '';
   const body = `{ ${amount} const { clock } = this, { log } = console, adjust = () => this.adjust(by); ${code} }`;
   const launch = launchInProcess(`solutions/${task.exercise}.mjs`, [calls[task.exercise], body]);
-  const account = playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }), {
+  const account = playTask(task, (scenario, options) => runProgram(scenario, launch, options), {
     language: 'javascript',
   });
   expect([account.isCorrect, account.printed.length > 0]).toEqual([true, true]);

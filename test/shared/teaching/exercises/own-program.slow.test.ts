@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
+import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { playTask } from '../../../../shared/teaching/exercises/program/play.ts';
 import { toProgramEntry } from '../../../../shared/teaching/exercises/program/report.ts';
@@ -11,7 +12,9 @@ import { toProgramTask } from '../../../../shared/teaching/exercises/program/tas
 import { writeRecord } from '../../../../shared/teaching/exercises/record.ts';
 import { writeWorkedAnswer } from '../../../../shared/teaching/exercises/report.ts';
 import { simulateTask } from '../../../../shared/teaching/exercises/simulate.ts';
+import { drawQuestion, expectAgreement, runOn } from '../../../helpers/unit/sheet-programs.ts';
 import { readInput } from '../../../helpers/unit/solve.ts';
+import { launchInProcess } from '../../../programs/examples.ts';
 
 const library = { name: 'lockstep.mjs', text: readFileSync('services/starter/javascript/lockstep.mjs', 'utf8') };
 const solution = (name) =>
@@ -22,7 +25,7 @@ const taskOf = (name, input) => readInput(() => toProgramTask(name, exercises[na
 function play(name, input, text) {
   const task = taskOf(name, input);
   const launch = launchJavaScript({ language: 'javascript', library, main: { name: 'a.mjs', text } });
-  return playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }));
+  return playTask(task, (scenario, options) => runProgram(scenario, launch, options));
 }
 
 const three = { nodes: '3', down: '3', initiator: '1' };
@@ -96,8 +99,44 @@ it('points out unusual ids if the program is wrong', () => {
   expect(summaryOf('3')).not.toContain('not 1 to n');
 });
 
-it('refuses a ring that a program cannot know', () => {
-  expect(() => taskOf('ring', { order: '3,5,0,4,1', down: '5' })).toThrow('use --order "0,1,3,4,5"');
+it.each(sheetTasks)('has output that agrees with the worked answer to a random question of $number', (task) =>
+  expectAgreement(task.exercise, drawQuestion(task, 1)),
+);
+
+it.each([
+  ['cristian', { clients: 'Mobile=10:00:05, Laptop=9:59:58', 'server-time': '10:00:00', 'round-trip': '20 ms, 40 ms' }],
+  ['ring', { nodes: '3, 5, 1, 4, 2', down: 'none', initiator: '5' }],
+  ['berkeley', { clocks: '3:00, 3:25', 'round-trip': '20 s' }],
+  ['bully', { nodes: '4', down: '4, 3 after OK', initiator: '1', recover: '4' }],
+])('has output that agrees with the worked answer to %s %j', expectAgreement);
+
+it('gives a program the times of the question when it asks, however late that is', () => {
+  const late = ['this.onTimer();', "this.setTimer('ask', this.id);"];
+  const prints = ['const oneWay =', 'console.log(time, this.clock, (this.now - askedAt).toFixed(4)); const oneWay ='];
+  const input = { clients: 'A=205, B=190', 'server-time': '200, 300', 'round-trip': '8, 6' };
+  const { account } = runOn('cristian', input, launchInProcess('solutions/cristian.mjs', late, prints));
+  expect(account.printed).toEqual(['A: 200 205 8.0000', 'B: 300 190 6.0000']);
+});
+
+it.each([
+  ['berkeley', { clocks: '3:00, 3:05, 9:00', limit: '1h' }, /not told the limit/],
+  ['cristian', { 'round-trip': '20ms', 'min-delay': '2ms, 8ms' }, /480 ms ahead.*not told the minimum/],
+  ['cristian', { t1: '5, 7', 'round-trip': '2, 1', 'server-time': '900000, 900002' }, /shortest.*more than a day/],
+])('says where the run differs from %s %j', (exercise, input, note) => {
+  const { isCorrect, summary } = runOn(exercise, input).account;
+  expect([isCorrect, summary.join()]).toEqual([true, expect.stringMatching(note)]);
+});
+
+it('accepts a program that keeps to the order of the ids, and says so', () => {
+  const { isCorrect, summary, outputRemark } = play('ring', { nodes: '2, 1, 3', down: 'none' }, solution('ring'));
+  expect([isCorrect, summary[0]]).toEqual([true, expect.stringContaining('process 2 sent nothing to process 1')]);
+  expect(outputRemark.fact).toBe(summary[0]);
+});
+
+it('judges the election after a recovery too', () => {
+  const text = programWith('onInit() { if (this.id < 3) this.follow(2); } onElect() { this.follow(2); }');
+  const { isCorrect, summary } = play('bully', { ...three, recover: '3' }, text);
+  expect([isCorrect, summary.join()]).toEqual([false, expect.stringMatching(/As expected.*3 follows nobody.*Wrong/)]);
 });
 
 it('escapes every text of the program in the report, and has none of the built-in run', () => {
