@@ -8,15 +8,11 @@ import { fontSize, heightOf, layOutFailure } from '../../../../../shared/teachin
 import { formatPassed, formatStage } from '../../../../../shared/teaching/assignments/result-lines.ts';
 import { describeNote, tabulateTrace } from '../../../../../shared/teaching/assignments/trace-table.ts';
 import type { Failure, ShownRun } from '../../../../../shared/teaching/assignments/types.ts';
-import { fieldOf } from '../../../../../shared/teaching/exercises/fields.ts';
 import { exerciseNames, exercises } from '../../../../../shared/teaching/exercises/index.ts';
 import { playTask } from '../../../../../shared/teaching/exercises/program/play.ts';
 import type { OwnCheck, OwnWork } from '../../../../../shared/teaching/exercises/program/report.ts';
 import { toProgramTask } from '../../../../../shared/teaching/exercises/program/task.ts';
-import { InputError } from '../../../../../shared/teaching/exercises/reader/form.ts';
 import { tag } from '../../../../../shared/teaching/exercises/record.ts';
-import { describeMistake } from '../../../../../shared/teaching/exercises/sentences/mistakes.ts';
-import { labelVoice } from '../../../../../shared/teaching/exercises/sentences/voice.ts';
 import { type CheckReport, type CheckRequest, formatStart, type Language, type PassedRun } from './messages.ts';
 
 export interface CheckOutcome {
@@ -91,18 +87,9 @@ export function runQuestion(
   launch: Launch,
   language: Language,
 ): OwnWork['run'] {
-  try {
-    const task = toProgramTask(exercise, exercises[exercise].prepare(input, false));
-    const { given, remarks, clocks, hasRandomDelays } = task;
-    const setting = { language, zoneUs: -new Date(0).getTimezoneOffset() * 60e6 };
-    const account = playTask(task, (scenario) => runProgram(scenario, launch, { vectors: false }), setting);
-    return { given, remarks, hasRandomDelays, ...(clocks && { clocks }), account };
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    const { label } = fieldOf(exercise, error.mistake.flag);
-    const why = describeMistake(error.mistake, labelVoice(exercise));
-    return {
-      reason: `The program was not run, because it cannot be given the value of “${label}”. (${why[0]?.toUpperCase()}${why.slice(1)}.)`,
-    };
-  }
+  const task = toProgramTask(exercise, exercises[exercise].prepare(input, false));
+  const { given, remarks, clocks, hasRandomDelays } = task;
+  const setting = { language, zoneUs: -new Date(0).getTimezoneOffset() * 60e6 };
+  const account = playTask(task, (scenario, options) => runProgram(scenario, launch, options), setting);
+  return { given, remarks, hasRandomDelays, ...(clocks && { clocks }), account };
 }
