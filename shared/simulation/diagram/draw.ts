@@ -1,6 +1,6 @@
 /** Draws a step diagram as SVG. An arrow has the colour of its sender. Lengths are in pixels. */
 
-import { type Box, createLabelPlacer, type Line, textWidth, xAt } from './labels.ts';
+import { type Box, createLabelPlacer, type Line, placesAround, textWidth, xAt } from './labels.ts';
 import { type Attributes, element, escapeXml } from './markup.ts';
 import { drawArrow, drawBar, type Palette } from './shapes.ts';
 import type { Lane, Layout, PlacedArrow, PlacedBar, PlacedMark } from './types.ts';
@@ -81,7 +81,11 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     more: Attributes,
     isOptional = false,
   ): string {
-    const box = place(places, isOptional);
+    const [first] = places;
+    // A label that must be shown may move away from its places, if other labels have taken them.
+    const further = isOptional || isDense ? [] : placesAround(first, first, -Math.PI / 2, [0, textHeight]);
+    const near = place(places, true);
+    const box = near.isOmitted && further.length > 0 ? place([first, ...further]) : near;
     if (box.isOmitted) return '';
     return (isDense ? drawBacking({ ...box, width: 0.85 * box.width }) : '') + drawText(text, box, fill, more);
   }
@@ -213,6 +217,12 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     return markup;
   }
 
+  const headingYOf = (isRaised = false): number => (isRaised ? 0 : raisedHeight) + textHeight / 2 + 1;
+  const timeY = height - textHeight / 2 - 1;
+  // No label may lie in the rows of the headings and of the times.
+  if (headings !== undefined) place([{ x: width / 2, y: 0, width, height: headingYOf() + textHeight / 2 }]);
+  if (times !== undefined) place([{ x: width / 2, y: timeY, width, height: textHeight }]);
+
   const plot = [
     ...lanes.map(drawLane),
     ...lanes
@@ -226,7 +236,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     ...bars.map(labelBar),
     ...arrows.map(labelArrow),
     ...(headings ?? []).flatMap(({ fromX, toX, text, isRaised }) => [
-      drawText(text, { x: (fromX + toX) / 2, y: (isRaised ? 0 : raisedHeight) + textHeight / 2 + 1 }, colour('text'), {
+      drawText(text, { x: (fromX + toX) / 2, y: headingYOf(isRaised) }, colour('text'), {
         class: 'heading',
         'font-size': layout.headingSize ?? fontSize,
         'font-weight': 600,
@@ -247,7 +257,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
             'stroke-dasharray': '4 3',
           })
         : '',
-      drawText(text, { x, y: height - textHeight / 2 - 1 }, colour(isViolation ? 'bad' : 'soft')),
+      drawText(text, { x, y: timeY }, colour(isViolation ? 'bad' : 'soft')),
     ]),
   ];
   const nameStyle = { 'text-anchor': 'start', 'font-size': fontSize + 1, 'font-weight': 600 };

@@ -21,6 +21,8 @@ const broadcastUs = 1_000;
 const stepWidths = { minInTwoRows: 10, min: 14, max: 150 };
 /** Steps and headings shrink to this font size if the diagram then needs no scrolling. */
 const minHeadingSize = 12;
+/** The back row can read this font size. So it never shrinks, and its steps spread over any width. */
+export const projectorFontSize = 20;
 
 type Item = Pick<Step, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node: number; readonly atUs: number };
 
@@ -151,7 +153,9 @@ export function layOutInGroups(
   fontSize: number,
   count = steps.length,
 ): Layout {
-  const fits = (all: readonly number[]): boolean => sum(all) * minHeadingSize <= width * fontSize;
+  const isLarge = fontSize >= projectorFontSize;
+  const fits = (all: readonly number[]): boolean =>
+    sum(all) * (isLarge ? fontSize : minHeadingSize) <= width * fontSize;
   const hasTwoRows = !fits(minWidthsOf(steps, diagram, fontSize)) && fits(minWidthsOf(steps, diagram, fontSize, true));
   const needed = minWidthsOf(steps, diagram, fontSize, hasTwoRows);
   const scale = fits(needed) ? Math.min(1, width / sum(needed)) : 1;
@@ -161,7 +165,7 @@ export function layOutInGroups(
   const gapFor = (even: number): number => Math.min(2 * fontSize, (even - minEven) / 2);
   const widthsFor = (even: number): readonly number[] =>
     minWidths.map((min, i) => (steps[i]?.kind === 'send' ? Math.max(min, even * scale) : min + gapFor(even)));
-  let even = stepWidths.max;
+  let even = isLarge ? Math.floor(width / 2) : stepWidths.max;
   while (even > minEven && sum(widthsFor(even)) > width) even -= 1;
   const widths = widthsFor(even);
   const endX = Math.max(width, Math.floor(sum(widths)));

@@ -39,20 +39,54 @@ export function crosses(line: Line, { x, y, width, height }: Box): boolean {
   return Math.max(...ends) > x - width / 2 && Math.min(...ends) < x + width / 2;
 }
 
+/** Clockwise and anticlockwise in turn, in steps of a sixteenth of a circle. */
+const turns = Array.from({ length: 16 }, (_, i) => (Math.PI / 8) * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
+
+/**
+ * The places of a label round a point or a disc, at each of some distances from its centre. The first lies in
+ * `direction`, an angle in radians from the right, clockwise.
+ */
+export function placesAround(
+  anchor: Pick<Box, 'x' | 'y'>,
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  direction: number,
+  distances: readonly [number, ...number[]],
+): readonly [Box, ...Box[]] {
+  /** The label touches the circle with a corner, or with the middle of an edge. */
+  const sideOf = (share: number): number => Math.max(-1, Math.min(1, 4 * share)) / 2;
+  const at = (distance: number, angle: number): Box => ({
+    x: anchor.x + distance * Math.cos(angle) + width * sideOf(Math.cos(angle)),
+    y: anchor.y + distance * Math.sin(angle) + height * sideOf(Math.sin(angle)),
+    width,
+    height,
+  });
+  return distances.flatMap((distance) => turns.map((turn) => at(distance, direction + turn))) as [Box, ...Box[]];
+}
+
+/** Breaks a text at spaces into lines that fit into `width`. */
+export function wrapText(text: string, width: number, fontSize: number): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ').filter(Boolean)) {
+    const fits = lines.length > 0 && textWidth(`${lines.at(-1)} ${word}`, fontSize) <= width;
+    lines.push(fits ? `${lines.pop()} ${word}` : word);
+  }
+  return lines;
+}
+
 const overlaps = (a: Box, b: Box): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 3 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
 /**
- * A label on top of another, or below the picture, cannot be read, so that costs more than this many lines behind a
- * label.
+ * A label on top of another cannot be read, so that costs more than this many lines behind a label.
  */
 const overlapCost = 100;
 /** If a label has so many places and lines that more tests would be needed, only a sample of its places is tried. */
 const maxTests = 20_000;
 
 /**
- * Returns a function that takes the first of some places that covers least, moved inside the diagram. Later labels
- * avoid that place. With `omitsLabels` or `isOptional`, a label that would cover another or be cut off is omitted.
+ * Returns a function that takes the first of some places that covers least, moved inside the picture. Later labels
+ * avoid that place, so a call with one place also reserves a node's. With `omitsLabels` or `isOptional`, a label that
+ * would cover another or be cut off is omitted.
  */
 export function createLabelPlacer(
   lines: readonly Line[],
@@ -61,8 +95,7 @@ export function createLabelPlacer(
   omitsLabels = false,
 ): (places: readonly [Box, ...Box[]], isOptional?: boolean) => Box & { readonly isOmitted: boolean } {
   const taken: Box[] = [];
-  const faultsOf = (box: Box): number =>
-    taken.filter((other) => overlaps(other, box)).length + Number(box.y + box.height / 2 > height);
+  const faultsOf = (box: Box): number => taken.filter((other) => overlaps(other, box)).length;
   /** Stops counting at `limit`, because a large diagram has thousands of lines and of places. */
   function costOf(box: Box, limit: number): number {
     let cost = overlapCost * faultsOf(box);
@@ -75,6 +108,7 @@ export function createLabelPlacer(
   const moveInside = (box: Box): Box => ({
     ...box,
     x: Math.max(box.width / 2, Math.min(width - box.width / 2, box.x)),
+    y: Math.max(box.height / 2, Math.min(height - box.height / 2, box.y)),
   });
   return (places, isOptional = false) => {
     const stride = Math.ceil((places.length * lines.length) / maxTests) || 1;

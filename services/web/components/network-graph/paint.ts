@@ -4,7 +4,7 @@
  */
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { type Box, createLabelPlacer } from '../../../../shared/simulation/diagram/labels.ts';
+import { type Box, createLabelPlacer, placesAround } from '../../../../shared/simulation/diagram/labels.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { colour } from '../../styles/colours.ts';
 import { lineOf, type Shape, shapeOf } from '../../styles/message-style.ts';
@@ -157,7 +157,7 @@ function drawDashedLine(ctx: CanvasRenderingContext2D, from: Point, to: Point): 
   ctx.setLineDash([]);
 }
 
-/** Draws a label above the point, or below it if that space is occupied. Draws nothing if there is no free space. */
+/** Draws a label beside the point, and above it if it can. Draws nothing if there is no free space. */
 function drawLabel(
   ctx: CanvasRenderingContext2D,
   text: string,
@@ -168,8 +168,7 @@ function drawLabel(
   const height = Math.max(11, size * 2);
   ctx.font = `${height}px system-ui, sans-serif`;
   const { width } = ctx.measureText(text);
-  const at = (side: number): Box => ({ x, y: y + side * (size + height * 0.75), width, height });
-  const position = place([at(-1), at(1), at(-2), at(2)], true);
+  const position = place(placesAround({ x, y }, { width, height }, -Math.PI / 2, [size + 4, size + 4 + height]), true);
   if (position.isOmitted) return;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
