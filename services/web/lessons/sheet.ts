@@ -26,8 +26,7 @@ h2 { border-bottom: 1px solid #c9ced6; font-size: 1.1em; }
 li { break-inside: avoid; }
 figure { --edge: #c9ced6; margin: 0; print-color-adjust: exact; }
 figure > svg { display: block; width: 100%; max-height: 280px; }
-figure .lesson-picture { min-height: 0; }
-figure .offsets { grid-auto-rows: 2.8em; }
+figure .offsets { grid-auto-rows: 2em; }
 figure p { margin: 0; }
 .options span { display: inline-block; margin-right: 2em; }
 .space li { margin-bottom: 7em; }

@@ -3,6 +3,7 @@
 import type { Episode } from '../../monitor/journal/episodes.ts';
 import { chartOfRun } from '../../monitor/steps/clocks/charts.ts';
 import { drawChart } from '../../monitor/steps/clocks/draw-chart.ts';
+import { drawRing } from '../../monitor/steps/draw-ring.ts';
 import type { Picture } from '../../monitor/steps/pictures.ts';
 import type { StoryStep } from '../../monitor/steps/story.ts';
 import { tellerOf } from '../../monitor/steps/tell.ts';
@@ -29,7 +30,8 @@ const colour = (name: string): string => (name === 'panel' ? 'white' : (lightPal
 export function drawPicture(picture: Picture): readonly string[] {
   if (picture.kind === 'chart')
     return [drawChart(picture, { width: chartWidth, height: Math.min(340, 110 + 16 * picture.lines.length), colour })];
-  if (picture.kind === 'ring' || picture.kind === 'offsets') throw new Error(`${picture.kind} has no drawing as SVG`);
+  if (picture.kind === 'ring') return [drawRing(picture, { width: chartWidth, height: 280, fontSize, colour })];
+  if (picture.kind === 'offsets') throw new Error('a number line has no drawing as SVG');
   const { lanes } = picture.kind === 'groups' ? picture.diagram : picture;
   const plotWidth = width - namesWidthOf(lanes, fontSize);
   const layout =

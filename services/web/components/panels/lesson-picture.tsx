@@ -1,13 +1,27 @@
 /** The picture of a step: a step diagram, a ring of nodes, or clocks on a number line or over time. */
 import { drawChart } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
+import { drawRing } from '../../../../shared/monitor/steps/draw-ring.ts';
 import type { ChartPicture, OffsetPicture, Picture } from '../../../../shared/monitor/steps/pictures.ts';
-import { Ring } from '../widgets/ring.tsx';
+import { projectorFontSize } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { fitFontSize, GroupDiagram, largeFontSizeFor, StepDiagram } from '../widgets/step-diagram.tsx';
 import { type Size, useSize } from '../widgets/use-size.ts';
 
-export function LessonPicture({ picture, label }: { readonly picture: Picture; readonly label: string }) {
+const colour = (name: string): string => `var(--${name})`;
+
+interface Props {
+  readonly picture: Picture;
+  readonly label: string;
+  /** Set if the picture is one part of a view, and so may have small text. */
+  readonly isPart?: boolean;
+}
+
+/** A narrower picture is on a phone, and not on a projector. In pixels. */
+const minProjectorWidth = 800;
+
+export function LessonPicture({ picture, label, isPart = false }: Props) {
   const [box, size] = useSize<HTMLDivElement>();
-  const { width } = size;
+  const minSize = isPart || size.width < minProjectorWidth ? 12 : projectorFontSize;
+  const sizeFor = (lanes: number): number => Math.max(minSize, largeFontSizeFor(size, lanes));
   return (
     <div class="lesson-picture" ref={box}>
       {picture.kind === 'diagram' && (
@@ -15,22 +29,29 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
           diagram={picture}
           untilUs={picture.untilUs}
           label={label}
-          fontSize={largeFontSizeFor(size, picture.lanes.length)}
+          fontSize={sizeFor(picture.lanes.length)}
         />
       )}
       {picture.kind === 'groups' && (
         <GroupDiagram
           picture={picture}
           label={label}
-          fontSize={fitFontSize(picture, width, 12, largeFontSizeFor(size, picture.diagram.lanes.length))}
+          fontSize={fitFontSize(picture, size.width, minSize, sizeFor(picture.diagram.lanes.length))}
         />
       )}
-      {picture.kind === 'ring' && <Ring {...picture} label={label} shape={width < 500 ? 'tall' : 'wide'} />}
+      {picture.kind === 'ring' && size.width > 0 && (
+        <Markup svg={drawRing(picture, { ...size, fontSize: sizeFor(picture.nodes.length), colour, label })} />
+      )}
       {picture.kind === 'offsets' && <Offsets {...picture} />}
-      {picture.kind === 'chart' && <Chart picture={picture} size={size} zoom={largeFontSizeFor(size, 4) / 13} />}
+      {picture.kind === 'chart' && <Chart picture={picture} size={size} zoom={sizeFor(4) / 13} />}
     </div>
   );
 }
+
+/** The markup escapes every text. */
+const Markup = ({ svg }: { readonly svg: string }) => (
+  <div style={{ position: 'absolute', inset: 0 }} dangerouslySetInnerHTML={{ __html: svg }} />
+);
 
 interface ChartProps {
   readonly picture: ChartPicture;
@@ -41,21 +62,17 @@ interface ChartProps {
 
 export function Chart({ picture, size, zoom }: ChartProps) {
   if (size.width === 0) return null;
-  const style = { width: size.width / zoom, height: size.height / zoom, colour: (name: string) => `var(--${name})` };
-  // The markup escapes every text.
-  return (
-    <div style={{ position: 'absolute', inset: 0 }} dangerouslySetInnerHTML={{ __html: drawChart(picture, style) }} />
-  );
+  return <Markup svg={drawChart(picture, { width: size.width / zoom, height: size.height / zoom, colour })} />;
 }
 
-function Offsets({ reference, heading, rows, mean, minRangeUs = 0 }: OffsetPicture) {
+export function Offsets({ reference, heading, rows, mean, minRangeUs = 0 }: OffsetPicture) {
   const values = [
     -minRangeUs / 2,
     minRangeUs / 2,
     ...rows.flatMap(({ us, boundUs = 0 }) => [us - boundUs, us + boundUs]),
   ];
   const [min, max] = [Math.min(...values), Math.max(...values)];
-  const percentOf = (us: number): number => (max === min ? 50 : 18 + (64 * (us - min)) / (max - min));
+  const percentOf = (us: number): number => (max === min ? 50 : 3 + (94 * (us - min)) / (max - min));
   const at = (us: number) => ({ left: `${percentOf(us)}%` });
   /** A label is centred on its value, unless it would then leave the track. */
   const labelAt = (us: number) => ({
@@ -68,11 +85,12 @@ function Offsets({ reference, heading, rows, mean, minRangeUs = 0 }: OffsetPictu
   });
   return (
     <div class="offsets">
-      <span class="soft">{heading}</span>
+      <span class="soft heading">{heading}</span>
       <p class="track">{mean && <strong style={labelAt(mean.us)}>{mean.text}</strong>}</p>
       {rows.map(({ label, hue, us, text, toUs, isUnderWay, boundUs, isLeftOut }) => (
         <div key={label} class={`row hue-${hue}`}>
           <strong data-node={label}>{label}</strong>
+          <span>{text}</span>
           <p class="track">
             {boundUs !== undefined && <i class="band" style={between(us - boundUs, us + boundUs)} />}
             <i class="zero" style={at(0)} />
@@ -82,7 +100,6 @@ function Offsets({ reference, heading, rows, mean, minRangeUs = 0 }: OffsetPictu
             )}
             <i class={`dot ${isLeftOut || (toUs !== undefined && !isUnderWay) ? 'hollow' : ''}`} style={at(us)} />
             {toUs !== undefined && !isUnderWay && <i class="dot" style={at(toUs)} />}
-            <span style={labelAt(us)}>{text}</span>
           </p>
         </div>
       ))}

@@ -7,6 +7,7 @@ import { type GroupPicture, minGroupsWidth } from '../../../../shared/monitor/st
 import { drawStepDiagram, namesWidthOf } from '../../../../shared/simulation/diagram/draw.ts';
 import { layOutInGroups } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
+import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/simulation/diagram/types.ts';
 import { type Size, useSize } from './use-size.ts';
 import './step-diagram.css';
@@ -24,6 +25,23 @@ interface DrawingProps {
   readonly firstTime?: number;
 }
 
+/** How far a diagram must scroll to show its last step. It scrolls on if that would cut a heading in two. */
+function findEnd(
+  { arrows, marks, times = [], headings = [], width }: Layout,
+  plotWidth: number,
+  fontSize: number,
+): number {
+  const texts = headings.map(({ fromX, toX, text }) => {
+    const half = Math.max(toX - fromX, textWidth(text, fontSize)) / 2;
+    return { fromX: (fromX + toX) / 2 - half, toX: (fromX + toX) / 2 + half };
+  });
+  const lastX = Math.max(0, ...[...arrows, ...texts].map(({ toX }) => toX), ...[...marks, ...times].map(({ x }) => x));
+  const leastX = Math.min(width, lastX + 8 * fontSize) - plotWidth;
+  if (leastX <= 0 || lastX <= 0) return 0;
+  const nextX = texts.find(({ fromX }) => fromX >= leastX)?.fromX ?? leastX;
+  return nextX - leastX < plotWidth / 3 ? nextX : leastX;
+}
+
 export function StepDrawing({ lanes, layOut, label, fontSize, showsEnd = true, firstTime }: DrawingProps) {
   const [box, { width, height }] = useSize<HTMLDivElement>();
   const scroller = useRef<HTMLDivElement>(null);
@@ -36,16 +54,10 @@ export function StepDrawing({ lanes, layOut, label, fontSize, showsEnd = true, f
     };
   }, [layOut, width, height, fontSize]);
   const scrolls = namesWidth + layout.width > width || drawing.height > height;
-  useLayoutEffect(() => {
-    const lastX = Math.max(
-      0,
-      ...layout.arrows.map(({ toX }) => toX),
-      ...layout.marks.map(({ x }) => x),
-      ...(layout.times ?? []).map(({ x }) => x),
-    );
-    const firstX = firstTime === undefined ? 0 : (layout.times?.[firstTime]?.x ?? 0);
-    scroller.current?.scrollTo({ left: showsEnd ? namesWidth + lastX + 60 - width : firstX - 60 });
-  }, [layout]);
+  const plotWidth = width - namesWidth;
+  const firstX = firstTime === undefined ? 0 : (layout.times?.[firstTime]?.x ?? 0);
+  const left = showsEnd ? findEnd(layout, plotWidth, fontSize) : Math.min(firstX - 60, layout.width - plotWidth);
+  useLayoutEffect(() => scroller.current?.scrollTo({ left }), [layout]);
   // The markup escapes every text.
   return (
     <div class="step-diagram" ref={box}>
@@ -58,7 +70,7 @@ export function StepDrawing({ lanes, layOut, label, fontSize, showsEnd = true, f
           dangerouslySetInnerHTML={{ __html: drawing.names }}
         />
         <svg
-          width={layout.width}
+          width={Math.max(layout.width, left + plotWidth)}
           height={drawing.height}
           aria-hidden="true"
           dangerouslySetInnerHTML={{ __html: drawing.plot }}

@@ -114,7 +114,7 @@ export function CorrectionPicture({ state, algorithm, large, button, links, isAt
         {picture.kind === 'diagram' ? (
           <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} />
         ) : (
-          rows > 0 && <LessonPicture picture={picture} label={title} />
+          rows > 0 && <LessonPicture picture={picture} label={title} isPart />
         )}
       </div>
       <ul class={`arithmetic of-${picture.kind}`}>
