@@ -106,9 +106,6 @@ export function SpaceTimeDiagram() {
     <section class="strip" aria-label="Space-time diagram" ref={host}>
       <div class="tools">
         <MessageFilter />
-        {store.playback.motion.value === 'live' && (
-          <span class="soft lag-note">The text above may lag this diagram by half a second.</span>
-        )}
         <button
           type="button"
           class="axis-choice"

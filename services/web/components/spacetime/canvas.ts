@@ -3,7 +3,7 @@
  * playhead.
  *
  * The overlay shows a selected message's causal cone (its causal past and future), the time before the retained
- * history, the labels of a fitted diagram, or the whole diagram in Lamport time. The overlay is usually empty and
+ * history, the labels, or the whole diagram in Lamport time. The overlay is usually empty and
  * hidden.
  */
 
@@ -13,10 +13,11 @@ import { instantAt, snapToPixel, type TimeSpan, type Viewport, xOf } from '../..
 import { colour } from '../../styles/colours.ts';
 import type { Line } from '../../styles/message-style.ts';
 import { arrowAt, hitRadiusPx } from './hit.ts';
+import { isLabelled } from './labels.ts';
 import { logicalScene } from './logical.ts';
 import { barsPx, faultRowPx, paintArrow, paintLogical } from './paint.ts';
-import { paintFocus } from './paint-focus.ts';
-import { arrowsOf, type Row, type Source, sceneOf } from './scene.ts';
+import { paintLabels } from './paint-focus.ts';
+import { arrowsOf, faultBandsOf, type Row, type Source, sceneOf } from './scene.ts';
 import { axisHeight, Sheet } from './sheet.ts';
 
 /** The opacity of everything that is not causally related to the selected message. */
@@ -112,7 +113,6 @@ export class DiagramCanvas {
       atUs,
       isLive: this.isLive,
       utcOffset,
-      hasLabels: this.focus === undefined || cone !== undefined,
     });
     playhead.style.transform = `translateX(${Math.round(xOf(wanted, atUs) * this.#ratio) / this.#ratio}px)`;
   }
@@ -121,7 +121,9 @@ export class DiagramCanvas {
     const source = this.#source();
     const { messages, snapshots: moments } = source;
     const sinceUs = Math.min(moments.sinceUs, messages.firstUs);
-    const isEmpty = !this.isLogical && cone === undefined && this.focus === undefined && sinceUs <= view.fromUs;
+    const faults = faultBandsOf(view, source.lanes).filter(isLabelled);
+    const hasLabels = this.focus !== undefined || faults.length > 0;
+    const isEmpty = !this.isLogical && cone === undefined && !hasLabels && sinceUs <= view.fromUs;
     const key = isEmpty
       ? ''
       : [
@@ -130,7 +132,7 @@ export class DiagramCanvas {
           this.isLogical && atUs,
           sinceUs,
           messages.version,
-          this.focus && source.lanes.version,
+          hasLabels && source.lanes.version,
           source.families,
           colour('text'),
           cone?.of.id,
@@ -152,17 +154,12 @@ export class DiagramCanvas {
       );
       return;
     }
-    if (cone !== undefined) {
-      this.#paintCone(view, cone);
-      return;
-    }
-    this.#hatch(view, 0, xOf(view, sinceUs), sinceUs > 0 ? 'not retained' : '');
-    if (this.focus !== undefined)
-      paintFocus(this.#ctx, sceneOf(view, this.rows, source), this.focus, {
-        view,
-        rows: this.rows,
-        height: this.#height - axisHeight,
-      });
+    if (cone === undefined) this.#hatch(view, 0, xOf(view, sinceUs), sinceUs > 0 ? 'not retained' : '');
+    else this.#paintCone(view, cone);
+    // A diagram that moves has labels only for its faults.
+    const focus = cone === undefined ? this.focus : undefined;
+    const scene = focus ? sceneOf(view, this.rows, source) : { faults, spans: [], arrows: [] };
+    paintLabels(this.#ctx, scene, focus, { view, rows: this.rows, height: this.#height - axisHeight });
   }
 
   #paintCone(view: Viewport, cone: Cone): void {

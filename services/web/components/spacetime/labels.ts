@@ -1,6 +1,6 @@
 /**
- * Chooses the labels of a fitted space-time diagram, and their positions. A fitted diagram does not scroll, so its
- * labels are laid out for the whole view at once, in order of importance. A label without a free position is omitted.
+ * Chooses the labels of the space-time diagram, and their positions. They are laid out for the whole view at once, in
+ * order of importance. A label without a free position is omitted.
  */
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
@@ -8,7 +8,7 @@ import { type Box, createLabelPlacer, crosses } from '../../../../shared/simulat
 import type { BarKind } from '../../data/history/lanes.ts';
 import { type TimeSpan, type Viewport, xOf } from '../../data/playback/viewport.ts';
 import type { Point } from '../network-graph/layout.ts';
-import type { Arrow, Row, Scene, Span } from './scene.ts';
+import type { Arrow, FaultBand, Row, Scene, Span } from './scene.ts';
 
 export interface Label extends Point {
   readonly text: string;
@@ -51,9 +51,14 @@ const barLabels: Readonly<
   stalled: { texts: () => ['paused'], colour: 'soft' },
 };
 
-export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readonly Label[] {
+export type LabelledScene = Pick<Scene, 'faults' | 'spans' | 'arrows'>;
+
+/** A partition keeps its label while it is in view, and another fault only while its start is. */
+export const isLabelled = ({ from, to, isPartition }: FaultBand): boolean => (isPartition ? to : from) > 0;
+
+export function labelsOf(scene: LabelledScene, focus: TimeSpan | undefined, area: LabelArea): readonly Label[] {
   const { view, rows, height, measure } = area;
-  const width = Math.min(view.width, xOf(view, focus.toUs));
+  const width = Math.min(view.width, xOf(view, focus?.toUs ?? Number.POSITIVE_INFINITY));
   const shown = scene.arrows.filter(({ from }) => from[0] < width);
   const arrows = shown.length <= maxLabelledArrows ? shown : [];
   const lines = shown.map(({ from: [x1, y1], to: [x2, y2] }) => ({ x1, y1, x2, y2 }));
@@ -88,8 +93,8 @@ export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readon
     y,
   });
 
-  for (const { label: text, from, to, isPartition } of scene.faults)
-    if (from < width && (isPartition ? to : from) > 0) {
+  for (const { label: text, from } of scene.faults.filter(isLabelled))
+    if (from < width) {
       const places = [after(text, Math.max(0, from), 7), before(text, from, 7), ...within(text, from, width, 7)];
       add({ text, colour: 'bad' }, places, true);
     }
@@ -124,7 +129,10 @@ export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readon
 }
 
 /** Returns the changes that a bar's ends stand for, each with its x. */
-function changesOf({ bar, row, from, to }: Span, { spans }: Scene): readonly (readonly [text: string, x: number])[] {
+function changesOf(
+  { bar, row, from, to }: Span,
+  { spans }: LabelledScene,
+): readonly (readonly [text: string, x: number])[] {
   if (bar.kind === 'up')
     return [
       ...(bar.hasStart ? [['starts', from] as const] : []),

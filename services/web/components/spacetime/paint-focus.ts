@@ -1,16 +1,15 @@
-/** Paints the labels of a fitted space-time diagram, on top of its tiles. */
+/** Paints the labels of the space-time diagram, on top of its tiles. */
 
 import type { TimeSpan } from '../../data/playback/viewport.ts';
 import { colour } from '../../styles/colours.ts';
-import { type LabelArea, labelsOf } from './labels.ts';
-import type { Scene } from './scene.ts';
+import { type LabelArea, type LabelledScene, labelsOf } from './labels.ts';
 
 const fontPx = 12;
 
-export function paintFocus(
+export function paintLabels(
   ctx: CanvasRenderingContext2D,
-  scene: Scene,
-  focus: TimeSpan,
+  scene: LabelledScene,
+  focus: TimeSpan | undefined,
   area: Omit<LabelArea, 'measure'>,
 ): void {
   ctx.save();

@@ -8,7 +8,7 @@ import { families, type Line, lineOf } from '../../styles/message-style.ts';
 import type { AxisTick } from './axis.ts';
 import { columnWidth, type DensityCell, densityOf } from './density.ts';
 import type { LogicalScene } from './logical.ts';
-import { type Arrow, characterPx, type FaultBand, type Row, type Scene, type SecondMark, type Span } from './scene.ts';
+import type { Arrow, FaultBand, Row, Scene, SecondMark, Span } from './scene.ts';
 
 /** With more arrows than this, the arrowheads would overlap and are omitted. */
 const maxArrowheads = 320;
@@ -48,7 +48,6 @@ export function paintScene(
   scene: Scene,
   ticks: readonly AxisTick[],
   sinceX: number,
-  hasLabels: boolean,
 ): void {
   const { faults, spans, arrows, expectedArrows, seconds } = scene;
   paintBackground(ctx);
@@ -61,10 +60,6 @@ export function paintScene(
   else
     for (const arrow of arrows)
       if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, expectedArrows <= maxArrowheads);
-  if (!hasLabels) return;
-  Object.assign(ctx, { font: `11px system-ui, sans-serif`, textAlign: 'left', fillStyle: colour('bad') });
-  for (const { label, labelX } of faults)
-    if (labelX !== undefined) ctx.fillText(label, labelX, faultRowPx - 4, label.length * characterPx);
 }
 
 /** Paints one band above each lane for each message family, such as `election`. */

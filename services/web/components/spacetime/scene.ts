@@ -54,11 +54,6 @@ export interface FaultBand {
   readonly to: number;
   readonly label: string;
   readonly isPartition: boolean;
-  /**
-   * The left end of the label. All labels are in one row, and a label that would be too far from its fault has no
-   * place.
-   */
-  readonly labelX: number | undefined;
 }
 export interface Scene {
   readonly faults: readonly FaultBand[];
@@ -89,11 +84,6 @@ const second = 1_000_000;
  * It gets no marks there.
  */
 const jumpUs = 20_000;
-/**
- * The width that a fault's label has for each character, and the label's largest distance from its fault, in pixels.
- */
-export const characterPx = 6.5;
-const maxLabelShiftPx = 300;
 
 /** Marks of the clocks' seconds may be omitted to the left of `sinceX`. */
 export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, sinceX = 0): Scene {
@@ -131,18 +121,12 @@ const countShown = (source: MessageSource, fromUs: number, toUs: number): number
     ? source.messages.countBetween(fromUs, toUs)
     : shownBetween(source, fromUs, toUs).filter(({ sentUs }) => sentUs > fromUs).length;
 
-/** Labels are placed over all known faults, so that a label has the same position in every tile that it spans. */
-function faultBandsOf(view: Viewport, { faults }: Lanes): readonly FaultBand[] {
-  let freeX = Number.NEGATIVE_INFINITY;
-  return [...faults.values()].flatMap(({ verb: command, label, fromUs, toUs }) => {
-    const [from, to] = [xOf(view, fromUs), Math.min(xOf(view, toUs), view.width + 100)];
-    const labelX = freeX - from > maxLabelShiftPx ? undefined : Math.max(from, freeX);
-    if (labelX !== undefined) freeX = labelX + (label.length + 2) * characterPx;
-    return Math.max(to, freeX) > 0 && from < view.width
-      ? [{ from, to, label, isPartition: command === 'partition', labelX }]
-      : [];
+export const faultBandsOf = (view: Viewport, { faults }: Lanes): readonly FaultBand[] =>
+  [...faults.values()].flatMap(({ verb, label, fromUs, toUs }) => {
+    const from = xOf(view, fromUs);
+    const to = Math.min(xOf(view, toUs), view.width + 100);
+    return to > 0 && from < view.width ? { from, to, label, isPartition: verb === 'partition' } : [];
   });
-}
 
 export function arrowsOf(view: Viewport, rows: readonly Row[], source: MessageSource): readonly Arrow[] {
   const rowOf = new Map(rows.map((row) => [row.id, row]));

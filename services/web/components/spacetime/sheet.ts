@@ -40,8 +40,6 @@ export interface FrameContext {
   readonly isLive: boolean;
   /** The viewer's offset from UTC, in minutes. */
   readonly utcOffset: number;
-  /** False if the labels are painted on top of the tiles instead. */
-  readonly hasLabels: boolean;
 }
 
 /**
@@ -94,7 +92,7 @@ export class Sheet {
 
   #updateTile(tile: Tile, frame: FrameContext): HTMLCanvasElement {
     const { messages, lanes, wallUs, families } = frame.source;
-    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset} ${families} ${frame.hasLabels}`;
+    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset} ${families}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
     const version = isFinal(tile, uptoUs)
       ? `all of ${messages.runs} ${lanes.restores}`
@@ -128,12 +126,7 @@ export class Sheet {
   }
 
   /** Paints from `sinceX` on. If that is not 0, the part to its left and the axis labels are already painted. */
-  #paint(
-    canvas: HTMLCanvasElement,
-    { view }: Tile,
-    sinceX: number,
-    { source, utcOffset, hasLabels }: FrameContext,
-  ): void {
+  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, utcOffset }: FrameContext): void {
     const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
     const lanesHeight = this.#height - axisHeight;
     const around: Viewport = {
@@ -150,7 +143,7 @@ export class Sheet {
     ctx.beginPath();
     ctx.rect(sinceX, 0, tileWidth, lanesHeight);
     ctx.clip();
-    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), ticks, sinceX, hasLabels);
+    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), ticks, sinceX);
     ctx.restore();
   }
 }

@@ -85,6 +85,14 @@ const wins = (trueUs, number) => [
   { leader: 5, term: { number, node: 5, incarnation: 1 } },
 ];
 
+it('keeps the labels of simultaneous faults apart and whole, also at the edge of a diagram that moves', () => {
+  const source = sourceOf();
+  for (const [id, fromUs] of [1_400, 1_400, 1_995].entries())
+    source.lanes.faults.set(id, { verb: 'lose', label: `fault ${id}`, fromUs, toUs: fromUs + 80 });
+  const xs = labelsOf(sceneOf(view, rows, source), undefined, { view, rows, height: 140, measure }).map(({ x }) => x);
+  expect(xs).toEqual([427, 373, 968]);
+});
+
 it('says that a leader steps down, but not if it crashes or wins again', () => {
   expect(texts(sourceOf(wins(10, 1), [5, 1_500, 'election.stepped-down']))).toEqual(['steps down', 'leader in term 1']);
   expect(texts(sourceOf(wins(10, 1), [5, 1_500, 'node.silent']))).toEqual(['down', 'leader in term 1']);

@@ -36,16 +36,6 @@ it('marks critical sections that overlap, but not those that only touch', () => 
   expect(from(0, source).spans.flatMap(({ overlaps, bar }) => (overlaps ? [bar.fromUs] : []))).toEqual([10, 20, 50]);
 });
 
-it('puts the labels of simultaneous faults side by side, the same in every tile', () => {
-  const source = empty();
-  for (const [id, fromUs] of [150, 400, 400, 900].entries())
-    source.lanes.faults.set(id, { verb: 'lose', label: `${id}`, fromUs, toUs: fromUs + 80 });
-  const labels = (fromUs: number) =>
-    from(fromUs, source).faults.map(({ label, labelX = 0 }) => `${label} at ${fromUs + labelX}`);
-  expect(labels(0)).toEqual(['0 at 150', '1 at 400', '2 at 419.5']);
-  expect(labels(410)).toEqual(['1 at 400', '2 at 419.5', '3 at 900']);
-});
-
 it('estimates the density of an incomplete tile from the time before it', () => {
   const source = empty();
   const sent = Array.from({ length: 52 }, (_, i) => [i, 0, 1, 2, 10 * i + 1, 1, 0]);
