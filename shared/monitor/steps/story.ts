@@ -16,10 +16,11 @@ export interface Story {
   readonly steps: readonly StoryStep[];
 }
 
-/** `10 ELECTION + 4 OK = 14 messages`. `names` has one name for each message. */
+/** `10 ELECTION + 4 OK = 14 messages`, or `4 COORDINATOR messages`. `names` has one name for each message. */
 export function sumMessages(names: readonly string[]): string {
   const counts = [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} ${name}`);
-  return `${counts.length === 0 ? '' : `${counts.join(' + ')} = `}${names.length} ${names.length === 1 ? 'message' : 'messages'}`;
+  const noun = names.length === 1 ? 'message' : 'messages';
+  return counts.length > 1 ? `${counts.join(' + ')} = ${names.length} ${noun}` : `${counts[0] ?? 0} ${noun}`;
 }
 
 /** The nodes of the cluster, in the order in which a sample has their errors. */

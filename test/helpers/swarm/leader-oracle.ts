@@ -343,6 +343,7 @@ function workingRules(run, episode, drawn, shown) {
     ],
     [/^(\d+) initiators: (.+) = (\d+) messages$/, haveLists],
     [/^(?:(sent|delivered|this list): )?(?:(.+) = )?(\d+) messages?$/, counts],
+    [/^(?:(sent|delivered|this list): )?((\d+) \S+) messages?$/, counts],
   ];
 }
 

@@ -583,7 +583,7 @@ export function createLockOracle(run) {
       );
       const terms = [...Map.groupBy(delivered, ({ name }) => name)].map(([name, { length }]) => `${length} ${name}`);
       expect(line).toMatch(
-        `delivered in this time: ${terms.length > 0 ? `${terms.join(' + ')} = ` : ''}${delivered.length} message`,
+        `delivered in this time: ${terms.length > 1 ? `${terms.join(' + ')} = ${delivered.length}` : (terms[0] ?? 0)} message`,
       );
     }
   }
