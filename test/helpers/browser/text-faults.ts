@@ -67,7 +67,7 @@ export const findTextFaults = (page: Page, demands: Demands = {}): Promise<reado
 
 /** Runs in the page, so it can use nothing else of this file. */
 async function measure({ minFontPx = 0 }: Demands): Promise<readonly string[]> {
-  const nodeSelector = '.ring-node > circle, .member, .node .body, .queue li > b';
+  const nodeSelector = '.ring-node > circle, .member > b, .node .body, .queue li > b';
   /** Lines that are set close together touch by this much. */
   const tolerance = 1;
   await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));

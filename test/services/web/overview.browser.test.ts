@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { expectOneScreen, heading, press, visit } from '../../helpers/browser/overview.ts';
+import { findTextFaults } from '../../helpers/browser/text-faults.ts';
 
 const headingsOfSteps = (page: Page) => page.locator('.step-diagram .heading').allTextContents();
 
@@ -98,6 +99,7 @@ it('shows two leaders as two', async () => {
   });
   await heading(page, 'Two leaders: tapmi and master');
   expect(await page.locator('.member.is-leader strong').allTextContents()).toEqual(['tapmi', 'master']);
+  expect(await findTextFaults(page)).toEqual([]);
   await expectOneScreen(page);
 });
 

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { expectOneScreen, heading, press, visit } from '../../helpers/browser/overview.ts';
+import { findTextFaults } from '../../helpers/browser/text-faults.ts';
 
 it('shows the start and the election to a viewer who comes eleven minutes late, and says why the buttons are off', async () => {
   const { lab, page } = await visit(
@@ -83,4 +84,10 @@ it('says that a restarted member held no election, also in History', async () =>
   await showView(page, 'History');
   await page.locator('.journal .change', { hasText: rejoin }).waitFor();
   expect(await page.locator('.journal').textContent()).not.toContain('resumed');
+});
+
+it('keeps thirty members apart', async () => {
+  const { page } = await visit({ members: 30 }, 4);
+  expect((await findTextFaults(page)).filter((fault) => fault.includes('picture-leader'))).toEqual([]);
+  expect(await page.locator('.member').count()).toBe(30);
 });

@@ -3,7 +3,6 @@
  * and the most recent seconds. Times are in microseconds of true time.
  */
 
-import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
 import type { Change, ClockSample, Convergence } from '../../../../shared/monitor/journal/episodes.ts';
 import type { CurveSample } from '../../../../shared/monitor/recent-curves.ts';
@@ -80,7 +79,6 @@ export function convergenceChartOf(
   });
   const isOnAxis = (atUs: number): boolean => atUs >= fromUs && (atUs <= splitUs || atUs >= resumeUs);
   const isMarked = change !== undefined && change.kind !== 'started' && isOnAxis(change.fromUs);
-  const skipped = resumeUs - splitUs < 2e6 ? '' : `${describeAge(resumeUs - splitUs)} skipped`;
   return {
     kind: 'chart',
     title: offsetTitle,
@@ -92,7 +90,6 @@ export function convergenceChartOf(
       ...(wereApart && togetherUs !== null ? [labelTogether(togetherUs)] : []),
     ],
     marks: isMarked ? [{ position: positionOf(change.fromUs), text: describeChange(change, cast.nameOf) }] : [],
-    gap:
-      now.atUs > splitUs ? { position: firstShare, text: skipped || 'time not to scale', isBreak: hasGap } : undefined,
+    gap: now.atUs > splitUs ? { position: firstShare, text: 'time not to scale', isBreak: hasGap } : undefined,
   };
 }

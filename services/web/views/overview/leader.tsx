@@ -1,5 +1,6 @@
 /** The Overview's picture of the members: who leads, who follows whom, and who is down. */
 
+import { useLayoutEffect } from 'preact/hooks';
 import { describeChange, describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts';
 import { isLeading, leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
@@ -11,12 +12,15 @@ import { operatorCapabilities } from '../../data/control/operator.ts';
 import { hueOf, nameOf, store } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
 import { useChosenMember } from './chosen-member.ts';
-import { describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
+import { describeLeaders, sidesOf, sortSide } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant, useIsWatching } from './picture.tsx';
 import { timeLeft } from './timeouts.ts';
 
-/** If more members are down, they share one button. The names of many members leave space for only one. */
-const maxRestartButtons = { few: 2, many: 1 };
+/** If more members are down, they share one button. So do the members of a cluster that is not small. */
+const maxRestartButtons = 2;
+const maxFew = 7;
+/** A larger cluster has space neither for the followers' names nor for their lines. */
+const maxNamed = 12;
 
 export const revive = ({ name, state }: NodeView): OperatorCommand =>
   state === 'paused' ? resumeCommand(name) : restartCommand(name);
@@ -51,7 +55,6 @@ function MemberButton({
 
 export function LeaderPicture() {
   const atUs = useCoarseInstant();
-  const [box, { width, height }] = useSize<HTMLDivElement>();
   const state = store.shown.value;
   const canChoose = !useIsWatching();
   const [member, choose] = useChosenMember();
@@ -68,16 +71,8 @@ export function LeaderPicture() {
       }
       button={<MemberButton state={state} chosen={chosen} />}
     >
-      <div class="drawing" ref={box}>
-        {state !== undefined && width > 0 && (
-          <Members
-            state={state}
-            width={width}
-            height={height}
-            chosen={chosen}
-            choose={canChoose ? choose : undefined}
-          />
-        )}
+      <div class="drawing">
+        {state !== undefined && <Members state={state} chosen={chosen} choose={canChoose ? choose : undefined} />}
       </div>
     </Picture>
   );
@@ -85,24 +80,23 @@ export function LeaderPicture() {
 
 interface MembersProps {
   readonly state: StateView;
-  readonly width: number;
-  readonly height: number;
   readonly chosen: NodeView | undefined;
   /** Absent if the user cannot send commands. */
   readonly choose: ((id: number) => void) | undefined;
 }
 
-function Members({ state, width, height, chosen, choose }: MembersProps) {
+function Members({ state, chosen, choose }: MembersProps) {
+  const [box] = useSize<HTMLDivElement>();
   const sides = sidesOf(state);
-  const { places, cuts, isOneRow } = layOutMembers(sides, width, height);
-  const placeOf = (name: string | null): Place | undefined => places.find(({ node }) => node.name === name);
+  const members = sides.flat().toSorted((a, b) => a.id - b.id);
+  const leaderOf = ({ leader }: NodeView): NodeView | undefined => members.find(({ name }) => name === leader);
   // One number for each member, in hundredths, or -1. As a string, the list renders the picture again only while a
   // timeout runs.
   const timeouts = usePlayhead(
     (atUs) =>
-      places
-        .map(({ node }) => {
-          const leader = placeOf(node.leader)?.node;
+      members
+        .map((node) => {
+          const leader = leaderOf(node);
           return Math.round(100 * ((leader && timeLeft(store, node, leader, atUs)) ?? -0.01));
         })
         .join(),
@@ -110,92 +104,84 @@ function Members({ state, width, height, chosen, choose }: MembersProps) {
   )
     .split(',')
     .map(Number);
-  const hostCommands = places.map(({ node }) => hostRestartOf(state, node));
-  const hostIndex = hostCommands.findIndex((command) => command !== undefined);
-  const hostPlace = places[hostIndex];
-  const down = places
-    .filter(({ node }, i) => !node.up && node.state !== 'starting' && hostCommands[i] === undefined)
-    .map(({ node }) => node);
-  const size = places.length > 7 ? 'many' : 'few';
-  const hasOwnButtons = isOneRow && down.length <= maxRestartButtons[size];
+  const onHost = members.find((node) => hostRestartOf(state, node) !== undefined);
+  const down = members.filter((node) => !node.up && node.state !== 'starting' && !hostRestartOf(state, node));
+  const isNamed = members.length <= maxNamed;
+  const size = members.length <= maxFew ? 'few' : isNamed ? 'many' : 'crowd';
+  const hasOwnButtons = down.length <= (size === 'few' ? maxRestartButtons : Number(isNamed));
+  const links = members.flatMap((node) => {
+    const leader = leaderOf(node);
+    return isNamed && leader !== undefined && leader !== node && isLeading(leader) ? [[node.id, leader.id]] : [];
+  });
+  useLayoutEffect(() => {
+    const centreOf = (id: number): string => {
+      const disc = box.current?.querySelector(`[data-id="${id}"]`) as HTMLElement;
+      return `${disc.offsetLeft + disc.offsetWidth / 2} ${disc.offsetTop + disc.offsetHeight / 2}`;
+    };
+    const lines = links.map((ids) => `M${ids.map(centreOf).join('L')}`);
+    box.current?.querySelector('.follows')?.setAttribute('d', lines.join(''));
+  });
+
+  function drawMember(node: NodeView) {
+    const left = timeouts[members.indexOf(node)] ?? -1;
+    const role = !node.up ? node.state : isLeading(node) ? 'leader' : 'follower';
+    const verb = role === 'paused' ? 'Resume' : 'Restart';
+    return (
+      <li
+        key={node.id}
+        class={`member is-${role} hue-${hueOf(node.id)} ${node.id === chosen?.id ? 'is-chosen' : ''}`}
+        onPointerUp={({ target }) => (target as Element).closest('button') ?? choose?.(node.id)}
+        title={isNamed ? undefined : node.name}
+      >
+        <b data-id={node.id}>
+          {node.id}
+          {left >= 0 && (
+            <svg class="timeout" viewBox="-10 -10 20 20" aria-hidden="true">
+              <circle r={9} pathLength={100} stroke-dasharray={`${left} 100`} />
+            </svg>
+          )}
+          {role === 'down' && <statusIcons.gone />}
+        </b>
+        {role === 'leader' && <Crown />}
+        <span class={isNamed || role === 'leader' ? 'caption' : 'unseen'}>
+          <strong>{node.name}</strong>
+          <span class={role === 'follower' ? 'unseen' : 'role'}>
+            {role === 'follower' ? `follows ${node.leader ?? 'nobody'}` : role}
+          </span>
+        </span>
+        {down.includes(node) && hasOwnButtons && (
+          <CommandButton commands={[revive(node)]} label={`${verb} ${node.name}`}>
+            {verb}
+          </CommandButton>
+        )}
+      </li>
+    );
+  }
+
   return (
-    <>
-      <svg width={width} height={height} aria-hidden="true">
-        {cuts.map((x) => (
-          <path key={x} class="cut" d={`M${x} 0V${height}`} />
+    <div class={`members ${size} ${choose ? 'can-choose' : ''}`}>
+      {timeouts.some((left) => left >= 0) && <strong>No heartbeat: timeouts are running.</strong>}
+      <div class="sides" ref={box}>
+        <svg aria-hidden="true">
+          <path class="follows" />
+        </svg>
+        {sides.map((side, i) => (
+          <ul
+            key={i}
+            aria-label="Members"
+            style={{ '--size': side.length, '--leaders': side.filter(isLeading).length }}
+          >
+            {sortSide(side).map(drawMember)}
+          </ul>
         ))}
-        {isOneRow &&
-          places.map((place) => {
-            const leader = placeOf(place.node.leader);
-            const isHeard = leader !== undefined && leader !== place && isLeading(leader.node);
-            return (
-              isHeard && (
-                <path key={place.node.id} class="follows" d={`M${place.x} ${place.y}L${leader.x} ${leader.y}`} />
-              )
-            );
-          })}
-      </svg>
-      <ul aria-label="Members" class={`${size} ${choose ? 'can-choose' : ''}`}>
-        {places.map(({ node, x, y, radius }, i) => {
-          const left = timeouts[i] ?? -1;
-          const role = !node.up ? node.state : isLeading(node) ? 'leader' : 'follower';
-          return (
-            <li
-              key={node.id}
-              class={`member is-${role} hue-${hueOf(node.id)} ${node.id === chosen?.id ? 'is-chosen' : ''}`}
-              onPointerUp={({ target }) => (target as Element).closest('button') ?? choose?.(node.id)}
-              title={isOneRow ? undefined : node.name}
-              style={{ translate: `${Math.round(x)}px ${Math.round(y)}px`, '--radius': `${Math.round(radius)}px` }}
-            >
-              {left >= 0 && (
-                <svg class="timeout" viewBox="-10 -10 20 20" aria-hidden="true">
-                  <circle r={9} pathLength={100} stroke-dasharray={`${left} 100`} />
-                </svg>
-              )}
-              <b>{node.id}</b>
-              {role === 'down' && <statusIcons.gone />}
-              <span class={isOneRow || role === 'leader' ? 'caption' : 'unseen'}>
-                {role === 'leader' && <Crown />}
-                <strong>{node.name}</strong>
-                <span class={role === 'follower' ? 'unseen' : 'role'}>
-                  {role === 'follower' ? `follows ${node.leader ?? 'nobody'}` : role}
-                </span>
-                {down.includes(node) && hasOwnButtons && (
-                  <CommandButton
-                    commands={[revive(node)]}
-                    label={`${role === 'paused' ? 'Resume' : 'Restart'} ${node.name}`}
-                  >
-                    {role === 'paused' ? 'Resume' : 'Restart'}
-                  </CommandButton>
-                )}
-              </span>
-            </li>
-          );
-        })}
-      </ul>
-      {timeouts.some((left) => left >= 0) ? (
-        <p class="timeouts-note">No heartbeat: timeouts are running.</p>
-      ) : (
-        choose &&
-        cuts.length === 0 &&
-        leadersOf(state).length < 2 && <p class="choice-note">To kill another member, click it first.</p>
-      )}
-      {hostPlace !== undefined && (down.length === 0 || hasOwnButtons) && (
-        <p
-          class={isOneRow && down.length === 0 ? 'below-member' : 'restart-all'}
-          style={{ '--x': `${(100 * hostPlace.x) / width}%` }}
-        >
-          {hostPlace.node.state === 'unreachable'
-            ? `If you paused ${hostPlace.node.name}`
-            : `To restart ${hostPlace.node.name}`}
-          : <code>{hostCommands[hostIndex]}</code>
+      </div>
+      {down.length > 0 && !hasOwnButtons && <CommandButton commands={down.map(revive)}>Restart all</CommandButton>}
+      {onHost !== undefined && (
+        <p>
+          {onHost.state === 'unreachable' ? 'If you paused' : 'To restart'} {onHost.name}:{' '}
+          <code>{hostRestartOf(state, onHost)}</code>
         </p>
       )}
-      {down.length > 0 && !hasOwnButtons && (
-        <p class="restart-all">
-          <CommandButton commands={down.map(revive)}>Restart all</CommandButton>
-        </p>
-      )}
-    </>
+    </div>
   );
 }

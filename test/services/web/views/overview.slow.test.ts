@@ -9,7 +9,7 @@ import { homeScenario } from '../../../../services/web/data/simulation/experimen
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { Store } from '../../../../services/web/data/state/store.ts';
 import { convergenceChartOf, recentSamples } from '../../../../services/web/views/overview/convergence-chart.ts';
-import { layOutMembers, sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
+import { sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
 import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
@@ -66,7 +66,7 @@ describe('the clocks', () => {
       expect(positions).toEqual(positions.toSorted((a, b) => a - b));
       expect([positions[0] < 0.001, positions.at(-1) <= 1]).toEqual([true, true]);
     }
-    expect(curvesAt(run, 90e6).gap.text).toMatch(/^[2-5]\d s skipped$/);
+    expect(curvesAt(run, 90e6).gap.isBreak).toBe(true);
     for (const { atUs, state } of run.store.snapshots.between(convergence.fromUs + 1e6, convergence.togetherUs)) {
       // The chart joins its samples with straight lines.
       const before = convergence.samples.findLast((sample) => sample.atUs <= atUs);
@@ -365,28 +365,11 @@ describe('the leader', () => {
 
   it('has a side of its own in a partition', () => {
     const { state } = storeAfter(8, ['5s partition kmc,mit,tapmi,ledger/sols,master']);
-    const { places, cuts } = layOutMembers(sidesOf(state), 460, 280);
-    expect(places.map(({ x }) => x > cuts[0])).toEqual([false, false, false, true, true]);
-    expect(places.filter(({ y }) => y < 140).map(({ node }) => node.name)).toEqual(['tapmi', 'master']);
+    expect(sidesOf(state).map((side) => side.map(({ name }) => name).join())).toEqual(['kmc,mit,tapmi', 'sols,master']);
     expect(verdictLineOf(state)).toMatchObject({
       tone: 'bad',
       text: expect.stringContaining('two nodes in the critical section'),
     });
-  });
-
-  it.each([1, 2, 5, 10, 14, 30, 50])('and %i members do not cover each other', (count) => {
-    const members = Array.from({ length: count }, (_, i) => ({
-      id: i + 1,
-      name: `n${i + 1}`,
-      up: true,
-      leader: `n${count}`,
-    }));
-    const { places } = layOutMembers([members], 460, 220);
-    for (const a of places) {
-      expect(Math.min(a.radius, a.x - a.radius, 460 - a.x - a.radius, 220 - a.y - a.radius)).toBeGreaterThan(0);
-      for (const b of places)
-        if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.radius + b.radius);
-    }
   });
 });
 
