@@ -106,7 +106,7 @@ function Figures({ episode, cast, headline }: EpisodeProps & { readonly headline
       {figures.map(({ text, picture, working, note }, i) => (
         <figure key={i}>
           {text !== `${headline}.` && <figcaption>{text}</figcaption>}
-          <LessonPicture picture={picture} label={`Diagram: ${text}`} />
+          <LessonPicture picture={picture} label={`Diagram: ${text}`} isPart />
           <Working lines={working} />
           {note && <p class="soft">{note}</p>}
         </figure>
