@@ -10,7 +10,6 @@ import type { Outcome, Setup } from './run.ts';
 const usualErrorUs = 30_000;
 
 const chapter = isInstalled ? join(dockerFolder, 'docs', '2-clocks.md') : 'docs/2-clocks.md';
-const printAdvice = 'Advice: for a clock algorithm, print the corrected time last, as in print(time.time() + offset).';
 
 /** The last time that a process has printed. */
 interface Result {
@@ -24,7 +23,6 @@ interface Result {
 
 const withoutSign = (text: string): string => text.replaceAll('+', '');
 const formatLength = (us: number): string => withoutSign(formatSeconds(us));
-const isOwnClock = ({ fromOwn }: Result): boolean => fromOwn.lowUs <= usualErrorUs && fromOwn.highUs >= -usualErrorUs;
 
 function listResults({ programs }: Setup, { lastTimes }: Outcome): readonly Result[] {
   const meanUs = mean(programs.map(({ clockErrorUs }) => clockErrorUs));
@@ -50,34 +48,30 @@ function describeSpread({ programs }: Setup, results: readonly Result[]): string
   return `These times are ${after} apart. The clocks of these processes began ${before} apart.`;
 }
 
-function describeAims(first: string, { delayUs }: Setup, { usesTcp, lateUs }: Outcome): readonly string[] {
-  return [
-    `Cristian aims at the server's clock: 0 s from ${first}, if that is the server.`,
-    'Berkeley aims at the mean of the clocks: 0 s from the mean.',
-    `The delay d was ${formatLength(delayUs)}, and the programs ${usesTcp ? 'used' : 'did not use'} TCP.`,
-    ...(lateUs > usualErrorUs ? [`This computer was busy: a message took ${formatLength(lateUs)} longer than d.`] : []),
-    `A correct program can miss its aim. For the causes, and the usual mistakes, see ${chapter}#read-the-result`,
-  ];
+function describeOffsets({ programs }: Setup): readonly string[] {
+  if (new Set(programs.map(({ clockErrorUs }) => clockErrorUs)).size === 1) return [];
+  const zeros = programs.map(() => '0s').join(',');
+  return [`Lockstep gave the processes different clocks. To start them with equal clocks, use --offsets "${zeros}".`];
 }
 
 export function formatResults(setup: Setup, outcome: Outcome): readonly string[] {
   const results = listResults(setup, outcome);
-  const hasCorrection = !results.every(isOwnClock);
-  // The run was about an election or a lock, or else the cause of the crash should be the last thing to read.
-  if (!hasCorrection && (outcome.hasKill || outcome.hasCrash)) return [];
-  if (results.length === 0) return ['Lockstep has found no time in the output.', printAdvice];
+  // The cause of a crash should be the last thing to read.
+  if (results.length === 0)
+    return outcome.hasCrash ? [] : ['Lockstep has found no time, such as 14:05:09.250, in the output.'];
   const first = setup.programs[0]?.name ?? '';
   const rows = results.map(({ name, fromOwn, fromFirst, fromMean, precisionUs }) => [
     `  ${name}`,
     ...[fromOwn, fromFirst, fromMean].map(formatRange),
     `${precisionUs / 1e6} s`,
   ]);
+  const { lateUs } = outcome;
   return [
     'The last time that each process has printed:',
     ...formatTable([['  Process', 'from its own clock', `from ${first}`, 'from the mean', 'precision'], ...rows]),
     describeSpread(setup, results),
-    ...(hasCorrection
-      ? describeAims(first, setup, outcome)
-      : ["No time in this table differs clearly from its process's uncorrected clock.", printAdvice]),
+    ...describeOffsets(setup),
+    ...(lateUs > usualErrorUs ? [`This computer was busy: a message arrived ${formatLength(lateUs)} late.`] : []),
+    `How to read the table: ${chapter}#read-the-result`,
   ];
 }

@@ -49,10 +49,8 @@ export interface Outcome {
   /** The names of the processes that were still running at the end. */
   readonly interrupted: readonly string[];
   readonly hasCrash: boolean;
-  readonly hasKill: boolean;
   /** For each process, the last time that it has printed. */
   readonly lastTimes: readonly (PrintedTime | undefined)[];
-  readonly usesTcp: boolean;
   /** The most by which a message has exceeded its delay. */
   readonly lateUs: number;
 }
@@ -82,7 +80,6 @@ export class SocketRun {
   #readyUs: number | undefined;
   #hasTyped = false;
   #hasKill = false;
-  #usesTcp = false;
   #lateUs = 0;
   #isStopping = false;
 
@@ -123,8 +120,8 @@ export class SocketRun {
     const interrupted = programs.filter((_, i) => this.#running[i]?.isRunning).map(({ name }) => name);
     await this.#stopAll();
     const exits = await Promise.all(this.#running.map(({ ended }) => ended));
-    const facts = { hasCrash: this.#crashed.size > 0, hasKill: this.#hasKill, usesTcp: this.#usesTcp };
-    return { endedBy, exits, interrupted, ...facts, lastTimes: this.#lastTimes, lateUs: this.#lateUs };
+    const hasCrash = this.#crashed.size > 0;
+    return { endedBy, exits, interrupted, hasCrash, lastTimes: this.#lastTimes, lateUs: this.#lateUs };
   }
 
   #openInput(): Input {
@@ -271,7 +268,6 @@ export class SocketRun {
         const route = this.#addresses.route(process, protocol, host, port);
         if (route.kind !== 'found') return this.#note(process, route.kind, `${host}:${port}`);
         if (protocol === 'tcp') {
-          this.#usesTcp = true;
           this.#addresses.update(protocol, real, { server: route.targets[0] });
         } else {
           this.#missedPorts.get(process)?.[route.targets.length === 0 ? 'add' : 'delete'](port);

@@ -12,7 +12,6 @@ const outcome = {
   exits: [],
   interrupted: ['master', 'b'],
   lastTimes: [],
-  usesTcp: false,
   lateUs: 2e3,
 };
 
@@ -29,13 +28,12 @@ it('begins with each clock, and with the faults by name', () => {
   expect(start).toContain('kill b at 5 s');
 });
 
-it('ends with the last times, their spread and both aims', () => {
+it('ends with the last times and their spread', () => {
   const end = endOf(['09:59:57.400', '10:00:03.400', '10:00:15.400']);
   expect(end).toContain('master and b after 12 s');
   expect(end).toMatch(/ b +\+5\.000 s +\+14\.000 s +\+10\.000 s +0\.001 s\n/);
   expect(end).toMatch(/ 18\.000 s apart.* 9\.000 s apart/);
-  expect(end).toMatch(/Cristian.*from master.*\nBerkeley.*from the mean/);
-  expect(end).toMatch(/not use TCP.*docs\/2-clocks\.md#read-the-result/s);
+  expect(end).toContain('docs/2-clocks.md#read-the-result');
   expect(end).not.toContain('busy');
 });
 
@@ -60,17 +58,20 @@ it('names each time of a line that has several', () =>
     expect.stringContaining('[10:00:01.400 is 0.000 s from master'),
   ]));
 
-it.each([
-  [[], /no time/],
-  [['10:00:01', '10:00:04.400'], /uncorrected clock/],
-])('names no algorithm after %j, and says nothing about clocks after a kill or a crash', (printed, fact) => {
-  expect(endOf(printed)).toMatch(fact);
-  expect(endOf(printed)).toContain('print(');
-  expect(endOf(printed)).not.toMatch(/Cristian|Berkeley/);
-  for (const facts of [{ hasKill: true }, { hasCrash: true }])
-    expect(endOf(printed, facts).trim().split('\n')).toHaveLength(1);
+it('ends in the same words whether or not the times are corrected', () => {
+  const wordsOf = (printed) => endOf(printed).match(/[a-z]+/gi);
+  expect(wordsOf(['10:00:01.400', '10:00:04.400'])).toEqual(wordsOf(['10:00:05.400', '10:00:05.400']));
 });
 
-it('reports TCP and a busy computer', () => {
-  expect(endOf(['10:00:05'], { usesTcp: true, lateUs: 70e3 })).toMatch(/ 0\.100 s.* used TCP.*busy.* 0\.070 s/s);
+it('says how to make the clocks equal, unless they are', () => {
+  expect(endOf(['10:00:01.400'])).toContain('--offsets "0s,0s,0s"');
+  const equal = { ...setup, programs: programs.map(({ name }) => ({ name, clockErrorUs: 0 })) };
+  expect(formatEnd(equal, { ...outcome, lastTimes: read('10:00:00.400') }).join()).not.toContain('--offsets');
 });
+
+it('says that it has found no time, unless a program has crashed', () => {
+  expect(endOf([])).toContain('no time');
+  expect(endOf([], { hasCrash: true }).trim().split('\n')).toHaveLength(1);
+});
+
+it('reports a busy computer', () => expect(endOf(['10:00:05'], { lateUs: 70e3 })).toMatch(/busy.* 0\.070 s/));
