@@ -130,5 +130,6 @@ export class Prompt implements Input {
     this.#typed = '';
     this.#questions.delete(this.#chosen);
     this.#processes.send(this.#chosen, line);
+    this.#followQuestions();
   }
 }

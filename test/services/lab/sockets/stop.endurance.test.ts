@@ -92,6 +92,20 @@ describe.runIf(canIsolate && hasTerminals)('in a terminal', () => {
     expect(await ended()).toEqual({ code: 0, isRestored: true });
   });
 
+  it('each of several waiting processes gets one line', async () => {
+    // A process that ended would pass the choice on by itself.
+    const node = `
+      import signal, socket, sys
+      socket.socket(type=socket.SOCK_DGRAM).bind(("", 7))
+      print("got", len(input("ready")))
+      signal.pause()`;
+    const names = ['a', 'b', 'c'];
+    const { see, act } = await open({ 'node.py': node }, [...names.map((name) => `node.py ${name}`), '--for', '80s']);
+    for (const name of names) await see(`node ${name} | ready`);
+    await act('type', '\r\r\r');
+    for (const name of names) await see(`node ${name} | got 0`);
+  });
+
   it('--json prints no prompt unless a program asks', async () => {
     const { output, see } = await open({ 'one.py': 'print(1)' }, ['one.py', '--json']);
     await see(/}\s+$/);
