@@ -14,19 +14,21 @@ interface Unfinished {
   readonly timer: NodeJS.Timeout;
 }
 
+/** `isShown` is false after `maxLines`. */
+type OnLine = (text: string, moment: Moment, isShown: boolean) => void;
+
 export class ProcessOutput {
   readonly #unfinished = new Map<string, Unfinished>();
-  readonly #onLine: (text: string, moment: Moment) => void;
+  readonly #onLine: OnLine;
   readonly #onLimit: () => void;
   #count = 0;
 
-  constructor(onLine: (text: string, moment: Moment) => void, onLimit: () => void) {
+  constructor(onLine: OnLine, onLimit: () => void) {
     this.#onLine = onLine;
     this.#onLimit = onLimit;
   }
 
   write(thread: string, text: string, moment: Moment): void {
-    if (this.#count > maxLines) return;
     const earlier = this.#unfinished.get(thread);
     clearTimeout(earlier?.timer);
     this.#unfinished.delete(thread);
@@ -58,7 +60,7 @@ export class ProcessOutput {
     const text = printableLines(stripVTControlCharacters(raw)).join().trimEnd();
     if (text === '') return text;
     this.#count += 1;
-    if (this.#count <= maxLines) this.#onLine(text, moment);
+    this.#onLine(text, moment, this.#count <= maxLines);
     if (this.#count === maxLines + 1) this.#onLimit();
     return text;
   }

@@ -126,7 +126,8 @@ export class SocketRun {
 
   #openInput(): Input {
     const send = (process: number, line: string | undefined): void => {
-      if (line !== undefined) this.#show(process, 'input', printable(line), presentMoment());
+      if (line !== undefined)
+        this.#show(process, presentMoment(), { kind: 'input', text: printable(line), times: [], cause: null });
       this.#running[process]?.send(line);
     };
     const terminal = findTerminal();
@@ -153,11 +154,15 @@ export class SocketRun {
     const settings = { port: this.#server.port, key: this.#keys[index], delayUs, offsetUs: program.clockErrorUs };
     const variables = { LOCKSTEP_SOCKETS: JSON.stringify(settings), LOCKSTEP_SOCKETS_PIPES: '1' };
     const env = { ...python.env, ...this.#guard.variables, ...variables };
-    const showOutput = (text: string, moment: Moment): void => {
+    const offsets = programs.map(({ clockErrorUs }) => clockErrorUs);
+    const handleLine = (text: string, moment: Moment, isShown: boolean): void => {
+      const times = findPrintedTimes(text, moment, offsets);
+      this.#lastTimes[index] = times.at(-1) ?? this.#lastTimes[index];
+      if (!isShown) return;
       if (running.stop?.by === 'interrupt' && moment.atUs > running.stop.atUs) this.#note(index, 'interrupted', '');
-      this.#show(index, 'output', text, moment);
+      this.#show(index, moment, { kind: 'output', text, times, cause: null });
     };
-    const output = new ProcessOutput(showOutput, () => this.#note(index, 'much-output', ''));
+    const output = new ProcessOutput(handleLine, () => this.#note(index, 'much-output', ''));
     const onRead = (question: string): void => this.#input.request(index, question);
     const running = new RunningProgram(program, { ...python, env }, { output, onRead });
     if (running.child.pid !== undefined) this.#guard.add(running.child.pid);
@@ -211,7 +216,7 @@ export class SocketRun {
   #markFault(process: number, cause: 'killed' | 'restarted'): void {
     const when =
       this.#readyUs === undefined ? 'during the start' : `at ${describeDuration(wallNow() - this.#readyUs, 100_000)}`;
-    this.#show(process, 'note', describeCause(cause, when, this.#setup), presentMoment(), cause);
+    this.#showNote(process, cause, when);
   }
 
   async #stopAll(): Promise<void> {
@@ -295,16 +300,16 @@ export class SocketRun {
     const subjects = this.#notes.get(`${process} ${cause}`) ?? new Set();
     if (subjects.has(subject) || subjects.size >= maxNotesOfCause) return;
     this.#notes.set(`${process} ${cause}`, subjects.add(subject));
-    const text = describeCause(cause, printable(subject.slice(0, 200)), this.#setup);
-    this.#show(process, 'note', text, presentMoment(), cause);
+    this.#showNote(process, cause, printable(subject.slice(0, 200)));
   }
 
-  #show(index: number, kind: Line['kind'], text: string, moment: Moment, cause: Cause | null = null): void {
-    const { programs } = this.#setup;
-    const offsets = programs.map(({ clockErrorUs }) => clockErrorUs);
-    const times = kind === 'output' ? findPrintedTimes(text, moment, offsets) : [];
-    this.#lastTimes[index] = times.at(-1) ?? this.#lastTimes[index];
-    const line = { kind, process: programs[index]?.name ?? '', atUs: moment.atUs - this.#startUs, text, times, cause };
+  #showNote(process: number, cause: Cause, subject: string): void {
+    const text = describeCause(cause, subject, this.#setup);
+    this.#show(process, presentMoment(), { kind: 'note', text, times: [], cause });
+  }
+
+  #show(index: number, moment: Moment, content: Omit<Line, 'process' | 'atUs'>): void {
+    const line = { ...content, process: this.#setup.programs[index]?.name ?? '', atUs: moment.atUs - this.#startUs };
     this.#input.printAbove(() => this.#onLine(line));
   }
 }

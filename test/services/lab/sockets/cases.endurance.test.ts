@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { maxLines } from '../../../../services/lab/sockets/output.ts';
 import { isRunning } from '../../../helpers/integration/is-running.ts';
 import { canIsolate, runSockets, startSockets, writePrograms } from '../../../helpers/integration/lab/sockets.ts';
 
@@ -81,6 +82,16 @@ describe.runIf(canIsolate)('a run', () => {
     expect((await ended).code).toBe(0);
     expect(out()).toContain('stopped loop after 2 s');
     expect(out().split('\n').length).toBeLessThan(2_030);
+  });
+
+  it('takes the last time from a line that is no longer shown', async () => {
+    const program = `
+      import time
+      print(f"{time.time()}\\n" * ${maxLines + 5})
+      print(time.time() + 1800)`;
+    const { report, said } = await runSockets({ 'one.py': program }, ['one.py']);
+    expect(said('one')).toHaveLength(maxLines);
+    expect(Math.round(report.processes[0].lastTime.aheadOfFirstUs / 1800e6)).toBe(1);
   });
 
   it('leaves no process behind if Lockstep is killed', async () => {

@@ -4,7 +4,7 @@ import { maxLines, ProcessOutput } from '../../../../services/lab/sockets/output
 function show(...writes) {
   const lines = [];
   const output = new ProcessOutput(
-    (text, { atUs }) => lines.push([text, atUs]),
+    (text, { atUs }, isShown) => isShown && lines.push([text, atUs]),
     () => lines.push('limit'),
   );
   for (const [atUs, [thread, text]] of writes.entries()) output.write(thread, text, { atUs, zoneUs: 0 });
