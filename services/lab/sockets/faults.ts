@@ -15,10 +15,16 @@ export interface Fault {
   readonly process: number;
 }
 
+const longestRunMs = 86_400_000;
 const advice = 'use kill or restart';
-const example = 'The processes are numbered from 1, as in --faults "5s kill 3, 9s restart 3".';
+const example = 'The processes are numbered from 1, as in --faults "5s kill 3, 20s restart 3".';
 
-export function readFaults(lines: readonly string[], programs: readonly Program[], forMs: number): readonly Fault[] {
+/** `forMs` is the time limit that the user has chosen. */
+export function readFaults(
+  lines: readonly string[],
+  programs: readonly Program[],
+  forMs = longestRunMs,
+): readonly Fault[] {
   // In a timeline, a name is one word.
   const nodes = programs.map(({ name }, i) => ({
     id: nodeId(i + 1),
@@ -34,7 +40,10 @@ export function readFaults(lines: readonly string[], programs: readonly Program[
     if (parsed.plan !== undefined || (entry?.verb !== 'kill' && entry?.verb !== 'restart'))
       return refuse(`sockets does not have this fault: ${advice}`);
     if (entry.at + (('lasts' in entry && entry.lasts) || 0) >= forMs * 1_000)
-      return refuse(`the run ends after ${describeDuration(forMs * 1_000)}`, 'Give a longer time with --for.');
+      return refuse(
+        `the run ends after ${describeDuration(forMs * 1_000)}`,
+        'Give an earlier time, or a longer --for of up to 24h.',
+      );
     return entry;
   });
   return expandTimeline(timeline).map(({ action: { at, verb, node } }) => ({

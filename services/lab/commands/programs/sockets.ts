@@ -14,15 +14,17 @@ Examples:
   npx lockstep sockets server.py "client.py KMC" "client.py MIT"
   npx lockstep sockets server.py client.py --offsets "0s,-4s" --delay 250ms
   npx lockstep sockets server.py client.py --for 30s > output.txt
-  npx lockstep sockets "node.py 1" "node.py 2" "node.py 3" --faults "5s kill 3, 9s restart 3"
+  npx lockstep sockets "node.py 1" "node.py 2" "node.py 3" --faults "5s kill 3, 20s restart 3"
 
 This is not a sandbox: run only programs that you trust.
 `;
 
+const defaultForMs = 12_000;
+
 interface Options {
   readonly offsets?: readonly Duration[];
   readonly delay: Duration;
-  readonly for: number;
+  readonly for?: number;
   readonly faults?: readonly string[];
   readonly python: string;
   readonly json?: boolean;
@@ -50,14 +52,14 @@ export function registerSockets(program: Command): void {
         .argParser(parseDurationOption)
         .default(milliseconds(100), '100ms'),
     )
-    .addOption(
-      new Option('--for <time>', 'stop this long after the last process has started')
-        .argParser(parseTimeoutOption)
-        .default(12_000, '12s'),
+    .option(
+      '--for <time>',
+      'stop this long after the last process has started (default: 12s after that, or after the last fault)',
+      parseTimeoutOption,
     )
     .option(
       '--faults <timeline>',
-      'kill and restart processes, which are numbered from 1: "5s kill 3, 9s restart 3"',
+      'kill and restart processes, which are numbered from 1: "5s kill 3, 20s restart 3"',
       (text: string, earlier: readonly string[] = []) => [...earlier, ...text.split(',')],
     )
     .option('--python <command>', 'the Python that runs the programs', 'python3')
@@ -65,15 +67,17 @@ export function registerSockets(program: Command): void {
     .action(runSockets);
 }
 
-async function runSockets(files: readonly string[], options: Options, command: Command): Promise<void> {
+async function runSockets(files: readonly string[], options: Options): Promise<void> {
   const programs = readPrograms(files, options.offsets);
+  const faults = readFaults(options.faults ?? [], programs, options.for);
+  const lastFaultMs = Math.max(0, ...faults.map(({ atUs }) => atUs / 1_000));
   const setup = {
     programs,
-    faults: readFaults(options.faults ?? [], programs, options.for),
+    faults,
     python: findPython(options.python),
     delayUs: options.delay,
-    forMs: options.for,
-    isLimitDefault: command.getOptionValueSource('for') === 'default',
+    forMs: options.for ?? lastFaultMs + defaultForMs,
+    isLimitDefault: options.for === undefined,
     isJson: options.json === true,
   };
   const lines: Line[] = [];

@@ -37,7 +37,8 @@ it.each([
   [['--faults', '5 kill 1'], /unit is missing|begin with a time/],
   [['--faults', '5s pause 1'], /use kill or restart/],
   [['--faults', '5s nemesis'], /use kill or restart/],
-  [['--faults', '5s kill 1 --for 7s'], /ends after 12 s.*--for/],
+  [['--faults', '5s kill 1 --for 7s', '--for', '12s'], /ends after 12 s.*--for/],
+  [['--faults', '1000h kill 1'], /24h/],
   [['--python', 'no-such-python'], /no-such-python does not start a Python.*--python/],
   [['--python', process.execPath], /does not start a Python/],
 ])('refuses %j', async (args, message) =>

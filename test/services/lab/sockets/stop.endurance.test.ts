@@ -106,6 +106,11 @@ describe.runIf(canIsolate && hasTerminals)('in a terminal', () => {
     for (const name of names) await see(`node ${name} | got 0`);
   });
 
+  it('the default time limit counts from the last fault', async () => {
+    const { see } = await open({ 'one.py': 'import signal\nsignal.pause()' }, ['one.py', '--faults', '1s restart 1']);
+    await see('stopped one after 13 s');
+  });
+
   it('--json prints no prompt unless a program asks', async () => {
     const { output, see } = await open({ 'one.py': 'print(1)' }, ['one.py', '--json']);
     await see(/}\s+$/);
