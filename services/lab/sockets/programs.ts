@@ -16,6 +16,8 @@ export interface Program {
   readonly name: string;
   readonly file: string;
   readonly args: readonly string[];
+  /** Added to its environment. */
+  readonly variables: Readonly<Record<string, string>>;
   /** Its clock minus this computer's. */
   readonly clockErrorUs: Duration;
 }
@@ -28,6 +30,15 @@ export interface Python {
 
 /** 1 s, 4 s, 10 s, 19 s and so on. Offsets that are symmetric around the first would hide a wrong sign. */
 const defaultOffset = (index: number): Duration => seconds(1 + 1.5 * index * (index + 1));
+
+const leadingVariables = /\s*([a-z_]\w*)=("[^"]*"|'[^']*'|\S*)\s+/giy;
+
+function splitCommand(text: string): Pick<Program, 'file' | 'args' | 'variables'> {
+  const assignments = existsSync(text) ? [] : [...text.matchAll(leadingVariables)];
+  const variables = Object.fromEntries(assignments.map(([, name, value = '']) => [name, splitWords(value).join('')]));
+  const [file, args] = splitProgram(assignments.length === 0 ? text : text.replace(leadingVariables, ''));
+  return { file, args, variables };
+}
 
 function splitProgram(text: string): readonly [file: string, args: readonly string[]] {
   // The name of the file may have spaces.
@@ -42,6 +53,8 @@ function splitProgram(text: string): readonly [file: string, args: readonly stri
     if (existsSync(file) && !isFolder(file)) return [file, args];
     throw usageFailure(printable(`There is no file ${file} in ${process.cwd()}. Give its whole path.`), 'file');
   }
+  if (args.some((word) => /\.py$/i.test(word)))
+    throw usageFailure(`In "${shown}", only variables may come before the file, as in "ID=1 node.py".`);
   throw usageFailure(
     [file, ...args].some(isSourceName) || /^(?:java|node|go|mpirun|mpiexec)$|\.(?:exe|class|out)$/.test(file)
       ? `"${shown}" is not Python, and this command runs only .py files. For other languages, see npx lockstep help new.`
@@ -50,7 +63,7 @@ function splitProgram(text: string): readonly [file: string, args: readonly stri
 }
 
 export function readPrograms(texts: readonly string[], offsets: readonly Duration[] | undefined): readonly Program[] {
-  const commands = texts.map(splitProgram);
+  const commands = texts.map(splitCommand);
   if (offsets !== undefined && offsets.length !== texts.length)
     throw usageFailure(
       `--offsets has ${pluralise(offsets.length, 'value')} for ${pluralise(texts.length, 'process', 'processes')}. Give one for each process, in the same order.`,
@@ -58,13 +71,22 @@ export function readPrograms(texts: readonly string[], offsets: readonly Duratio
   // A name has no more parts than it needs to differ from the others.
   const extend = (names: readonly string[], part: (index: number) => string): readonly string[] =>
     names.map((name, i) => (names.indexOf(name) === names.lastIndexOf(name) ? name : `${name} ${part(i)}`.trim()));
-  const stems = commands.map(([file]) => basename(file).slice(0, -3));
-  const withArgs = extend(stems, (i) => commands[i]?.[1].join(' ').slice(0, 20) ?? '');
-  const names = extend(withArgs, (i) => `#${i + 1}`);
-  return commands.map(([file, args], i) => ({
-    name: printable(names[i] ?? file),
-    file,
-    args,
+  const stems = commands.map(({ file }) => basename(file).slice(0, -3));
+  const withArgs = extend(stems, (i) => commands[i]?.args.join(' ').slice(0, 20) ?? '');
+  const assignments = commands.map(({ variables }) => Object.entries(variables).map((pair) => pair.join('=')));
+  const isCommon = (assignment: string): boolean => assignments.every((each) => each.includes(assignment));
+  const withVariables = extend(
+    withArgs,
+    (i) =>
+      assignments[i]
+        ?.filter((each) => !isCommon(each))
+        .join(' ')
+        .slice(0, 20) ?? '',
+  );
+  const names = extend(withVariables, (i) => `#${i + 1}`);
+  return commands.map((command, i) => ({
+    name: printable(names[i] ?? command.file),
+    ...command,
     clockErrorUs: offsets?.[i] ?? defaultOffset(i),
   }));
 }
@@ -73,17 +95,18 @@ const pythonFolder = join(dockerFolder, 'services', 'lab', 'sockets', 'python');
 /** Python 2 can run this too. */
 const probe = `import sys; print('%d.%d.%d %s' % (sys.version_info[:3] + (hasattr(sys.modules.get('sitecustomize'), 'run_hidden_sitecustomize'),)))`;
 
+/** Without Lockstep's folder on PYTHONPATH, a program would use the real network. */
+export const prepareEnvironment = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => ({
+  ...env,
+  PYTHONPATH: [pythonFolder, env.PYTHONPATH || []].flat().join(delimiter),
+  PYTHONDONTWRITEBYTECODE: '1',
+  PYTHONUNBUFFERED: '1',
+});
+
 export function findPython(command: string): Python {
-  const { file, env } = planSpawn([command], {
-    cwd: process.cwd(),
-    env: {
-      ...process.env,
-      PYTHONPATH: [pythonFolder, process.env.PYTHONPATH || []].flat().join(delimiter),
-      PYTHONDONTWRITEBYTECODE: '1',
-      PYTHONUNBUFFERED: '1',
-    },
-  });
-  const stdout = file && spawnSync(file, ['-c', probe], { env, encoding: 'utf8', timeout: 60_000 }).stdout;
+  const { file, env } = planSpawn([command], { cwd: process.cwd(), env: process.env });
+  const stdout =
+    file && spawnSync(file, ['-c', probe], { env: prepareEnvironment(env), encoding: 'utf8', timeout: 60_000 }).stdout;
   const [, version, major, minor, isPrepared] = /^((\d+)\.(\d+)\.\d+) (\w+)/m.exec(stdout ?? '') ?? [];
   const refuse = (cause: string): never => {
     const remedy = 'Install Python 3.9 or newer from python.org, or give its path with --python.';

@@ -16,7 +16,7 @@ import { type Cause, describeCause } from './notes.ts';
 import { ProcessOutput } from './output.ts';
 import { findPrintedTimes, type Moment, type PrintedTime } from './printed-times.ts';
 import { presentMoment, RunningProgram } from './process.ts';
-import type { Program, Python } from './programs.ts';
+import { type Program, type Python, prepareEnvironment } from './programs.ts';
 import { findTerminal, type Processes, Prompt } from './prompt.ts';
 import { type Request, type RequestServer, serveRequests } from './requests.ts';
 
@@ -153,7 +153,11 @@ export class SocketRun {
     const program = programs[index] as Program;
     const settings = { port: this.#server.port, key: this.#keys[index], delayUs, offsetUs: program.clockErrorUs };
     const variables = { LOCKSTEP_SOCKETS: JSON.stringify(settings), LOCKSTEP_SOCKETS_PIPES: '1' };
-    const env = { ...python.env, ...this.#guard.variables, ...variables };
+    const env = {
+      ...prepareEnvironment({ ...python.env, ...program.variables }),
+      ...this.#guard.variables,
+      ...variables,
+    };
     const offsets = programs.map(({ clockErrorUs }) => clockErrorUs);
     const handleLine = (text: string, moment: Moment, isShown: boolean): void => {
       const times = findPrintedTimes(text, moment, offsets);

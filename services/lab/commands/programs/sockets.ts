@@ -13,6 +13,7 @@ const examples = `
 Examples:
   npx lockstep sockets server.py "client.py KMC" "client.py MIT"
   npx lockstep sockets server.py client.py --offsets "0s,-4s" --delay 250ms
+  npx lockstep sockets "ID=1 node.py" "ID=2 node.py"
   npx lockstep sockets server.py client.py --for 30s > output.txt
   npx lockstep sockets "node.py 1" "node.py 2" "node.py 3" --faults "5s kill 3, 20s restart 3"
 
@@ -44,7 +45,10 @@ export function registerSockets(program: Command): void {
   program
     .command('sockets')
     .description('run your Python socket programs, each with a different clock offset')
-    .argument('<file...>', 'one process: a Python file, in quotes with its arguments; name the server first')
+    .argument(
+      '<file...>',
+      'one process: a Python file, in quotes with its variables and arguments; name the server first',
+    )
     .addHelpText('before', examples)
     .option('--offsets <times>', 'how far each clock is ahead (default: 1s,4s,10s,19s and so on)', parseOffsets)
     .addOption(

@@ -94,6 +94,14 @@ describe.runIf(canIsolate)('a run', () => {
     expect(Math.round(report.processes[0].lastTime.aheadOfFirstUs / 1800e6)).toBe(1);
   });
 
+  it('gives a process its variables, and keeps its clock even if one is PYTHONPATH', async () => {
+    const program = 'import os, sys, time\nprint(os.environ["ID"], os.path.abspath("lib") in sys.path, time.time())';
+    const args = ['one.py', 'ID=2 PYTHONPATH=lib two.py', '--offsets', '0s,1h'];
+    const { report, said } = await runSockets({ 'one.py': '', 'two.py': program }, args);
+    expect(said('two')).toEqual([expect.stringMatching(/^2 True /)]);
+    expect(Math.round(report.processes[1].lastTime.aheadOfFirstUs / 3_600e6)).toBe(1);
+  });
+
   it('leaves no process behind if Lockstep is killed', async () => {
     const folder = writePrograms({ 'one.py': 'import os\nprint("pid", os.getpid())\nwhile True: pass' });
     const { child, out } = startSockets(folder, ['one.py']);

@@ -15,7 +15,7 @@ function writeFiles(...names) {
 it('splits each process into its file and arguments, and names it', () => {
   const [server, client] = writeFiles('my server.py', 'client.py');
   const texts = [`${server} 80`, `${client} 'a b' c.py`, client, client];
-  expect(readPrograms(texts, undefined)).toEqual([
+  expect(readPrograms(texts, undefined)).toMatchObject([
     { name: 'my server', file: server, args: ['80'], clockErrorUs: 1e6 },
     { name: 'client a b c.py', file: client, args: ['a b', 'c.py'], clockErrorUs: 4e6 },
     { name: 'client #3', file: client, args: [], clockErrorUs: 10e6 },
@@ -23,7 +23,18 @@ it('splits each process into its file and arguments, and names it', () => {
   ]);
 });
 
+it('reads the variables before a file, and names a process by those that differ', () => {
+  const [node] = writeFiles('my node.py');
+  expect(readPrograms([`N=2 ID=1 ${node}`, ` N=2  ID='a b' x= ${node}`, `N=2 ${node} A=1`], undefined)).toMatchObject([
+    { name: 'my node ID=1', file: node, args: [], variables: { N: '2', ID: '1' } },
+    { name: 'my node ID=a b x=', file: node, args: [], variables: { N: '2', ID: 'a b', x: '' } },
+    { name: 'my node A=1', file: node, args: ['A=1'], variables: { N: '2' } },
+  ]);
+});
+
 it.each([
+  [['env ID=1 node.py'], /only variables/],
+  [['ID=1 missing.py'], /no file missing\.py/],
   [['missing.py'], /no file missing\.py/],
   [['Client.java'], /not Python/],
   [['java Client'], /not Python/],
