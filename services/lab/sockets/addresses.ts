@@ -12,6 +12,8 @@ export interface Endpoint {
   readonly host: string;
   readonly port: number;
   readonly real: number;
+  /** Its options let other such sockets bind the same address. */
+  isShared?: boolean;
   /** The real port that takes the connections, once a TCP socket listens. */
   backlog?: number;
   /** The listener that a TCP socket has connected to. */
@@ -62,7 +64,7 @@ export function lookUp(name: string, computerName: string): string | undefined {
 }
 
 export class AddressBook {
-  /** A closed socket stays until its real port is used again, because its messages may be on their way. */
+  /** In the order of binding. A closed socket stays until its real port is used again, because its messages may be on their way. */
   readonly #endpoints = new Map<string, Endpoint>();
   /** The address of each process that has one. Processes with different ports may have the same. */
   readonly #hosts = new Map<number, string>();
@@ -80,7 +82,11 @@ export class AddressBook {
     return [...this.#endpoints.values()].filter(({ isOpen }) => isOpen);
   }
 
-  update(protocol: Protocol, real: number, change: Partial<Pick<Endpoint, 'backlog' | 'server' | 'isOpen'>>): void {
+  update(
+    protocol: Protocol,
+    real: number,
+    change: Partial<Pick<Endpoint, 'isShared' | 'backlog' | 'server' | 'isOpen'>>,
+  ): void {
     const endpoint = this.find(protocol, real);
     if (endpoint !== undefined) Object.assign(endpoint, change);
   }
@@ -90,12 +96,16 @@ export class AddressBook {
   }
 
   /** Returns `false` if the address is in use. Port 0 means the real port. */
-  bind({ process, protocol, host: named, port, real }: Omit<Endpoint, 'isOpen'>): boolean {
+  bind({ process, protocol, host: named, port, real, isShared = false }: Omit<Endpoint, 'isOpen'>): boolean {
     const host = isGroup(named) ? anyHost : named;
     const isTaken = (other: Endpoint): boolean =>
-      other.host === host && (other.process === process || (host !== anyHost && host !== ownHost));
+      !(isShared && other.isShared) &&
+      other.host === host &&
+      (other.process === process || (host !== anyHost && host !== ownHost));
     if (port !== 0 && this.#listOnPort(protocol, port).some(isTaken)) return false;
-    this.#endpoints.set(`${protocol} ${real}`, { process, protocol, host, port: port || real, real, isOpen: true });
+    const key = `${protocol} ${real}`;
+    this.#endpoints.delete(key);
+    this.#endpoints.set(key, { process, protocol, host, port: port || real, real, isShared, isOpen: true });
     if (!isLocal(host) && !this.#hosts.has(process)) this.#hosts.set(process, host);
     return true;
   }
@@ -106,14 +116,16 @@ export class AddressBook {
     const listens = ({ isOpen, backlog }: Endpoint): boolean => isOpen && (protocol === 'udp' || backlog !== undefined);
     const onPort = [...this.#endpoints.values()].filter((each) => each.protocol === protocol && each.port === port);
     if (protocol === 'udp' && isGroup(host)) return found(onPort.filter(listens));
-    const unnamed = onPort.filter((each) => listens(each) && isLocal(each.host));
+    // Of a process's sockets on one port, the last to bind receives, as on Linux.
+    const local = onPort.filter((each) => listens(each) && isLocal(each.host));
+    const unnamed = [...new Map(local.map((each) => [each.process, each])).values()];
     if (isLocal(host)) {
       const own = unnamed.find(({ process }) => process === sender);
       if (own !== undefined) return found([own]);
       return unnamed.length > 1 ? { kind: 'unclear-address' } : found(unnamed);
     }
     const known = onPort.filter((each) => (isLocal(each.host) ? this.#hosts.get(each.process) : each.host) === host);
-    if (known.length > 0 || host.startsWith(givenNetwork)) return found(known.filter(listens).slice(0, 1));
+    if (known.length > 0 || host.startsWith(givenNetwork)) return found(known.filter(listens).slice(-1));
     const isNew = ![...this.#hosts.values()].includes(host);
     if (isNew && isPublic(host)) return { kind: 'public-host' };
     const [only, second] = unnamed;

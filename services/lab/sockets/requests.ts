@@ -8,8 +8,9 @@ const socket = { protocol: z.enum(['tcp', 'udp']), real: z.int() };
 const request = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal(['start', 'await-end']) }),
   z.object({ kind: z.literal('look-up'), host: z.string() }),
-  z.object({ kind: z.literal(['bind', 'route']), ...socket, host: z.string(), port: z.int() }),
-  z.object({ kind: z.literal('listen'), ...socket, backlog: z.int() }),
+  z.object({ kind: z.literal('bind'), ...socket, host: z.string(), port: z.int(), isShared: z.boolean() }),
+  z.object({ kind: z.literal('route'), ...socket, host: z.string(), port: z.int() }),
+  z.object({ kind: z.literal('listen'), ...socket, backlog: z.int(), isShared: z.boolean() }),
   z.object({ kind: z.literal(['name', 'close']), ...socket }),
   z.object({ kind: z.literal('late'), lateUs: z.int() }),
   z.object({

@@ -266,7 +266,7 @@ export class SocketRun {
         return this.#addresses.bind({ ...request, process });
       case 'listen':
         running?.ready.resolve();
-        return this.#addresses.update('tcp', request.real, { backlog: request.backlog });
+        return this.#addresses.update('tcp', request.real, { backlog: request.backlog, isShared: request.isShared });
       case 'close':
         return this.#addresses.update(request.protocol, request.real, { isOpen: false });
       case 'name':

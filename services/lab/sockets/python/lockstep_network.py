@@ -28,7 +28,8 @@ LOOPBACK = "127.0.0.1"
 # A writable socket takes this many bytes without blocking.
 PIECE = 16_384
 MAX_WAITING_PIECES = 2_000
-REUSE_OPTIONS = (socket.SO_REUSEADDR, getattr(socket, "SO_REUSEPORT", None))
+# The option that lets a socket share its address even while it listens. Windows has only SO_REUSEADDR.
+REUSE_PORT = getattr(socket, "SO_REUSEPORT", socket.SO_REUSEADDR)
 real_getaddrinfo = socket.getaddrinfo
 
 
@@ -63,6 +64,7 @@ class Wire(_socket.socket):
     failure: OSError | None = None
     owner: int | None = None
     last_step: str | None = None
+    reuse_options: frozenset[int] = frozenset()
     # The program has received again after a timeout, so it does not take a timeout for a failure.
     is_polled = False
 
@@ -76,7 +78,7 @@ class Wire(_socket.socket):
         if self.owner is None:
             self.bind((LOOPBACK, 0))
             self.owner = os.getpid()
-        if not self.ask("bind", host=host, port=port):
+        if not self.ask("bind", host=host, port=port, isShared=bool(self.reuse_options)):
             raise system_error(errno.EADDRINUSE)
         self.name = (host, port or self.getsockname()[1])
 
@@ -159,9 +161,11 @@ class Socket(PlainSocket):
         return self.family == AF_INET and self.type in (SOCK_STREAM, SOCK_DGRAM)
 
     def setsockopt(self, level: int, option: int, *value: Any) -> None:
-        # Joining a multicast group would send a packet, and with the reuse options two sockets could get one port.
-        is_reuse = level == socket.SOL_SOCKET and option in REUSE_OPTIONS
-        if not is_reuse and level not in (socket.IPPROTO_IP, socket.IPPROTO_IPV6):
+        # With the reuse options, two sockets could get one real port. Joining a multicast group would send a packet.
+        if level == socket.SOL_SOCKET and option in (socket.SO_REUSEADDR, REUSE_PORT):
+            others = self._wire.reuse_options - {option}
+            self._wire.reuse_options = others | {option} if value[0] else others
+        elif level not in (socket.IPPROTO_IP, socket.IPPROTO_IPV6):
             super().setsockopt(level, option, *value)
 
     def getsockname(self) -> Any:
@@ -191,7 +195,7 @@ class Socket(PlainSocket):
             wire.backlog = PlainSocket()
             wire.backlog.bind((LOOPBACK, 0))
             wire.backlog.listen(socket.SOMAXCONN)
-            wire.ask("listen", backlog=wire.backlog.getsockname()[1])
+            wire.ask("listen", backlog=wire.backlog.getsockname()[1], isShared=REUSE_PORT in wire.reuse_options)
 
     def accept(self) -> tuple[socket.socket, Any]:
         connection, address = super().accept()

@@ -71,6 +71,13 @@ it('refuses an address that is in use, until it is closed', () => {
   expect(book.bind(second)).toBe(true);
 });
 
+it.each(['0.0.0.0', '127.0.0.1', '10.0.0.1'])('lets sockets share %s if all agree, and the last receives', (host) => {
+  const book = new AddressBook(2);
+  const bind = (real, isShared) => book.bind({ process: 0, protocol: 'udp', host, port: 5000, real, isShared });
+  expect([bind(40_000, true), bind(40_001, false), bind(40_002, true)]).toEqual([true, false, true]);
+  expect(book.route(1, 'udp', host, 5000).targets).toMatchObject([{ real: 40_002 }]);
+});
+
 it('reaches no TCP socket that does not listen', () => {
   const book = new AddressBook(2);
   book.bind({ process: 0, protocol: 'tcp', host: '0.0.0.0', port: 80, real: 40_000 });

@@ -102,6 +102,26 @@ describe.runIf(canIsolate)('a run', () => {
     expect(Math.round(report.processes[1].lastTime.aheadOfFirstUs / 3_600e6)).toBe(1);
   });
 
+  it('lets a port be bound twice where Linux does', async () => {
+    const program = `
+      from socket import *
+      for kind, option, listens in ((SOCK_DGRAM, SO_BROADCAST, 0), (SOCK_DGRAM, SO_REUSEADDR, 0),
+                                    (SOCK_STREAM, SO_REUSEADDR, 0), (SOCK_STREAM, SO_REUSEADDR, 1),
+                                    (SOCK_STREAM, SO_REUSEPORT, 1)):
+          with socket(type=kind) as first, socket(type=kind) as second:
+              try:
+                  for each in (first, second):
+                      each.setsockopt(SOL_SOCKET, option, 1)
+                      each.bind(("", 7))
+                      if listens:
+                          each.listen()
+                  print("shared")
+              except OSError:
+                  print("in use")`;
+    const { said } = await runSockets({ 'one.py': program }, ['one.py']);
+    expect(said('one')).toEqual(['in use', 'shared', 'shared', 'in use', 'shared']);
+  });
+
   it('leaves no process behind if Lockstep is killed', async () => {
     const folder = writePrograms({ 'one.py': 'import os\nprint("pid", os.getpid())\nwhile True: pass' });
     const { child, out } = startSockets(folder, ['one.py']);
