@@ -16,6 +16,8 @@ export interface Endpoint {
   isShared?: boolean;
   /** The real port that takes the connections, once a TCP socket listens. */
   backlog?: number;
+  /** The file descriptor of that socket, which a child process may inherit. */
+  backlogNumber?: number;
   /** The listener that a TCP socket has connected to. */
   server?: Endpoint | undefined;
   isOpen: boolean;
@@ -82,11 +84,7 @@ export class AddressBook {
     return [...this.#endpoints.values()].filter(({ isOpen }) => isOpen);
   }
 
-  update(
-    protocol: Protocol,
-    real: number,
-    change: Partial<Pick<Endpoint, 'isShared' | 'backlog' | 'server' | 'isOpen'>>,
-  ): void {
+  update(protocol: Protocol, real: number, change: Partial<Endpoint>): void {
     const endpoint = this.find(protocol, real);
     if (endpoint !== undefined) Object.assign(endpoint, change);
   }

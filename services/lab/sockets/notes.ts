@@ -31,6 +31,8 @@ const texts = {
   'bypasses-sockets': (library) =>
     `Lockstep has refused ${library}, whose messages it cannot delay or keep on this computer. Use TCP or UDP with socket, asyncio or xmlrpc.`,
   'not-delayed': (library) => `What ${library} sends has no delay. Use a plain socket to see the delay's effect.`,
+  'lost-listener': () =>
+    'Lockstep cannot pass a listening socket to a child process in this way, although Python can. Use multiprocessing, or close_fds=False instead of pass_fds.',
   'sets-clock': (way) =>
     `Lockstep has refused what could set this computer's clock: ${way}. Keep the correction in a variable, and print the corrected time.`,
   'short-timeout': (timeout, { delayUs }) =>

@@ -10,8 +10,8 @@ const request = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('look-up'), host: z.string() }),
   z.object({ kind: z.literal('bind'), ...socket, host: z.string(), port: z.int(), isShared: z.boolean() }),
   z.object({ kind: z.literal('route'), ...socket, host: z.string(), port: z.int() }),
-  z.object({ kind: z.literal('listen'), ...socket, backlog: z.int(), isShared: z.boolean() }),
-  z.object({ kind: z.literal(['name', 'close']), ...socket }),
+  z.object({ kind: z.literal('listen'), ...socket, backlog: z.int(), backlogNumber: z.int(), isShared: z.boolean() }),
+  z.object({ kind: z.literal(['name', 'find', 'close']), ...socket }),
   z.object({ kind: z.literal('late'), lateUs: z.int() }),
   z.object({
     kind: z.literal(['note', 'crash']),
@@ -19,6 +19,7 @@ const request = z.discriminatedUnion('kind', [
       'sets-clock',
       'bypasses-sockets',
       'not-delayed',
+      'lost-listener',
       'short-timeout',
       'missing-module',
       'refused',

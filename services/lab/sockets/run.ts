@@ -264,9 +264,13 @@ export class SocketRun {
       case 'bind':
         if (request.protocol === 'udp' && request.port !== 0) running?.ready.resolve();
         return this.#addresses.bind({ ...request, process });
-      case 'listen':
+      case 'listen': {
+        const { real, backlog, backlogNumber, isShared } = request;
         running?.ready.resolve();
-        return this.#addresses.update('tcp', request.real, { backlog: request.backlog, isShared: request.isShared });
+        return this.#addresses.update('tcp', real, { backlog, backlogNumber, isShared });
+      }
+      case 'find':
+        return this.#addresses.find(request.protocol, request.real);
       case 'close':
         return this.#addresses.update(request.protocol, request.real, { isOpen: false });
       case 'name':

@@ -86,6 +86,27 @@ class Wire(_socket.socket):
         if self.name is None:
             self.claim("0.0.0.0", 0)
 
+    def recall_name(self) -> None:
+        """A socket that is made from a number may be a copy of a bound one, perhaps of another process."""
+        with suppress(OSError):
+            if self.getpeername():
+                return
+        # Windows has no name for a socket that is not bound.
+        with suppress(OSError):
+            if original := self.ask("find"):
+                self.name = (original["host"], original["port"])
+
+    def recall_backlog(self) -> None:
+        """A child process inherits the backlog with the listener, unless it gets only the numbers in `pass_fds`."""
+        original = self.ask("find")
+        with suppress(OSError):
+            backlog = PlainSocket(fileno=socket.dup(original["backlogNumber"]))
+            if backlog.getsockname() == (LOOPBACK, original["backlog"]):
+                self.backlog = backlog
+                return
+        ask("note", cause="lost-listener", subject="")
+        raise OSError(errno.EBADF, "Lockstep cannot pass a listening socket to this process")
+
     def route(self, host: str, port: int) -> list[dict[str, int]]:
         targets = self.ask("route", host=host, port=port)
         if targets is None:
@@ -151,6 +172,8 @@ class Socket(PlainSocket):
         self._wire = wires[self.fileno()] = known or Wire(self.family, self.type, self.proto, self.fileno())
         if known and known.peer:
             ask("note", cause="not-delayed", subject="ssl")
+        if fileno is not None and not known and self._is_mapped():
+            self._wire.recall_name()
 
     def _open_wire(self) -> Wire:
         if self.fileno() == -1:
@@ -191,17 +214,25 @@ class Socket(PlainSocket):
         if self._is_mapped():
             wire.ensure_name()
         super().listen(socket.SOMAXCONN)
-        if self._is_mapped() and wire.backlog is None:
+        if self._is_mapped() and "backlog" not in wire.ask("find"):
             wire.backlog = PlainSocket()
+            wire.backlog.set_inheritable(True)
             wire.backlog.bind((LOOPBACK, 0))
             wire.backlog.listen(socket.SOMAXCONN)
-            wire.ask("listen", backlog=wire.backlog.getsockname()[1], isShared=REUSE_PORT in wire.reuse_options)
+            wire.ask(
+                "listen",
+                backlog=wire.backlog.getsockname()[1],
+                backlogNumber=wire.backlog.fileno(),
+                isShared=REUSE_PORT in wire.reuse_options,
+            )
 
     def accept(self) -> tuple[socket.socket, Any]:
         connection, address = super().accept()
-        if self._wire.backlog is None:
+        if self._wire.name is None:
             return connection, address
         connection.close()
+        if self._wire.backlog is None:
+            self._wire.recall_backlog()
         number, (_, real) = self._wire.backlog._accept()
         connection = Socket(AF_INET, SOCK_STREAM, self.proto, number)
         connection.settimeout(socket.getdefaulttimeout())

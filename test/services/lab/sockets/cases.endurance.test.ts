@@ -174,6 +174,34 @@ describe.runIf(canIsolate)('a run', () => {
   });
 
   it.each([
+    ['close_fds=False', ["b'7 8' True"], []],
+    ['pass_fds=numbers', ["b'' False"], ['lost-listener']],
+  ])('passes bound sockets to a child process by their numbers, or names its limit (%s)', async (how, lines, notes) => {
+    const parent = `
+      import socket, subprocess, sys, time
+      listener = socket.create_server(("localhost", 7))
+      box = socket.socket(type=socket.SOCK_DGRAM)
+      box.bind(("localhost", 8))
+      numbers = [each.fileno() for each in (listener, box) if not each.set_inheritable(True)]
+      line = socket.create_connection(("localhost", 7))
+      if subprocess.call([sys.executable, "child.py", *map(str, numbers)], ${how}) == 0:
+          print(line.recv(9), box.recv(9) == b"!")
+      else:
+          print(b"", False)`;
+    const child = `
+      import socket, sys
+      listener, box = (socket.socket(fileno=int(number)) for number in sys.argv[1:])
+      box.sendto(b"!", ("localhost", 8))
+      listener.listen()
+      try:
+          listener.dup().accept()[0].send(b"%d %d" % (listener.getsockname()[1], box.getsockname()[1]))
+      except OSError:
+          sys.exit(1)`;
+    const { said, causes } = await runSockets({ 'parent.py': parent, 'child.py': child }, ['parent.py']);
+    expect([said('parent'), causes]).toEqual([lines, ['one-process', ...notes]]);
+  });
+
+  it.each([
     [1, ['short-timeout']],
     [3, []],
   ])('with %i receives that time out before a round trip has the notes %j', async (count, notes) => {
