@@ -7,6 +7,8 @@ import builtins
 import io
 import json
 import os
+import select
+import selectors
 import sys
 from socket import socket as PlainSocket
 from time import localtime, time
@@ -75,20 +77,51 @@ class Input(io.RawIOBase):
     def readable(self) -> bool:
         return True
 
-    def fileno(self) -> int:
-        """A program that uses `select` reads only when its line has come, so it must ask for the line now."""
+    def ask_for_line(self, kind: str) -> None:
         if not self.has_asked:
             self.has_asked = True
-            send_event(self.events, "select")
+            send_event(self.events, kind)
+
+    def fileno(self) -> int:
+        """A program that uses `select` reads only when its line has come, so it must ask for the line now."""
+        self.ask_for_line("select")
         return self.typed
 
     def readinto(self, buffer: Any) -> int:
-        if not self.has_asked:
-            send_event(self.events, "read")
-        self.has_asked = False
         data = os.read(self.typed, len(buffer))
         buffer[: len(data)] = data
         return len(data)
+
+
+def watch_input(lines: Input) -> None:
+    """A program may call `fileno` only once, as asyncio does. So every read of that number, or wait for it, asks too."""
+    plain_read = os.read
+    plain_select = select.select
+
+    def read(number: int, size: int, /) -> bytes:
+        if number != lines.typed:
+            return plain_read(number, size)
+        lines.ask_for_line("read")
+        data = plain_read(number, size)
+        # A short read may leave a part of the line.
+        lines.has_asked = len(data) == size and not data.endswith(b"\n")
+        return data
+
+    def select_among(readers: Any, *others: Any) -> Any:
+        readers = list(readers)
+        if lines.typed in readers:
+            lines.ask_for_line("select")
+        return plain_select(readers, *others)
+
+    class Selector(selectors.DefaultSelector):
+        def select(self, timeout: float | None = None) -> Any:
+            if lines.typed in self.get_map():
+                lines.ask_for_line("select")
+            return super().select(timeout)
+
+    os.read = read
+    select.select = select_among
+    selectors.DefaultSelector = Selector
 
 
 def read_line(prompt: object = "") -> str:
@@ -106,7 +139,9 @@ def install() -> None:
     # The output of the program's own child process stays plain, because the program may read it.
     if os.environ.pop("LOCKSTEP_SOCKETS_PIPES", None):
         events = os.dup(1)
-        sys.stdin = io.TextIOWrapper(Input(events), "utf-8")
+        lines = Input(events)
+        sys.stdin = io.TextIOWrapper(lines, "utf-8")
+        watch_input(lines)
         sys.stdout = io.TextIOWrapper(Output(events), "utf-8", "backslashreplace", write_through=True)
         sys.stderr = io.TextIOWrapper(Output(events), "utf-8", "backslashreplace", write_through=True)
         builtins.input = read_line

@@ -231,13 +231,29 @@ describe.runIf(canIsolate)('a run', () => {
     expect((await runSockets({ 'one.py': program }, ['one.py'])).causes).toEqual(['one-process', ...notes]);
   });
 
-  it('gives piped lines to a program that waits for them with select', async () => {
-    const program = `
-      import select, sys
+  it.each([
+    'select.select([sys.stdin], [], []) and sys.stdin.readline()',
+    'select.select([number], [], []) and sys.stdin.readline()',
+    'selector.select() and sys.stdin.readline()',
+    'selector.select() and (os.read(number, 1) + os.read(number, 1)).decode()',
+    'loop.run_until_complete(read_in_loop()).decode()',
+  ])('gives a program no more piped lines than it waits for with %s', async (read) => {
+    const first = `
+      import asyncio, os, select, selectors, socket, sys
+      number = sys.stdin.fileno()
+      selector = selectors.DefaultSelector()
+      selector.register(number, selectors.EVENT_READ)
+      loop = asyncio.new_event_loop()
+      async def read_in_loop():
+          line = loop.create_future()
+          loop.add_reader(number, lambda: (line.set_result(os.read(number, 99)), loop.remove_reader(number)))
+          return await line
       for _ in range(2):
-          print(select.select([sys.stdin], [], [])[0][0].readline())
-      print(input())`;
-    const { said } = await runSockets({ 'one.py': program }, ['one.py'], { input: 'a\nb\nc\n' });
-    expect(said('one')).toEqual(['a', 'b', 'c']);
+          print(${read})
+      open("done", "w").close()`;
+    const second = 'import os\nwhile not os.path.exists("done"): os.sched_yield()\nprint(input())';
+    const files = { 'first.py': first, 'second.py': second };
+    const { said } = await runSockets(files, Object.keys(files), { input: 'a\nb\nc\n' });
+    expect([said('first'), said('second')]).toEqual([['a', 'b'], ['c']]);
   });
 });
