@@ -21,6 +21,8 @@ function describeMissing(module: string, { python }: Context): string {
 const texts = {
   'missing-module': describeMissing,
   crash: (error) => `It has crashed with ${error}. Its traceback names the line to look at.`,
+  'python-2': (error) =>
+    `It has crashed with ${error}. Python 2 accepts such code, but Lockstep runs only Python 3. Rewrite the line that is shown above.`,
   refused: () =>
     'It has crashed, because nothing listened at the address. Name the server first, and use the same port in both.',
   failed: (exit) => `It has ended with ${exit}. Look for the cause in its last lines.`,

@@ -22,6 +22,7 @@ const request = z.discriminatedUnion('kind', [
       'lost-listener',
       'short-timeout',
       'missing-module',
+      'python-2',
       'refused',
       'crash',
     ]),

@@ -21,6 +21,13 @@ CLOCK_COMMAND = re.compile(
     ) | \|\s*(date|time)\s*$""",
     re.IGNORECASE | re.VERBOSE,
 )
+# Errors that code for Python 2 has in Python 3.
+PYTHON_2_ERROR = re.compile(
+    r"""TabError | SyntaxError:.(Missing.parentheses.in.call|multiple.exception.types)
+    | NameError:.name.'(raw_input|xrange|unicode|long)'
+    | ModuleNotFoundError:.*'(thread|Queue|SocketServer|xmlrpclib|SimpleXMLRPCServer|cPickle|Tkinter|urllib2)'""",
+    re.VERBOSE,
+)
 # The position of the command among the arguments of each audit event.
 COMMAND_EVENTS = {"os.system": 0, "subprocess.Popen": 1, "os.exec": 1, "os.posix_spawn": 1, "os.spawn": 2}
 
@@ -67,7 +74,9 @@ def report_crash(show: Any, error: BaseException, *arguments: Any) -> None:
         return
     hide_own_frames(error)
     show(*arguments)
-    if isinstance(error, ModuleNotFoundError):
+    if PYTHON_2_ERROR.match(f"{type(error).__name__}: {error}"):
+        ask("crash", cause="python-2", subject=type(error).__name__)
+    elif isinstance(error, ModuleNotFoundError):
         ask("crash", cause="missing-module", subject=str(error.name))
     elif not isinstance(error, SystemExit):
         ask(

@@ -151,6 +151,16 @@ describe.runIf(canIsolate)('a run', () => {
     expect(said('one').filter((text) => text.includes('File'))).toEqual([expect.stringContaining('one.py", line 2')]);
   });
 
+  it.each([
+    ['if 1:\n\tx = 1\n        y = 2', 'python-2'],
+    ['print "a"', 'python-2'],
+    ['raw_input()', 'python-2'],
+    ['import thread', 'python-2'],
+    ['print(', 'crash'],
+  ])('explains the crash of %j as %s', async (program, cause) =>
+    expect((await runSockets({ 'one.py': program }, ['one.py'])).causes).toEqual(['one-process', cause]),
+  );
+
   it('does not start with a Python that would ignore the clock', async () => {
     const folder = writePrograms({ 'one.py': 'print("ran")', isolated: '#!/bin/sh\nexec python3 -I "$@"' });
     const { ended } = startSockets(folder, ['one.py', '--python', './isolated']);
