@@ -23,6 +23,8 @@ const texts = {
   crash: (error) => `It has crashed with ${error}. Its traceback names the line to look at.`,
   'python-2': (error) =>
     `It has crashed with ${error}. Python 2 accepts such code, but Lockstep runs only Python 3. Rewrite the line that is shown above.`,
+  'other-folder': (file) =>
+    `${file} is beside the program, but Lockstep runs every process in your working folder. Begin the program with: import os, sys; os.chdir(sys.path[0])`,
   refused: () =>
     'It has crashed, because nothing listened at the address. Name the server first, and use the same port in both.',
   failed: (exit) => `It has ended with ${exit}. Look for the cause in its last lines.`,

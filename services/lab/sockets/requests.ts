@@ -23,6 +23,7 @@ const request = z.discriminatedUnion('kind', [
       'short-timeout',
       'missing-module',
       'python-2',
+      'other-folder',
       'refused',
       'crash',
     ]),

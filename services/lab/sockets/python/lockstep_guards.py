@@ -68,6 +68,10 @@ def hide_own_frames(error: BaseException) -> None:
         entry = entry.tb_next
 
 
+def is_beside_program(name: object) -> bool:
+    return isinstance(name, str) and os.path.isfile(os.path.join(os.path.dirname(sys.argv[0]), name))
+
+
 def report_crash(show: Any, error: BaseException, *arguments: Any) -> None:
     # Lockstep ends a run with this exception.
     if isinstance(error, KeyboardInterrupt):
@@ -78,6 +82,8 @@ def report_crash(show: Any, error: BaseException, *arguments: Any) -> None:
         ask("crash", cause="python-2", subject=type(error).__name__)
     elif isinstance(error, ModuleNotFoundError):
         ask("crash", cause="missing-module", subject=str(error.name))
+    elif isinstance(error, FileNotFoundError) and is_beside_program(error.filename):
+        ask("crash", cause="other-folder", subject=error.filename)
     elif not isinstance(error, SystemExit):
         ask(
             "crash",

@@ -161,6 +161,14 @@ describe.runIf(canIsolate)('a run', () => {
     expect((await runSockets({ 'one.py': program }, ['one.py'])).causes).toEqual(['one-process', cause]),
   );
 
+  it.each([
+    ['data.txt', 'other-folder'],
+    ['none.txt', 'crash'],
+  ])('explains why a program in another folder cannot open %s as %s', async (name, cause) => {
+    const folder = writePrograms({ 'one.py': `open("${name}")`, 'data.txt': '' });
+    expect((await runSockets({}, [join(folder, 'one.py')])).causes).toEqual(['one-process', cause]);
+  });
+
   it('does not start with a Python that would ignore the clock', async () => {
     const folder = writePrograms({ 'one.py': 'print("ran")', isolated: '#!/bin/sh\nexec python3 -I "$@"' });
     const { ended } = startSockets(folder, ['one.py', '--python', './isolated']);
