@@ -15,7 +15,7 @@ import { isOpeningRecording } from '../data/playback/run-progress.ts';
 import { clocks, hidesCluster, isLecture, lessonName, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import { followOtherTabs } from '../data/storage/storage.ts';
-import { EndNote } from '../views/overview/end-note.tsx';
+import { EndNote } from '../views/overview/note.tsx';
 import { Header } from './header.tsx';
 import { listenToKeys } from './keys.ts';
 import { viewDefinitions, waitingText } from './views.tsx';

@@ -1,0 +1,82 @@
+import type { ComponentChildren } from 'preact';
+import { simulatorApi } from '../../data/connection/api.ts';
+import { operatorCapabilities } from '../../data/control/operator.ts';
+import { recording, runProgress } from '../../data/playback/run-progress.ts';
+import { store } from '../../data/state/model.ts';
+import { isSimulated } from '../../data/state/simulated.ts';
+import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
+
+/** Says why the pictures do not move, why the buttons are off, or that the cluster is simulated. */
+export function Note() {
+  const runState = useRunState();
+  const { motion, speed } = store.playback;
+  const hello = store.hello.value;
+  const note = (text: ComponentChildren, button?: readonly [string, () => unknown]) => (
+    <p class="overview-note" id={watchingNoteId}>
+      <span>{text}</span>
+      {button && (
+        <button type="button" onClick={button[1]}>
+          {button[0]}
+        </button>
+      )}
+    </p>
+  );
+  if (store.connection.value.is === 'outdated') return note('This is the last known state.');
+  if (store.connection.value.is === 'reconnecting')
+    return note(
+      <>
+        Lockstep is not responding, so this is the last known state.
+        {hello?.can != null && hello.orchestrator === undefined && (
+          <>
+            {' '}
+            If it was stopped, type <code>{hello?.world === 'docker' ? 'docker compose up' : 'npm start'}</code> again
+            and open the URL it prints.
+          </>
+        )}
+      </>,
+    );
+  if (recording.value !== undefined)
+    return note(
+      'This is a recorded run. It cannot be changed, so the buttons are disabled.',
+      motion.value === 'still' ? ['Play', resumePlayback] : undefined,
+    );
+  if (runState !== 'runs') return <EndNote />;
+  if (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated))
+    return note(motion.value === 'still' ? 'Playback is paused.' : 'This is a replay.', [
+      isSimulated ? 'Play at normal speed' : 'Go live',
+      resumePlayback,
+    ]);
+  if (isSimulated)
+    return note(
+      'This cluster is simulated in your browser. Its nodes synchronise their clocks, elect a leader and share a lock.',
+    );
+  if (operatorCapabilities.value !== null) return null;
+  return note(
+    <>
+      The buttons are disabled because this page has no token. If the cluster is yours, open its URL with{' '}
+      <code>#token=</code>.
+    </>,
+  );
+}
+
+export function EndNote() {
+  const runState = useRunState();
+  if (runState === 'runs' || recording.value !== undefined) return null;
+  return (
+    <p class="overview-note" id={watchingNoteId}>
+      <span>
+        {runState === 'waits'
+          ? 'The simulation is waiting for you. Press one of the buttons below to continue.'
+          : 'The simulated run has ended, so the buttons are disabled.'}
+      </span>
+      {simulatorApi.canExtend?.(runProgress.uptoUs) && (
+        <button type="button" onClick={() => simulatorApi.extend?.()}>
+          Simulate one more minute
+        </button>
+      )}
+      <button type="button" onClick={() => simulatorApi.restart?.()}>
+        Start again
+      </button>
+    </p>
+  );
+}
