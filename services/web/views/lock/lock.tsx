@@ -129,6 +129,7 @@ function LockPictures({ state, algorithm, shown, nowUs }: LockProps) {
             state={state}
             isByTimestamp={isByTimestamp}
             coordinators={coordinators}
+            grantee={grantee}
             lock={absent.length === 0 ? lock : undefined}
           />
         )}

@@ -22,6 +22,8 @@ interface Props {
   readonly state: StateView;
   readonly isByTimestamp: boolean;
   readonly coordinators: readonly number[];
+  /** The name of an absent node to which the coordinator has granted the lock. */
+  readonly grantee: string | undefined;
   readonly lock: Partial<Waits> | undefined;
 }
 
@@ -30,6 +32,7 @@ export function Queue({
   state,
   isByTimestamp,
   coordinators,
+  grantee,
   lock,
 }: Props) {
   const members = clocks.value.filter(({ role }) => role === 'member');
@@ -73,7 +76,8 @@ export function Queue({
       ...(isInside ? [] : waits.map((wait) => `waiting for ${describeAwaited(wait)}`)),
     ];
   }
-  const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
+  const granted = members.find(({ name }) => isPresent && inside.length === 0 && name === grantee)?.id;
+  const others = members.filter(({ id }) => id !== granted && [...inside, ...waiting].every(({ node }) => node !== id));
   return (
     <div class={`drawing queue ${isCrowded ? 'many' : ''}`}>
       <div class={`inside ${inside.length > 1 ? 'bad' : ''}`}>
@@ -82,7 +86,7 @@ export function Queue({
         </h3>
         <ul>
           {inside.map((entry) => member(entry.node, [timestampOf(entry)]))}
-          {inside.length === 0 && <li class="soft">nobody</li>}
+          {inside.length === 0 && (granted === undefined ? <li class="soft">nobody</li> : member(granted, []))}
         </ul>
       </div>
       <div class="in-line">
