@@ -52,8 +52,8 @@ function OpenStory({ story: { title, steps } }: { readonly story: Story }) {
         <LessonPicture picture={picture} label={`Diagram: ${text}`} />
         <div class="result" role="status">
           <Working lines={working} />
+          {note !== steps[index.value - 1]?.note && <p class="soft">{note}</p>}
         </div>
-        <p class="soft note">{note}</p>
       </StepScreen>
     </dialog>
   );
