@@ -15,20 +15,19 @@ import { isOpeningRecording } from '../data/playback/run-progress.ts';
 import { clocks, hidesCluster, isLecture, lessonName, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import { followOtherTabs } from '../data/storage/storage.ts';
-import { EndNote } from '../views/overview/note.tsx';
+import { Note } from '../views/overview/note.tsx';
 import { Header } from './header.tsx';
 import { listenToKeys } from './keys.ts';
 import { viewDefinitions, waitingText } from './views.tsx';
 
-/** Shows the warnings that apply to all displayed data, if there are any. */
-function Caveats() {
+/** Shows the warnings that apply to all displayed data, and the note on the state of the run. */
+function Caveats({ hasRun }: { readonly hasRun: boolean }) {
   const state = store.shown.value;
   const connection = store.connection.value;
   const caveats = [
     ...(connection.is === 'outdated' ? [`${connection.difference}: reload this page`] : []),
     ...(state === undefined ? [] : caveatsOf(state)),
   ];
-  if (caveats.length === 0) return null;
   return (
     <div class="caveats">
       {caveats.map((text) => (
@@ -37,6 +36,7 @@ function Caveats() {
           {text}
         </p>
       ))}
+      {hasRun && <Note />}
     </div>
   );
 }
@@ -101,8 +101,7 @@ export function App() {
       <LabErrors />
       <ProgramFailures />
       <Operate />
-      <Caveats />
-      {isSimulated && view.value !== 'home' && hasRun && <EndNote />}
+      <Caveats hasRun={hasRun} />
       <main>{hasRun ? <Content /> : <p class="waiting">{waitingText()}</p>}</main>
       {view.value !== 'home' && (
         <footer>

@@ -4,7 +4,7 @@ import { statusIcons } from '../components/widgets/icons.tsx';
 import { Menu } from '../components/widgets/menu.tsx';
 import { isOperating, operatorCapabilities, setOperating } from '../data/control/operator.ts';
 import { recording } from '../data/playback/run-progress.ts';
-import { hidesCluster, lessonName, openExercise, openView, store, view } from '../data/state/model.ts';
+import { drawsCluster, hidesCluster, isLecture, lessonName, openExercise, openView, store, toggleLecture, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
 import { isLessonListOpen } from '../lessons/progress.ts';
@@ -41,7 +41,18 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
       <ViewTabs />
       <div class="controls">
         {/* The Overview's buttons need no switch. It comes first, so that nothing else moves when it appears. */}
-        {showsCluster && view.value !== 'home' && <OperateSwitch />}
+        {drawsCluster.value && view.value !== 'home' && <OperateSwitch />}
+        {drawsCluster.value && (
+          <button
+            type="button"
+            class="lecture-switch"
+            aria-pressed={isLecture.value}
+            onClick={toggleLecture}
+            title="A larger picture, for a projector (key: l)"
+          >
+            Lecture
+          </button>
+        )}
         {showsCluster && <ConnectionStatus />}
         {showsCluster && <Dashboards />}
         <button type="button" onClick={openHelp} title="?">

@@ -8,7 +8,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { Notices } from '../operate/notices.tsx';
 
 /** On a narrower screen the column is below the nodes. The breakpoint must match services/web/styles/cluster.css. */
-const wide = matchMedia('(min-width: 1101px)');
+const wide = matchMedia('(min-width: 1000px)');
 const isWide = signal(wide.matches);
 wide.addEventListener('change', () => (isWide.value = wide.matches));
 const asideCount = signal(0);

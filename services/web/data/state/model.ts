@@ -43,9 +43,13 @@ export const prefersReducedMotion = (): boolean => reducedMotion.matches;
 
 export const view = signal<View>('home');
 const lectureKey = 'lockstep.lecture';
+/** Whether the view draws the cluster. The others have no use for Operate or Lecture. */
+export const drawsCluster = computed(() => !hidesCluster.value && !['verdicts', 'history'].includes(view.value));
 /** Lecture mode shows less content at a larger size, for a projector. */
-export const isLecture = computed(() => storage.tab.read(lectureKey) === 'on');
-export const toggleLecture = (): void => void storage.tab.write(lectureKey, isLecture.peek() ? 'off' : 'on');
+export const isLecture = computed(() => drawsCluster.value && storage.tab.read(lectureKey) === 'on');
+export function toggleLecture(): void {
+  if (drawsCluster.peek()) storage.tab.write(lectureKey, isLecture.peek() ? 'off' : 'on');
+}
 /** The name of the current lesson. It is part of the URL, so a copied URL opens the same lesson. */
 export const lessonName = signal<string | undefined>(undefined);
 /** The assignment in the Code view, as the URL names it. */

@@ -79,8 +79,8 @@ function OffsetList({ state }: { readonly state: StateView }) {
 
 /** A longer list of offsets would not fit beside the chart. */
 const maxListedClocks = 14;
-/** In lecture mode the chart is enlarged with its labels, but keeps at least this height of its own, in pixels. */
-const minZoomedHeight = 220;
+/** In lecture mode the chart is enlarged with its labels, but keeps at least this size of its own, in pixels. */
+const minZoomed = { width: 600, height: 220 };
 const maxZoom = 2;
 
 interface Props {
@@ -97,7 +97,8 @@ interface Props {
 export function ClockPicture({ isInOverview = false, rest, shown, choice }: Props) {
   const atUs = useCoarseInstant();
   const [box, size] = useSize<HTMLDivElement>();
-  const zoom = isLecture.value && !isInOverview ? Math.min(maxZoom, Math.max(1, size.height / minZoomedHeight)) : 1;
+  const fittingZoom = Math.min(maxZoom, size.width / minZoomed.width, size.height / minZoomed.height);
+  const zoom = isLecture.value ? Math.max(1, fittingZoom) : 1;
   const state = store.shown.value;
   const convergence = rest ? undefined : (shown ?? store.journal.lastAt('convergence', atUs));
   if (state === undefined) return <Picture name="clocks" title="Clocks" />;

@@ -13,7 +13,7 @@ import type { StepDiagram } from '../../../../shared/simulation/diagram/types.ts
 import { Ring } from '../../components/widgets/ring.tsx';
 import { fitFontSize, GroupDiagram, largeFontSizeFor } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
-import { clocks, isLecture, nameOf, store, view } from '../../data/state/model.ts';
+import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
 import { KeyItem } from './key.tsx';
 import { Picture, useCoarseInstant } from './picture.tsx';
@@ -79,7 +79,7 @@ function ElectionPicture({ election, atUs }: { readonly election: Election; read
   const [box, size] = useSize<HTMLDivElement>();
   const members = clocks.value.filter(({ role }) => role === 'member');
   const normalSize = members.length > 7 ? 12 : 13;
-  const isLarge = isLecture.value && view.value !== 'home';
+  const isLarge = isLecture.value;
   const drawn = useMemo(() => {
     const lanes = members.map(({ id, name, hue }) => ({ id, label: `${id} ${name}`, hue }));
     return drawElection(election, atUs, lanes, nameOf, size.width, normalSize, { isLarge });

@@ -2,25 +2,43 @@ import type { ComponentChildren } from 'preact';
 import { simulatorApi } from '../../data/connection/api.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { recording, runProgress } from '../../data/playback/run-progress.ts';
-import { store } from '../../data/state/model.ts';
+import { isLecture, store, view } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
+
+const note = (text: ComponentChildren, ...buttons: readonly (readonly [string, () => unknown] | false)[]) => (
+  <p class="page-note" id={watchingNoteId}>
+    <span>{text}</span>
+    {buttons.map(
+      (button) =>
+        button && (
+          <button key={button[0]} type="button" onClick={button[1]}>
+            {button[0]}
+          </button>
+        ),
+    )}
+  </p>
+);
 
 /** Says why the pictures do not move, why the buttons are off, or that the cluster is simulated. */
 export function Note() {
   const runState = useRunState();
   const { motion, speed } = store.playback;
   const hello = store.hello.value;
-  const note = (text: ComponentChildren, button?: readonly [string, () => unknown]) => (
-    <p class="overview-note" id={watchingNoteId}>
-      <span>{text}</span>
-      {button && (
-        <button type="button" onClick={button[1]}>
-          {button[0]}
-        </button>
-      )}
-    </p>
-  );
+  if (runState !== 'runs' && recording.value === undefined)
+    return note(
+      runState === 'waits'
+        ? 'The simulation is waiting for you. Press one of the buttons below to continue.'
+        : 'The simulated run has ended.',
+      simulatorApi.canExtend?.(runProgress.uptoUs) === true && [
+        'Simulate one more minute',
+        () => simulatorApi.extend?.(),
+      ],
+      ['Start again', () => simulatorApi.restart?.()],
+    );
+  // Only these views have buttons that can be off.
+  if (!['home', 'clocks', 'elections', 'lock'].includes(view.value)) return null;
+  const lacksPlayback = view.value === 'home';
   if (store.connection.value.is === 'outdated') return note('This is the last known state.');
   if (store.connection.value.is === 'reconnecting')
     return note(
@@ -38,45 +56,22 @@ export function Note() {
   if (recording.value !== undefined)
     return note(
       'This is a recorded run. It cannot be changed, so the buttons are disabled.',
-      motion.value === 'still' ? ['Play', resumePlayback] : undefined,
+      lacksPlayback && motion.value === 'still' && ['Play', resumePlayback],
     );
-  if (runState !== 'runs') return <EndNote />;
-  if (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated))
+  if (lacksPlayback && (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated)))
     return note(motion.value === 'still' ? 'Playback is paused.' : 'This is a replay.', [
       isSimulated ? 'Play at normal speed' : 'Go live',
       resumePlayback,
     ]);
-  if (isSimulated)
+  if (isSimulated && view.value === 'home' && !isLecture.value)
     return note(
       'This cluster is simulated in your browser. Its nodes synchronise their clocks, elect a leader and share a lock.',
     );
-  if (operatorCapabilities.value !== null) return null;
+  if (isSimulated || operatorCapabilities.value !== null) return null;
   return note(
     <>
       The buttons are disabled because this page has no token. If the cluster is yours, open its URL with{' '}
       <code>#token=</code>.
     </>,
-  );
-}
-
-export function EndNote() {
-  const runState = useRunState();
-  if (runState === 'runs' || recording.value !== undefined) return null;
-  return (
-    <p class="overview-note" id={watchingNoteId}>
-      <span>
-        {runState === 'waits'
-          ? 'The simulation is waiting for you. Press one of the buttons below to continue.'
-          : 'The simulated run has ended, so the buttons are disabled.'}
-      </span>
-      {simulatorApi.canExtend?.(runProgress.uptoUs) && (
-        <button type="button" onClick={() => simulatorApi.extend?.()}>
-          Simulate one more minute
-        </button>
-      )}
-      <button type="button" onClick={() => simulatorApi.restart?.()}>
-        Start again
-      </button>
-    </p>
   );
 }

@@ -7,12 +7,10 @@ import { isReportOpen } from '../report/open-report.ts';
 import { ClockPicture } from './clocks.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
-import { Note } from './note.tsx';
 import { lockLineOf, violationLineOf } from './summary-lines.ts';
 
 export const Overview = () => (
   <div class="overview">
-    <Note />
     <ClockPicture isInOverview />
     <LeaderPicture />
     <LastElection />
