@@ -6,22 +6,13 @@ import { formatBerkeleySheet } from '../../simulation/scenario/catalog/lab-sheet
 import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulation/scenario/scenario.ts';
 import { agreeingClocks, explainLimit, type Limit } from './clock-limit.ts';
 import { baseScenario, eventsOf, limitOffset, maxRealOffset, messageEventsOf, never } from './cluster.ts';
-import {
-  countDecimals,
-  dayUs,
-  fitsPage,
-  formatClock,
-  formatTwelveHourClock,
-  toTable,
-  toWorking,
-  type WorkingLine,
-} from './format.ts';
+import { countDecimals, dayUs, fitsPage, formatClock, toTable, toWorking, type WorkingLine } from './format.ts';
 import { inBothWordings, withTypedDate } from './lines.ts';
 import { type BerkeleyQuestion, type Clock, readBerkeley } from './reader/berkeley.ts';
 import { readQuestion } from './reader/index.ts';
 import { restateBerkeley } from './sentences/readings.ts';
 import type { Answer, Exercise } from './types.ts';
-import { formatMean, type Units, unitsOf } from './units.ts';
+import { formatMean, formatReading, type Units, unitsOf } from './units.ts';
 
 const title = "Berkeley's algorithm";
 
@@ -135,7 +126,7 @@ function decimalsOf(rows: readonly Row[], masterUs: number): number | undefined 
 }
 
 function answerOf(question: BerkeleyQuestion, run: Run): Answer | undefined {
-  const { clocks, masterUs, midnightUs, notation, isPlain, limit } = question;
+  const { clocks, masterUs, midnightUs, notation, limit } = question;
   const units = unitsOf(question);
   const isTimeOfDay = notation !== 'duration';
   const history = run.history.slice(run.history.findLastIndex(({ kind }) => kind === 'berkeley.round-started'));
@@ -159,11 +150,8 @@ function answerOf(question: BerkeleyQuestion, run: Run): Answer | undefined {
   const startedAt = run.epoch + started.trueUs;
   const origin = midnightUs ?? (isTimeOfDay ? startedAt - (startedAt % dayUs) : startedAt);
   const epoch = origin + masterUs - started.clockUs;
-  const formatTime = notation === '12-hour' ? formatTwelveHourClock : formatClock;
-  const formatNumber = (us: number): string => (isPlain && us > 0 ? units.length(us) : units.signed(us));
   const decimals = decimalsOf(rows, masterUs);
-  const reading = (offset: number): string =>
-    isTimeOfDay ? formatTime(masterUs + offset, decimals) : formatNumber(masterUs + offset);
+  const reading = (offset: number): string => formatReading(question, masterUs + offset, decimals);
   const ending = `Every clock ends at ${reading(finished.average)}.`;
   const summary = [ending, `Adjustments: ${rows.map(({ name, by }) => `${name} ${units.signed(by)}`).join(', ')}`];
   const { before = [], after = [] } = limit === undefined ? {} : explainLimit(readings, limit, reading, units);

@@ -26,7 +26,7 @@ export interface Field {
 export const fields: Readonly<Record<Flag, Field>> = {
   clients: {
     label: 'Clients',
-    hint: 'Name and offset or time, as in PC=+2s',
+    hint: 'An offset or a time for each, as in PC=+2s',
     value: 'names',
     description:
       'the clients, each with an optional offset such as MOBILE=+2s, or with its clock if --server-time is given (default: MOBILE,LAPTOP)',

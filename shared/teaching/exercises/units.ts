@@ -28,7 +28,7 @@ export interface TimeStyle {
   readonly notation: Notation;
   readonly isPlain: boolean;
   /** If so, a full minute is written with its seconds too. */
-  readonly hasSeconds?: boolean;
+  readonly hasSeconds: boolean;
 }
 
 /** A clock's reading, in the style of the question. `decimals` is that of `formatClock`. */

@@ -13,12 +13,14 @@ import { readBerkeley } from '../reader/berkeley.ts';
 import { type GivenTimes, readCristian } from '../reader/cristian.ts';
 import { readQuestion } from '../reader/index.ts';
 import type { Task } from '../types.ts';
+import type { TimeStyle } from '../units.ts';
 import type { AdaptedTask } from './task.ts';
 
 /** The assignments promise that no message takes longer, so a correct program may have short timeouts. */
 const maxDelay = milliseconds(24);
 const serverId = nodeId(1);
 const labSheetTimeUs = labSheetEpoch % dayUs;
+const labSheetStyle: TimeStyle = { notation: '24-hour', isPlain: false, hasSeconds: true };
 const assumedOffset = milliseconds(480);
 
 /** Returns 1, 2, 5, 10, 20 and so on, because these divide a typed round trip without a remainder. */
@@ -69,7 +71,7 @@ export function cristianTask(task: Task): AdaptedTask {
   return {
     ...clockTask(task.given, task.scenario, serverId, labSheetTimeUs),
     assignment: 'cristian',
-    clocks: { targetUs: labSheetTimeUs, target: "the server's time", notation: '24-hour', isPlain: false },
+    clocks: { targetUs: labSheetTimeUs, target: "the server's time", ...labSheetStyle },
   };
 }
 
@@ -89,11 +91,11 @@ function givenTimesTask({ given, scenario }: Task, question: GivenTimes): Adapte
   const targetUs = starts[0]?.atServerUs ?? 0;
   const nodes = scenario.nodes.map((node, i) => ({ ...node, offset: starts[i - 1]?.offset ?? none }));
   const hasTimes = hasServerTime || shortest.sentUs !== undefined;
-  const { notation, isPlain } = hasTimes ? question : ({ notation: '24-hour', isPlain: false } as const);
+  const { notation, isPlain, hasSeconds } = hasTimes ? question : labSheetStyle;
   return {
     ...clockTask(given, { ...scenario, nodes, links: [] }, serverId, targetUs),
     assignment: 'cristian',
-    clocks: { targetUs, target: "the server's time", notation, isPlain },
+    clocks: { targetUs, target: "the server's time", notation, isPlain, hasSeconds },
     slowdown,
     exchanges: starts.map(({ atServerUs, roundTrip }, i) => ({
       client: nodeId(i + 1),
@@ -113,7 +115,7 @@ function givenTimesTask({ given, scenario }: Task, question: GivenTimes): Adapte
 }
 
 export function berkeleyTask({ input, given, scenario }: Task): AdaptedTask {
-  const { clocks, masterUs, notation, isPlain, limit } = readQuestion(readBerkeley, input).question;
+  const { clocks, masterUs, notation, isPlain, hasSeconds, limit } = readQuestion(readBerkeley, input).question;
   const averageUs = Math.round(clocks.reduce((total, { offset }) => total + offset, 0) / clocks.length);
   const slowdown = chooseSlowdown(clocks.flatMap(({ roundTrip }) => roundTrip ?? []));
   const links = clocks.flatMap(({ name, roundTrip }) => {
@@ -125,7 +127,7 @@ export function berkeleyTask({ input, given, scenario }: Task): AdaptedTask {
   return {
     ...clockTask(given, { ...scenario, links }, nodeId(clocks.length), masterUs, 'master'),
     assignment: 'berkeley',
-    clocks: { targetUs: masterUs + averageUs, target: 'the average', notation, isPlain },
+    clocks: { targetUs: masterUs + averageUs, target: 'the average', notation, isPlain, hasSeconds },
     slowdown,
     notes: [
       leavesOut && 'The program is not told the limit, so it may average other clocks than the worked answer.',

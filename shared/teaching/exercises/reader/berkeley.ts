@@ -3,15 +3,15 @@ import { type Duration, half, microseconds, sum } from '../../../core/time.ts';
 import { chooseLimit, type Limit } from '../clock-limit.ts';
 import type { Input } from '../fields.ts';
 import { dayUs, halfDay } from '../format.ts';
-import { unitsOf } from '../units.ts';
+import { type TimeStyle, unitsOf } from '../units.ts';
 import { parseLength, parseOffset, parsePlainNumber } from './duration.ts';
 import { type Form, InputError, maxNodes, mismatch, type Read, requireCount, textOr } from './form.ts';
 import {
   askAboutNoon,
   differenceOf,
   findMidnight,
+  haveSeconds,
   isTimeOfDayText,
-  type Notation,
   notationOf,
   parseTime,
   type Time,
@@ -24,6 +24,7 @@ import {
   joinEntries,
   joinValues,
   matchLabels,
+  nameByPosition,
   parseNames,
   readValue,
   readValues,
@@ -44,19 +45,16 @@ export interface Clock {
   readonly roundTrip?: Duration;
 }
 
-export interface BerkeleyQuestion {
+export interface BerkeleyQuestion extends TimeStyle {
   /** The master's clock comes first. */
   readonly clocks: readonly Clock[];
   /** The master's clock: since midnight if it is a time of day, and otherwise as an offset. */
   readonly masterUs: number;
   /** The midnight before the master's time, counted from 1970, if a clock has a date. */
   readonly midnightUs: number | undefined;
-  readonly notation: Notation;
-  readonly isPlain: boolean;
   readonly limit?: Limit | undefined;
 }
 
-/** Clocks without names are called A to Z, and then A2 to Z2. */
 function readNamedClocks(form: Form): readonly { readonly name: string; readonly text: string }[] {
   const typed = textOr(form, 'clocks', 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55');
   const { entries, texts } = readValues(form, 'clocks', typed);
@@ -71,7 +69,7 @@ function readNamedClocks(form: Form): readonly { readonly name: string; readonly
   if (unnamed !== undefined && entries.some(({ label }) => label !== undefined))
     throw mismatch('clocks', unnamed.text, 'named-clock');
   askAboutDecimals('clocks', texts, rewriteLists(form, ['clocks']));
-  const labels = entries.map(({ label }, i) => label ?? `${String.fromCodePoint(65 + (i % 26))}${i < 26 ? '' : 2}`);
+  const labels = entries.map(({ label }, i) => label ?? nameByPosition(i));
   return parseNames('clocks', labels.map(toName)).map((name, i) => ({ name, text: texts[i] ?? '' }));
 }
 
@@ -163,7 +161,7 @@ function readClocks(form: Form): BerkeleyQuestion {
     if (offset !== us - masterUs) form.remark('clocks', { kind: 'midnight', name, found: text, offset });
     return { name, text, offset };
   });
-  return { clocks, masterUs, midnightUs, notation, isPlain };
+  return { clocks, masterUs, midnightUs, notation, isPlain, hasSeconds: haveSeconds(times) };
 }
 
 /** A reading is half a round trip old when it reaches the master. The master's own round trip may be given as 0. */

@@ -7,15 +7,16 @@ import { formatExact } from '../../../simulation/scenario/text.ts';
 import { maxRealOffset } from '../cluster.ts';
 import type { Flag } from '../fields.ts';
 import { splitMinDelays } from '../min-delays.ts';
-import { parseLength, parseOffset } from './duration.ts';
-import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
+import type { TimeStyle } from '../units.ts';
+import { parseLength, parseOffset, parseSpan } from './duration.ts';
+import { type Form, InputError, maxNodes, mismatch, type Read, requireCount, textOr } from './form.ts';
 import { isTimeLabel, matchRows } from './rows.ts';
 import {
   askAboutNoon,
   differenceOf,
   findMidnight,
+  haveSeconds,
   isTimeOfDayText,
-  type Notation,
   notationOf,
   parseTime,
   type Time,
@@ -24,8 +25,10 @@ import {
   arePlain,
   askAboutDecimals,
   isNumber,
+  joinEntries,
   joinValues,
   matchLabels,
+  nameByPosition,
   parseNames,
   readValues,
   refuseOffsetInName,
@@ -46,7 +49,7 @@ export interface Exchange {
   readonly midnightUs: number | undefined;
 }
 
-export interface GivenTimes {
+export interface GivenTimes extends TimeStyle {
   readonly form: 'times';
   /** The client of each exchange. Without names, all exchanges are those of one client. */
   readonly names: readonly string[] | undefined;
@@ -56,8 +59,6 @@ export interface GivenTimes {
   /** Without it, only the accuracy is known, and each `serverUs` is 0. */
   readonly hasServerTime: boolean;
   readonly minDelays: readonly [request: Duration, reply: Duration] | undefined;
-  readonly notation: Notation;
-  readonly isPlain: boolean;
 }
 
 /** The simulated network chooses the times. */
@@ -71,14 +72,43 @@ const columnFlags = ['t0', 't1', 'round-trip', 'server-time'] as const satisfies
 /** They are so large that a client corrects its clock at once, not gradually. */
 const defaultOffsetsMs = [480, -310, 750, -620, 260];
 
+/** A client has a name, a value, or both. */
 function readClients(form: Form, typed: string) {
-  const { entries } = readValues(form, 'clients', typed);
+  const { entries, doubt } = readValues(form, 'clients', typed);
   requireCount('clients', entries.length, 'clients', 1, maxNodes - 1);
   for (const entry of entries) refuseOffsetInName('clients', entry);
+  const unnamed = entries.filter(({ label, text }) => label === undefined && /^[+-]?\d/.test(text));
+  if (unnamed.length === entries.length) {
+    // Without a server's time, both readings lack a unit.
+    if (doubt !== undefined && form.typed['server-time'] !== undefined) throw splitNumberError('clients', doubt);
+    // In `1 -> +2s`, the number may be a name.
+    if (/^\d+[^\d,;.:\n\p{L}]+[+-]\d/u.test(typed)) throw mismatch('clients', typed, 'named-clock');
+    return entries.map(({ text }, i) => ({ name: entries.length === 1 ? 'CLIENT' : nameByPosition(i), text }));
+  }
+  if (unnamed[0] !== undefined) throw new InputError('clients', { kind: 'unnamed', found: unnamed[0].text });
   const labels = entries.map(({ label, text }) => (label === undefined ? text : toName(label)));
   const names = parseNames('clients', labels);
-  if (names.includes('SERVER')) throw new InputError('clients', { kind: 'reserved', name: 'SERVER' });
   return entries.map(({ label, text }, i) => ({ name: names[i] ?? '', text: label === undefined ? undefined : text }));
+}
+
+/** A question's table often lists the server beside its clients. Its time then belongs to the field `server-time`. */
+function separateServer(form: Form): Form {
+  const { clients, 'server-time': serverTime } = form.typed;
+  const entries = clients === undefined ? [] : readValues(form, 'clients', clients).entries;
+  const servers = entries.filter(({ label, text }) => /^(?:time[ _-]?)?server$/i.test(label ?? text));
+  const [server] = servers;
+  if (server === undefined) return form;
+  if (servers.length > 1) throw new InputError('clients', { kind: 'repeated', name: 'SERVER' });
+  const others = entries.filter((entry) => entry !== server);
+  if (others.length === 0) throw new InputError('clients', { kind: 'server-as-client' });
+  const typed = { ...form.typed, clients: joinEntries(others) };
+  const { label, text } = server;
+  // The offsets of the clients count from the server, so its own can only be 0.
+  if (label === undefined || parseSpan(text) === 0 || text === serverTime) return { ...form, typed };
+  const isTime = isTimeOfDayText(text) || /^[\d.]+$/.test(text);
+  if (!isTime || serverTime !== undefined) throw new InputError('clients', { kind: 'server-as-client' });
+  form.remark('server-time', { kind: 'label', label });
+  return { ...form, typed: { ...typed, 'server-time': text } };
 }
 
 function readOffsets(form: Form): Read<GivenOffsets> {
@@ -227,7 +257,8 @@ function readTimes(form: Form): Read<GivenTimes> {
     if (!isOffset) return { clock: parseTime(form, 'clients', text, isPlain) };
     return { offset: isPlain ? parseTime(form, 'clients', text, true).us : parseOffset('clients', text, 'offset') };
   });
-  const notation = notationOf([...sent, ...received, ...own.flatMap(({ clock }) => clock ?? []), ...server]);
+  const times = [...sent, ...received, ...own.flatMap(({ clock }) => clock ?? []), ...server];
+  const style = { notation: notationOf(times), isPlain, hasSeconds: haveSeconds(times) };
   const clocks = rows.map((_, i) => [[sent[i], received[i] ?? own[i]?.clock], [server[i]]]);
   askAboutNoon(clocks, rewrite);
   const roundTrips = rows.map((_, i) => roundTripOf(sent[i], received[i], trips[i], isPlain));
@@ -253,7 +284,7 @@ function readTimes(form: Form): Read<GivenTimes> {
   const named = clients?.map(({ name, text }) => (text ? `${name}=${withoutSpaces(text)}` : name));
   const hasServerTime = server.length > 0;
   return {
-    question: { form: 'times', names, labels, exchanges, hasServerTime, minDelays: min?.delays, notation, isPlain },
+    question: { form: 'times', names, labels, exchanges, hasServerTime, minDelays: min?.delays, ...style },
     input: {
       ...(named && { clients: named.join() }),
       ...Object.fromEntries([...columns].map(([flag, values]) => [flag, joinValues(values)])),
@@ -262,5 +293,7 @@ function readTimes(form: Form): Read<GivenTimes> {
   };
 }
 
-export const readCristian = (form: Form): Read<GivenTimes | GivenOffsets> =>
-  Object.keys(form.typed).every((flag) => flag === 'clients') ? readOffsets(form) : readTimes(form);
+export function readCristian(whole: Form): Read<GivenTimes | GivenOffsets> {
+  const form = separateServer(whole);
+  return Object.keys(form.typed).every((flag) => flag === 'clients') ? readOffsets(form) : readTimes(form);
+}

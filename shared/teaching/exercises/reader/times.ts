@@ -48,6 +48,9 @@ export function parseTime(form: Form, flag: Flag, text: string, isPlain = false)
   return { flag, text, us, notation: half === undefined ? '24-hour' : '12-hour', date };
 }
 
+export const haveSeconds = (times: readonly Time[]): boolean =>
+  times.some(({ text }) => /:\d\d:/.test(text) || isTimestamp(text));
+
 /** A time from 1:00 to 12:59 without AM, PM or a time zone could also come from a 12-hour clock. */
 const couldBeEitherHalf = ({ us, notation, date }: Time): boolean =>
   notation === '24-hour' && !date?.zone && us >= hourUs && us < 13 * hourUs;

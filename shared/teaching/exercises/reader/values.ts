@@ -5,6 +5,8 @@ import type { Flag, Input } from '../fields.ts';
 import type { Expected } from '../sentences/expected.ts';
 import { type Form, InputError, mismatch, requireDistinct } from './form.ts';
 import { type Entry, findLinesOfTwo, findPairs, groupItems, isArrow, splitEntries, unwrap } from './list.ts';
+import { respell } from './spellings.ts';
+import { flattenTable } from './tables.ts';
 import { isTimestamp } from './timestamp.ts';
 
 export const isNumber = (text: string): boolean => /^[+-]?\d+(?:\.\d+)?$/.test(text);
@@ -68,7 +70,8 @@ function checkLinesOfTwo(flag: Flag, items: readonly Entry[]): void {
 }
 
 /** With `isWhole`, the numbers have no decimals. If a field needs `count` values, that many items are those values. */
-export function readValues(form: Form, flag: Flag, text: string, { isWhole = false, count = 0 } = {}): Values {
+export function readValues(form: Form, flag: Flag, field: string, { isWhole = false, count = 0 } = {}): Values {
+  const text = respell(flattenTable(field));
   // A column may come with a heading such as `Round trip (ms)`, or with the format of its times.
   const [heading = '', note = ''] = /^\p{L}[^\d\n(]*\(([\p{L}:]+)\):?\s+/u.exec(text) ?? [];
   const items = splitEntries(unwrap(isTimeUnit(note) || note.includes(':') ? text.slice(heading.length) : text));
@@ -140,6 +143,9 @@ export function matchLabels(flag: Flag, { entries }: Values, names: readonly str
   requireDistinct(flag, owners);
   return names.map((name) => entries[owners.indexOf(name)]?.text);
 }
+
+/** Values without names are called A to Z, and then A2 to Z2. */
+export const nameByPosition = (i: number): string => `${String.fromCodePoint(65 + (i % 26))}${i < 26 ? '' : 2}`;
 
 /** The name of a node begins with a letter, so the label 2 is called P2. */
 export const toName = (text: string): string => (isNumber(text) ? `P${text}` : text);

@@ -103,8 +103,7 @@ const onLists = {
   repeated: (m: Named) => `found ${m.name} twice, expected it once`,
   comma: describeComma,
   unnamed: (m: Found) => `found ${quote(m.found)} without a name: name every value, or none`,
-  reserved: (m: Named) =>
-    `${m.name === 'SERVER' ? 'SERVER is the name of the time server' : `the name ${m.name} is reserved`}: choose another name`,
+  reserved: (m: Named) => `the name ${m.name} is reserved: choose another name`,
   'unknown-name': (m: Found & Names & { noun: string }) =>
     `there is no ${m.noun} ${quote(m.found)}: use ${listChoices(m.names)}`,
   'one-for-each': (m: Names & { count: number }) =>
@@ -138,8 +137,10 @@ const onTimes = {
 };
 
 const onClocks = {
-  'no-round-trip': (_: unknown, { field }: Voice) =>
-    `the round trip is not known: give ${field('round-trip')}, or both ${field('t0')} and ${field('t1')}`,
+  'no-round-trip': (_: unknown, { field }: Voice, flag: Flag) =>
+    `the round trip is not known: ${flag === 'round-trip' ? 'give it here, as in 20ms' : `give this time too, or ${field('round-trip')}`}`,
+  'server-as-client': (_: unknown, { field }: Voice) =>
+    `the server is not a client: give its time only in ${field('server-time')}`,
   'no-server-time': (m: Named, { field }: Voice) =>
     `the clock of ${m.name} needs a time to compare it with: give ${field('server-time')} and ${field('round-trip')}`,
   'two-clocks': (m: Named, { field }: Voice) =>

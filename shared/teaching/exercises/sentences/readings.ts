@@ -5,7 +5,7 @@
 import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import { half, none } from '../../../core/time.ts';
 import type { Flag, Input } from '../fields.ts';
-import { countDecimals, describeOffset, formatClock, formatTwelveHourClock } from '../format.ts';
+import { countDecimals, describeOffset } from '../format.ts';
 import { describeIds, type Processes, processNamer } from '../processes.ts';
 import type { BerkeleyQuestion } from '../reader/berkeley.ts';
 import type { Exchange, GivenOffsets, GivenTimes } from '../reader/cristian.ts';
@@ -14,7 +14,7 @@ import type { ElectionQuestion } from '../reader/election.ts';
 import type { LogicalQuestion } from '../reader/logical.ts';
 import type { MutexQuestion } from '../reader/mutex.ts';
 import type { NtpQuestion } from '../reader/ntp.ts';
-import { unitsOf } from '../units.ts';
+import { formatReading, type TimeStyle, unitsOf } from '../units.ts';
 import type { Remark } from './remarks.ts';
 
 export type Readings = Readonly<Partial<Record<Flag, string>>>;
@@ -53,9 +53,9 @@ export function chooseReadings(readings: Readings, remarks: readonly Remark[], t
 
 const withName = (name: string | undefined, text: string): string => (name === undefined ? text : `${name} = ${text}`);
 
-function formatTime(question: Pick<GivenTimes, 'notation' | 'isPlain'>, us: number): string {
+function formatTime(question: TimeStyle, us: number): string {
   if (question.notation === 'duration') return `${us < 0 ? '-' : ''}${unitsOf(question).length(us)}`;
-  return (question.notation === '12-hour' ? formatTwelveHourClock : formatClock)(us, countDecimals([us]) || undefined);
+  return formatReading(question, us, countDecimals([us]) || undefined);
 }
 
 export function restateBerkeley(question: BerkeleyQuestion): Readings {

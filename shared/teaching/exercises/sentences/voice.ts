@@ -42,4 +42,8 @@ export type DetailOf<W extends Writers> = {
   >;
 }[keyof W];
 
-export const quote = (text: string): string => JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}...` : text);
+/** The tabs and lines of a pasted table are shown as spaces. */
+export function quote(text: string): string {
+  const line = text.replaceAll(/\s*[\t\n]\s*/g, ' ');
+  return JSON.stringify(line.length > 40 ? `${line.slice(0, 40)}...` : line);
+}

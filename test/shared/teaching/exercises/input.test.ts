@@ -58,7 +58,7 @@ it.each([
   ['berkeley', { limit: '30' }, 'the unit is missing'],
   ['mutex', { requests: '1,1' }, '--requests: found 1 twice'],
   ['cristian', { clients: 'pc,PC' }, '--clients: found PC twice'],
-  ['cristian', { clients: 'server' }, 'SERVER is the name of the time server'],
+  ['cristian', { clients: 'server' }, 'the server is not a client'],
   ['cristian', { clients: '<b>' }, 'expected a name of up to 31 ASCII letters'],
   ['cristian', { t0: '1,000ms', t1: '2s', 'server-time': '3s' }, 'or no separator of thousands, as in 1000ms'],
   ['cristian', { clients: 'PC=5' }, 'the unit is missing'],

@@ -6,8 +6,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
-import { describeQuestion } from '../../../helpers/unit/describe-question.ts';
+import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
+import { fields, flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
+import { describeQuestion, parseFields } from '../../../helpers/unit/describe-question.ts';
 
 it.each(Object.keys(flagsOf))('reads the questions on %s', async (name) => {
   const file = join(import.meta.dirname, 'questions', `${name}.txt`);
@@ -15,6 +16,23 @@ it.each(Object.keys(flagsOf))('reads the questions on %s', async (name) => {
   const blocks = questions.map((question) => [`> ${question}`, ...describeQuestion(name, question)].join('\n  '));
   await expect(`${blocks.join('\n')}\n`).toMatchFileSnapshot(file);
 });
+
+it.each(sheetTasks)(
+  'names no field that the screen of $number lacks',
+  ({ exercise, input, more = flagsOf[exercise] }) => {
+    const shown = [...Object.keys(input), ...more];
+    const others = flagsOf[exercise].filter((flag) => !shown.includes(flag));
+    const recorded = readFileSync(join(import.meta.dirname, 'questions', `${exercise}.txt`), 'utf8');
+    const [, ...blocks] = `\n${recorded}`.split('\n> ');
+    const onScreen = blocks.filter((block) =>
+      Object.keys(parseFields(block.split('\n')[0])).every((flag) => shown.includes(flag)),
+    );
+    expect(onScreen.length).toBeGreaterThan(5);
+    for (const flag of others)
+      for (const name of [`“${fields[flag].label}”`, `refused ${flag}:`, `remark on ${flag}:`])
+        expect(onScreen.filter((block) => block.includes(name))).toEqual([]);
+  },
+);
 
 const list = (length, item, joiner = ', ') => Array.from({ length }, (_, i) => item(i + 1)).join(joiner);
 

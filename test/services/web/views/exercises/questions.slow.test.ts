@@ -63,7 +63,7 @@ it.each([
   ['berkeley&clocks=1:00,2:00,3:00&round-trip=2ms', 'B, C'],
   ['berkeley&clocks=1,2&limit=1s', 'without a unit'],
   ['berkeley&clocks=1,99999', 'within 43200'],
-  ['cristian&t0=3:00', 'or both “Request sent (T0)” and “Reply received (T1)”'],
+  ['cristian&t0=3:00', 'give this time too, or “Round trips”'],
   ['cristian&round-trip=10ms&min-delay=8ms,6ms', 'do not fit'],
   ['logical&compare=[1,2],[1,2,3]', '2 and 3 entries'],
   ['logical&messages=b', 'receives, as in'],
