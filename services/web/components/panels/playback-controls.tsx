@@ -7,7 +7,7 @@ import * as format from '../../../../shared/monitor/steps/format.ts';
 import { speeds } from '../../data/playback/playback.ts';
 import { runProgress } from '../../data/playback/run-progress.ts';
 import { everyFrame, everyInterval } from '../../data/state/animation.ts';
-import { isLecture, store, timeOfDay, toggleLecture } from '../../data/state/model.ts';
+import { store, timeOfDay } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
@@ -47,15 +47,6 @@ export function PlaybackControls() {
           onChange={(speed) => playback.setSpeed(speed, performance.now())}
         />
       </label>
-      <button
-        type="button"
-        class="lecture-switch"
-        aria-pressed={isLecture.value}
-        onClick={toggleLecture}
-        title="Larger text, for a projector (key: l)"
-      >
-        Lecture
-      </button>
       <PlayheadTime />
     </div>
   );
