@@ -26,6 +26,12 @@ export const mistakes: readonly Mistake[] = [
       'all',
       /n3 received "request" from n2 \(.\), and has sent it nothing/,
     ],
+    [
+      'serves only node 1',
+      [['this.server === this.id', 'this.id !== 1']],
+      'all',
+      /n2 has not adjusted.*received no message.*left out/,
+    ],
     ['misspells the type of the reply', [["peer, 'time'", "peer, 'Time'"]], 'all', /arrived was "Time"/],
     [
       'sends the reply to the server itself',

@@ -48,7 +48,7 @@ export function explainGap(observed: Observed, gap: Gap): Hint {
   const leader = (named?.type === 'leader' && named.id) || undefined;
   const situation = { ...gap, observed, steps, recent, leader };
   if (!recent.some((step) => adjusts(step) && [gap.ahead, gap.behind].includes(step.node)))
-    return explainNoAdjustment(situation);
+    return explainLeftOut(situation) ?? explainNoAdjustment(situation);
   return (
     explainOldLeader(situation) ??
     explainUnmovedClock(situation) ??
@@ -89,6 +89,14 @@ const describeSendToCrashed =
   ({ from, to, step }: Send): Hint =>
   () =>
     phrase`${nameOf(from)} sent to ${nameOf(to)}${cite(step)}, which is down.`;
+
+/** If other clocks are adjusted, the messages between those nodes do not explain why these two differ. */
+function explainLeftOut(situation: Situation): Hint | undefined {
+  const { recent, ahead, behind, leader } = situation;
+  const followers = [ahead, behind].filter((node) => node !== leader);
+  const getsMessages = recent.some((step) => followers.includes(step.node) && senderOf(step) !== undefined);
+  return recent.some(adjusts) && !getsMessages ? explainUnmovedClock(situation) : undefined;
+}
 
 function explainNoAdjustment(situation: Situation): Hint {
   const { observed, steps, from, at, period } = situation;
