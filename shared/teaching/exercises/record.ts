@@ -83,7 +83,7 @@ footer code { display: block; }
 .blanks { display: flex; gap: 24px; }
 .blanks b { flex: 1; font-weight: 400; overflow-wrap: anywhere; }
 .blanks span { display: flex; gap: 0.4em; flex: 1; border-bottom: 1px solid #6b7480; }
-.blanks span:first-child { flex: 2; }
+.blanks span:not(:last-child) { flex: 1.7; }
 @media screen and (max-width: 600px) {
   pre.scrolls { white-space: pre; overflow-x: auto; }
 }

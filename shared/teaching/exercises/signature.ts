@@ -1,13 +1,18 @@
 /** The line of a report that says who hands it in. Its blanks can be filled in on paper, or in a browser. */
 import { element, escapeXml } from '../../simulation/diagram/markup.ts';
 
-export const signatureLabels = ['Name', 'Number', 'Date'] as const;
-export type Signature = Readonly<Partial<Record<(typeof signatureLabels)[number], string>>>;
+/** The keys are stored in the browser. */
+export const signatureLabels = [
+  ['Name', 'Name'],
+  ['Number', 'Student number'],
+  ['Date', 'Date'],
+] as const;
+export type Signature = Readonly<Partial<Record<(typeof signatureLabels)[number][0], string>>>;
 
 export function writeBlanks(signature: Signature): string {
-  const blanks = signatureLabels.map((label) => {
+  const blanks = signatureLabels.map(([key, label]) => {
     const attributes = { contenteditable: 'true', role: 'textbox', 'aria-label': label };
-    return `<span>${label}:${element('b', attributes, escapeXml(signature[label] ?? ''))}</span>`;
+    return `<span>${label}:${element('b', attributes, escapeXml(signature[key] ?? ''))}</span>`;
   });
   return element('p', { class: 'blanks' }, blanks.join(''));
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { exercises } from '../../../shared/teaching/exercises/index.ts';
 import { layOutRecord, tag } from '../../../shared/teaching/exercises/record.ts';
-import { nameFile, writeBlanks } from '../../../shared/teaching/exercises/signature.ts';
+import { nameFile, signatureLabels, writeBlanks } from '../../../shared/teaching/exercises/signature.ts';
 import { applyMethods } from '../docs/chapters.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { formatWorkedLines, removeDates } from '../worked-lines.ts';
@@ -17,6 +17,10 @@ export const press = (page, name) => page.getByRole('button', { name, exact: tru
 export const fieldOf = (page, name) => page.getByRole('textbox', { name, exact: true });
 export const answerOn = (page) => page.locator('.exercise-answer[aria-busy="false"]').textContent();
 
+export async function sign(page) {
+  for (const [key, label] of signatureLabels) await fieldOf(page, label).fill(student[key]);
+}
+
 async function save(page, button) {
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
   return readFileSync(await file.path(), 'utf8');
@@ -24,7 +28,7 @@ async function save(page, button) {
 
 export async function saveReport(page) {
   await press(page, 'Report');
-  for (const [label, text] of Object.entries(student)) await fieldOf(page, label).fill(text);
+  await sign(page);
   const report = await save(page, 'Save');
   await press(page, 'Close');
   return report;

@@ -6,7 +6,7 @@ import { expect, onTestFinished } from 'vitest';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
 import { bullyInJavaScript, codeViewOf } from './code-view.ts';
-import { fieldOf, press, sheetTasks, student } from './exercises.ts';
+import { fieldOf, press, sheetTasks, sign, student } from './exercises.ts';
 
 const read = (path) =>
   readFileSync(`test/programs/${path}`, 'utf8').replace(/'[^']*\/lockstep\.mjs'/, "'./lockstep.mjs'");
@@ -88,7 +88,7 @@ export async function handInLabRecord(url) {
   }))
     marks[name] = await writeProgram(page, task, programs[name], async () => {
       await press(page, 'Report');
-      for (const [label, text] of Object.entries(student)) await fieldOf(page, label).fill(text);
+      await sign(page);
       const outcome = await page.getByText(/of \d+ stages passed/).textContent();
       expect(outcome).toContain(task);
       await press(page, 'Close');

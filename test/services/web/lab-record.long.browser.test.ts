@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { bullyInJavaScript, codeViewOf } from '../../helpers/browser/code-view.ts';
-import { answerOn, fieldOf, press, student } from '../../helpers/browser/exercises.ts';
+import { answerOn, fieldOf, press, sign, student } from '../../helpers/browser/exercises.ts';
 import { startLab } from '../../helpers/browser/lab.ts';
 import {
   dropFile,
@@ -71,7 +71,7 @@ it('hands in the lab record and its programs, which give the same record on a li
   await page.getByText(/^Opened .*bully.mjs, bully.py/).waitFor();
   expect(await page.locator('.program-link.passes').count()).toBe(0);
   await press(page, 'Lab record');
-  for (const [label, text] of Object.entries(student)) await fieldOf(page, label).fill(text);
+  await sign(page);
   expect((await saveFile(page, 'Save')).bytes.toString()).toBe(html);
   const named = page.getByRole('region', { name: 'Programs' }).locator('b');
   expect(await named.allTextContents()).toEqual(Object.values(programs).map(({ file }) => file));

@@ -49,7 +49,8 @@ export function registerSwitch(program: Command): void {
     return runOnCluster(flags, async ({ console }) => {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
-      const text = `change ${number}: election ${election} (${mode}), clock ${clock} (discipline: ${discipline}), mutual exclusion ${mutex ?? 'off'}`;
+      const method = 'discipline' in flags ? ` (discipline: ${discipline})` : '';
+      const text = `change ${number}: election ${election} (${mode}), clock ${clock}${method}, mutual exclusion ${mutex ?? 'off'}`;
       return { fields: { verb: 'switch', setup }, text };
     });
   });

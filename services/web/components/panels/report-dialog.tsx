@@ -62,12 +62,12 @@ export function ReportDialog({ heading, write, onClose, children }: Props) {
     <dialog ref={dialog} class="ask" aria-labelledby="report-title" onClose={onClose}>
       <form onSubmit={save}>
         <h2 id="report-title">{heading}</h2>
-        {signatureLabels.map((label) => (
+        {signatureLabels.map(([key, label]) => (
           <Field key={label} label={label}>
             <input
-              value={signed[label] ?? ''}
+              value={signed[key] ?? ''}
               autocomplete="off"
-              onInput={({ currentTarget }) => changeSignature({ [label]: currentTarget.value })}
+              onInput={({ currentTarget }) => changeSignature({ [key]: currentTarget.value })}
             />
           </Field>
         ))}

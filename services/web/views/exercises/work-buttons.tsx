@@ -43,7 +43,7 @@ function describeOpening({ numbers, programs }: SavedWork, kept: readonly SheetT
   const entries = Object.entries(numbers).filter(([name]) => !kept.some(({ task }) => task === name));
   const opened = listWork({ numbers: Object.fromEntries(entries), programs });
   const sentences = opened.length === 0 ? [] : [`Opened ${formatAll(opened)}.`];
-  if (Object.keys(numbers).length === 0) sentences.push('The file has no numbers.');
+  if (Object.keys(numbers).length === 0) sentences.push('The file has only programs.');
   if (kept.length > 0)
     sentences.push(
       `You keep this browser’s numbers for ${formatAll(kept.map(({ number }) => number))}. The file still has its own.`,

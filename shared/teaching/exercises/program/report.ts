@@ -43,7 +43,7 @@ export const writeSources = (sources: readonly SourceFile[]): readonly string[] 
   ]);
 
 export const describeCheck = (check: OwnWork['check']): string =>
-  'reason' in check ? check.reason : `Check of ${check.summary}`;
+  'reason' in check ? check.reason : check.summary.replace(/^[^:]*/, 'Check');
 
 export const writeCheck = (check: OwnWork['check']): string =>
   keepTogether(
