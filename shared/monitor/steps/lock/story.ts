@@ -6,7 +6,7 @@ import { knowsRequest } from '../../journal/lock-record.ts';
 import { describeRule, findAlgorithm, hasCoordinator, hasToken, titleOf } from '../algorithms.ts';
 import { describeStep, wordStep } from '../arrows.ts';
 import { maxRingSize } from '../election/ring.ts';
-import { formatTimeSpan } from '../format.ts';
+import { formatCount, formatTimeSpan } from '../format.ts';
 import { pageOf } from '../pages.ts';
 import type { Picture } from '../pictures.ts';
 import type { Cast, Story, StoryStep } from '../story.ts';
@@ -64,6 +64,25 @@ function listRequests(timeline: Timeline, count: number, nameOf: NameOf): readon
   return stamps.length === 0 ? [] : [`request timestamps: ${stamps.join(', ')}`];
 }
 
+/** A Lamport clock also counts heartbeats, so it soon has six digits. This is the part that all requests have in common. */
+function findCommonPart({ entries }: Timeline): number {
+  const stamps = entries.filter(knowsRequest).map(({ timestamp }) => timestamp);
+  return stamps.length === 0 ? 0 : 100 * Math.floor((Math.min(...stamps) - 1) / 100);
+}
+
+function subtractFromStamps(timeline: Timeline, amount: number): Timeline {
+  const entries = timeline.entries.map((one) =>
+    knowsRequest(one) ? { ...one, timestamp: one.timestamp - amount } : one,
+  );
+  const groups = timeline.groups.map((group) => ({
+    ...group,
+    marks: group.marks.map((mark) =>
+      'entry' in mark ? { ...mark, entry: entries[timeline.entries.indexOf(mark.entry)] ?? mark.entry } : mark,
+    ),
+  }));
+  return { ...timeline, entries, groups };
+}
+
 /** Names the holders, if the last of the first `count` groups lets in a second one. */
 function describeHolders(timeline: Timeline, count: number, nameOf: NameOf): string {
   if (!timeline.groups[count - 1]?.marks.some(({ what }) => what === 'enter')) return '';
@@ -89,7 +108,8 @@ export function tellLock(
 ): Story {
   const { kind, algorithm, lacksMessages } = episode;
   const members = nodes.filter(({ role }) => role === 'member');
-  const timeline = { ...whole, groups: whole.groups.slice(0, maxGroups) };
+  const common = findCommonPart(whole);
+  const timeline = subtractFromStamps({ ...whole, groups: whole.groups.slice(0, maxGroups) }, common);
   const { groups } = timeline;
   // The textbook's pictures follow from the messages.
   const style = lacksMessages || members.length > maxRingSize ? undefined : findAlgorithm(algorithm)?.picture;
@@ -126,7 +146,14 @@ export function tellLock(
     picture: overview ?? drawAtRest(groups.length),
     note: overview && ending.note,
   };
-  const legend = style === 'timestamps' ? 'A request is (timestamp, id). The lowest goes first.' : '';
+  const legend = [
+    style === 'timestamps' && 'A request is (timestamp, id). The lowest goes first.',
+    (style === 'timestamps' || showsStamps) &&
+      common > 0 &&
+      `Each timestamp is the node’s Lamport clock minus ${formatCount(common)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
   return {
     title: `${titleOf(algorithm)}: ${titles[kind]}`,
     steps: [first, ...steps, last].map((step, i) => ({

@@ -62,6 +62,9 @@ function expectRecorded({ story, sent, entered, texts }) {
     expect(picture.nodes?.filter(({ state }) => state === 'inside').length ?? 0).toBeLessThanOrEqual(1);
 }
 
+/** What the steps say that they subtract from each timestamp. */
+const commonPartOf = ({ steps }) => Number(/Lamport clock minus (\d+)/.exec(steps[1].note)[1]);
+
 it.each(['central-lease', 'token-ring', 'ricart-agrawala', 'maekawa'])(
   '%s: all ask at once, and the steps have the recorded messages and entries',
   (mutex) => {
@@ -97,7 +100,9 @@ it('a request that is made after a message has arrived is told after that messag
   expect(indexOf(/GRANT to sols/)).toBe(2);
   expect(indexOf(/^mit asks/)).toBeGreaterThan(2);
   const { time } = sent.find(({ from, name }) => from === 2 && name === 'REQUEST').message;
-  expect(story.steps[indexOf(/^mit asks/)].working).toEqual([expect.stringContaining(`mit ${time}`)]);
+  expect(story.steps[indexOf(/^mit asks/)].working).toEqual([
+    expect.stringContaining(`mit ${time - commonPartOf(story)}`),
+  ]);
 });
 
 it('each page of a diagram has a bar for the nodes that are inside on it, and for no other', () => {
@@ -126,7 +131,7 @@ it('a node that enters has the timestamp that it sent, and defers exactly the la
     const { time } = sent.find(({ from, name }) => from === id && name === 'REQUEST').message;
     const later = entered.slice(place + 1).sort();
     expect(picture.nodes[id - 1]).toMatchObject({
-      caption: expect.stringContaining(`(${time}, ${id})`),
+      caption: expect.stringContaining(`(${time - commonPartOf(story)}, ${id})`),
       detail: later.length === 0 ? '' : `defers REPLY to ${later.join(', ')}`,
     });
   }
