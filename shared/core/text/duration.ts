@@ -19,7 +19,13 @@ export function describeDuration(us: number, stepUs = usualStepOf(Math.abs(us)))
   return shown.map(([unit, count]) => `${count} ${unit}`).join(' ') || '0 s';
 }
 
-/** The same to the microsecond: `12.345 ms`, `1 min 30.25 s`. */
+/** The value that `describeDuration` shows, with its sign. */
+export function roundDuration(us: number): number {
+  const stepUs = usualStepOf(Math.abs(us));
+  return Math.sign(us) * Math.round(Math.abs(us) / stepUs) * stepUs;
+}
+
+/** `describeDuration` to the microsecond: `12.345 ms`, `1 min 30.25 s`. */
 export const describeExactly = (us: number): string => describeDuration(us, 1);
 
 /** A duration that is compared with a limit. Rounding must not make the two look equal. */

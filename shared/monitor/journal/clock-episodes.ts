@@ -18,6 +18,10 @@ export type Decision = { readonly sizeUs: number } & (
       readonly sample: ConsoleEventOf<'cristian.sampled'>;
       readonly rank: 'shortest' | 'last';
       readonly aloneUs: number | null;
+      /** The number of the reading's exchanges that came after it. */
+      readonly later: number;
+      /** The adjustment that the client recorded for the newest exchange alone. */
+      readonly newestUs: number | null;
     }
   | {
       readonly kind: 'selection';
@@ -31,11 +35,23 @@ export type Decision = { readonly sizeUs: number } & (
 
 export type Answer = ConsoleEventOf<'berkeley.adjusted' | 'berkeley.ignored'>;
 
+/** A line that a node has fitted to its last `exchanges` with the node `of`. */
+export interface Fit {
+  readonly of: number;
+  readonly exchanges: number;
+  /** The newest exchanges, oldest first: how far each one's result is above the node's, and half its round trip. */
+  readonly readings: readonly (readonly [aboveUs: number, boundUs: number])[];
+  /** Set if the line has left the range that the exchanges allow. The node then takes a value nearer to them. */
+  readonly isLimited: boolean;
+}
+
 /** A decision with what came of it by `untilUs`. */
 export type Correction = Decision & {
   /** Of several exchanges with one node, only one is kept. */
   readonly messages: readonly RecordedMessage[];
   readonly answers: readonly Answer[];
+  /** Of a round's lines, only the one that is furthest from its newest exchange is kept. */
+  readonly fit: Fit | undefined;
   readonly absences: readonly Absence[];
   /** The nodes whose clocks were frozen. */
   readonly frozen: readonly number[];

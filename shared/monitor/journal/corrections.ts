@@ -9,6 +9,7 @@ import { sameStepUs } from '../../simulation/diagram/in-order.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 import { arrivalOf } from '../steps/pictures.ts';
 import type { Answer, Correction, Decision, RecordedMessage } from './episodes.ts';
+import { findFit } from './fits.ts';
 import { roundsIn } from './rounds.ts';
 
 type Sample = ConsoleEventOf<'cristian.sampled' | 'marzullo.sampled'>;
@@ -30,12 +31,13 @@ function chooseExchange(
   const [shortest, last] = [samples.find(({ roundTrip }) => roundTrip === event.roundTrip), samples.at(-1)];
   // The first samples may be older than the events.
   if (last === undefined || samples.length < event.samples) return undefined;
-  const head = { kind: 'exchange', event, sizeUs: Math.abs(event.by) } as const;
+  const head = { kind: 'exchange', event, newestUs: comparison?.single ?? null, sizeUs: Math.abs(event.by) } as const;
   const isNewest = ({ single, singleError, minRtt, minRttError }: Comparison): boolean =>
     event.by !== minRtt && (event.by === single || Math.abs(minRtt - single) > minRttError + singleError);
+  const later = shortest === undefined ? 0 : samples.toReversed().indexOf(shortest);
   return shortest === undefined || (comparison !== undefined && isNewest(comparison))
-    ? { ...head, sample: last, rank: 'last', aloneUs: comparison?.single ?? null }
-    : { ...head, sample: shortest, rank: 'shortest', aloneUs: comparison?.minRtt ?? null };
+    ? { ...head, sample: last, rank: 'last', later: 0, aloneUs: comparison?.single ?? null }
+    : { ...head, sample: shortest, rank: 'shortest', later, aloneUs: comparison?.minRtt ?? null };
 }
 
 /** Returns the decisions whose readings are all among the events, oldest first. */
@@ -183,7 +185,9 @@ function findAnswers(decision: Decision, messages: readonly RecordedMessage[], {
 export function correctionOf(decision: Decision, surroundings: Surroundings): Correction {
   const { absences, frozen, untilUs } = surroundings;
   const messages = selectMessages(decision, surroundings);
-  return { ...decision, messages, answers: findAnswers(decision, messages, surroundings), absences, frozen, untilUs };
+  const answers = findAnswers(decision, messages, surroundings);
+  const fit = findFit(decision, surroundings.events, surroundings.messages);
+  return { ...decision, messages, answers, fit, absences, frozen, untilUs };
 }
 
 /** The sum of the large adjustments that clocks have made. */

@@ -73,6 +73,12 @@ function arrowPatterns(run, arrows) {
 const lineAt = ({ history }, id, atUs) =>
   history.findLast(({ kind, node, trueUs }) => kind === 'clock.line' && node === id && trueUs <= atUs);
 
+/** `test/helpers/sim/calculator.ts` checks the picture and the numbers of a fitted line. */
+const fitPatterns = {
+  'A dot is one exchange, .*|Its bar is ±RTT / 2, .*|The picture has \\d+ dots': () => true,
+  'The line gives .*|Its fit misses a bar, .*|That is (?:its adjustment|\\w+’s offset)': () => true,
+};
+
 function roundOracle(run, event, untilUs) {
   const { history, messages, cast } = run;
   const leader = cast.nameOf(event.node);
@@ -116,6 +122,7 @@ function roundOracle(run, event, untilUs) {
   const rule = event.rule === 'median' ? 'median' : 'mean';
   const goal = `the ${rule} of (?:the other ${event.counted.length}|${event.counted.length} members?)|${event.counted.length === 1 && event.counted[0].of === event.node ? `its own time|${leader}’s time` : '$^'}`;
   const voteUs = event.counted.find(({ of }) => of === event.node)?.offset ?? 0;
+  const isVote = (text) => isNear(text, voteUs, unitUs);
   const unread = cast.nodes.filter(({ id, role }) => role === 'member' && !idsWith(() => true).includes(id));
   const title = `Round ${event.round}: `;
   const always = () => true;
@@ -138,7 +145,11 @@ function roundOracle(run, event, untilUs) {
     [`${leader} takes the ${rule} of the offsets(?: and leaves out (${names}))?`]: (leftOut) =>
       leftOut === undefined ? clocks.every(({ isCounted }) => isCounted) : are(({ isCounted }) => !isCounted)(leftOut),
     'Its own offset is 0': () => Math.abs(voteUs) <= unitUs / 2,
-    [`${leader} used the group’s time, (${amount}), instead of its own 0`]: (vote) => isNear(vote, voteUs, unitUs / 2),
+    [`${leader} is a new leader, so it counts as the group’s time, (${amount}), not as 0`]: isVote,
+    [`group’s time = median of .* (${amount})`]: isVote,
+    [`${leader} fits a line to its last .* with (\\w+)`]: (name) => clockOf(name) !== undefined,
+    'Each other member has its own line': () => sampled.length > 1,
+    ...fitPatterns,
     [`No reading from (${names})`]: (text) =>
       areNamed(
         run,
@@ -172,7 +183,9 @@ function roundOracle(run, event, untilUs) {
     // The lines of the arithmetic.
     [`${rule} (?:= \\((.*)\\) / ${event.counted.length} = .*|of (.*)) [=≈] (${amount})`]: (sum, list, result) => {
       const terms = (sum ?? list).match(/−?[\d.]+/g).map((term) => `${term} ${unitUs === 10_000 ? 's' : 'ms'}`);
-      const areTrue = event.counted.every(({ offset }, i) => isNear(terms[i], offset, unitUs / 2));
+      const areTrue = event.counted.every(({ of, offset }, i) =>
+        isNear(terms[i], offset, of === event.node ? unitUs : unitUs / 2),
+      );
       return terms.length === event.counted.length && areTrue && isNear(result, event.average, unitUs);
     },
     [`(\\w+): \\S+ − \\S+ = (${amount})(?:, (refused|ignored|lost))?`]: (name, result, remark) => {
@@ -185,7 +198,10 @@ function roundOracle(run, event, untilUs) {
     const where = `${title}${JSON.stringify(picture)} in ${run.context}`;
     for (const { label, text, toUs } of picture.rows ?? []) {
       const { offset, isCounted, answer } = clockOf(label);
-      expect([isNear(plain(text), offset, unitUs / 2), text.includes('left out')], where).toEqual([true, !isCounted]);
+      expect([isNear(plain(text).split(',')[0], offset, unitUs / 2), text.includes('left out')], where).toEqual([
+        true,
+        !isCounted,
+      ]);
       if (toUs !== undefined) expect(answer?.how, where).toBeDefined();
     }
     if (picture.kind !== 'groups') return void expect(picture.rows, where).toHaveLength(clocks.length);
@@ -243,13 +259,16 @@ function exchangeOracle(run, event, picture) {
     [`RTT = T1 − T0 = .* = (${amount})`]: (text) => isNear(text, roundTripUs, 10),
     [`new time = Ts \\+ RTT / 2 = .* = (${amount})`]: (text) => isNear(text, ts + roundTripUs / 2, 5),
     [`adjustment from this exchange = new time − T1 = .* = (${amount})`]: (text) => isNear(text, byUs, 15),
-    [`minus the unfinished slew ≈ .* = (${amount})`]: (text) => {
+    [`minus the unfinished slew = .* = (${amount})`]: (text) => {
       const line = lineAt(run, event.node, sample.trueUs - 1);
       const pendingUs = line.pendingUs - (errorAt(line, sample.trueUs) - line.errorUs);
       return isNear(text, byUs - pendingUs, 2_000);
     },
-    [`(?:Allowing for the other exchanges, )?${client} adjusted its clock by (${amount})`]: (text) =>
-      isNear(text, event.by, 5),
+    [`${client} adjusted its clock by (${amount})`]: (text) => isNear(text, event.by, 20 + roundTripUs / 1_000),
+    [`${client} does not rely on this result, but (fits a line|combines) .*`]: (method) =>
+      (method === 'combines') !== own.some((e) => e.kind === 'clock.fitted' && e.trueUs === event.trueUs),
+    [`It adjusted its clock by (${amount})`]: (text) => isNear(text, event.by, 5),
+    ...fitPatterns,
   };
   return { patterns, expectPicture: (one) => expect(one.arrows).toEqual(picture.arrows) };
 }
@@ -274,8 +293,8 @@ function adjustmentOracle(run, event, untilUs) {
     );
   }
   const patterns = {
-    'A reading with Marzullo’s algorithm|Each server’s clock lies within its band': () =>
-      event.kind === 'marzullo.selected',
+    'A reading with Marzullo’s algorithm|Each server’s clock lies within its band|\\w+ also allows for each server’s own error, .*':
+      () => event.kind === 'marzullo.selected',
     [`These are the servers’ offsets from ${name}’s clock|The picture has the last messages to and from ${name}`]: () =>
       true,
     [`(?:A reading: )?${name} followed ${truechimers.length} of ${truechimers.length + falsetickers.length} servers and adjusted its clock by (${amount})`]:
@@ -310,7 +329,7 @@ export function expectTrueCorrection(run, correction, figure) {
   const whole = { text: `${subject}: ${outcome}`, picture, working, note: key };
   expectTrueText(run, story.title, patterns);
   for (const step of [whole, ...story.steps, ...(figure ? [figure] : [])]) {
-    if (step.picture !== undefined) expectPicture(step.picture);
+    if (step.picture !== undefined && step.picture.dots === undefined) expectPicture(step.picture);
     const { groups = [], count } = step.picture ?? {};
     const { arrows = [] } =
       (count === undefined ? groups.find(({ label }) => label === 'ADJUST') : groups[count - 1]) ?? {};
@@ -417,8 +436,9 @@ export function expectTrueConvergence(run, convergence) {
   expect(figures, where).toHaveLength(corrections.length);
   for (const [i, correction] of corrections.entries()) expectTrueCorrection(run, correction, figures[i]);
   const { steps } = convergenceTeller.story(convergence, cast, 1_300);
-  for (const { text } of steps.filter(({ picture }) => picture.kind === 'chart')) expectTrueHeadline(text);
-  expect(steps.filter(({ picture }) => picture.kind !== 'chart')).toEqual(
+  const isOverTime = ({ picture }) => picture.kind === 'chart' && picture.dots === undefined;
+  for (const { text } of steps.filter(isOverTime)) expectTrueHeadline(text);
+  expect(steps.filter((step) => !isOverTime(step))).toEqual(
     corrections.flatMap((one) => explainCorrection(one, cast).story.steps),
   );
 

@@ -67,18 +67,19 @@ export function findDecision(
   return all.findLast(({ event }) => event.node === preferred && event.trueUs > last.event.trueUs - turnUs) ?? last;
 }
 
-/** What is known of a decision at `atUs`. The journal's record has all of it, and the page cuts any other itself. */
+/** What is known of a decision at `atUs`. The journal's record has all of it, and the page cuts any other itself, from the events of the `spanUs` before it. */
 export function correctionAt(
   { events, messages, snapshots }: Pick<Store, 'events' | 'messages' | 'snapshots'>,
   decision: Decision | Correction,
   atUs: number,
+  spanUs = recentUs,
 ): Correction {
   if ('messages' in decision) return { ...decision, untilUs: Math.min(atUs, decision.untilUs) };
   const { trueUs } = decision.event;
   const untilUs = Math.min(atUs, trueUs + turnUs);
   const nodesAt = (us: number): StateView['nodes'] => snapshots.at(us)?.state.nodes ?? [];
   const correction = correctionOf(decision, {
-    events: events.between(trueUs - recentUs, untilUs),
+    events: events.between(trueUs - spanUs, untilUs),
     messages: messages.between(trueUs - recentUs, untilUs),
     absences: [],
     frozen: nodesAt(trueUs).flatMap(({ id, clock }) => (clock.driftPpm === frozenPpm ? id : [])),

@@ -29,7 +29,7 @@ export function describeFastestDrift({ nodes }: Pick<StateView, 'nodes'>): strin
   return `Without corrections, ${name} would ${driftPpm > 0 ? 'gain' : 'lose'} ${formatTimeSpan(3_600 * driftPpm)} in an hour`;
 }
 
-/** Says what the common rate of the clocks is compared with. */
+/** Says what the common rate of the clocks is compared with. The mean is that of the table's rounded numbers. */
 function describeReference(state: Pick<StateView, 'nodes'>, algorithm: string): string {
   const [leader, rival] = leadersOf(state);
   if (leader === undefined || rival !== undefined) return '';
@@ -38,7 +38,7 @@ function describeReference(state: Pick<StateView, 'nodes'>, algorithm: string): 
       ? `All follow ${leader.name}’s rate.`
       : `When ${leader.name} became the time server, it kept the clocks’ rate.`;
   const drifts = state.nodes.flatMap(({ role, clock }) => (role === 'member' ? (clock.driftPpm ?? []) : []));
-  const meanPpm = drifts.reduce((sum, ppm) => sum + ppm, 0) / drifts.length;
+  const meanPpm = drifts.reduce((sum, ppm) => sum + Math.round(ppm), 0) / drifts.length;
   return algorithm === 'berkeley' ? `The mean drift of the ${drifts.length} members is ${formatPpm(meanPpm)}.` : '';
 }
 

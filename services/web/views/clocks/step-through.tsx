@@ -1,4 +1,5 @@
 import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
+import { fitSpanUs } from '../../../../shared/monitor/journal/fits.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
 import type { Explanation } from '../../../../shared/monitor/steps/clocks/explanation.ts';
@@ -6,15 +7,12 @@ import { store } from '../../data/state/model.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
 import { correctionAt } from './corrections.ts';
 
-export const explainAt = (decision: Decision, atUs: number): Explanation =>
-  explainCorrection(correctionAt(store, decision, atUs), castOf(store.hello.peek()?.cluster ?? []));
+export const explainAt = (decision: Decision, atUs: number, spanUs?: number): Explanation =>
+  explainCorrection(correctionAt(store, decision, atUs, spanUs), castOf(store.hello.peek()?.cluster ?? []));
 
 /** The button that steps through a correction. A refusal has no steps. */
 export function StepThroughCorrection({ decision }: { readonly decision: Decision | undefined }) {
   if (decision === undefined || decision.kind === 'refusal') return null;
-  return (
-    <StepThroughButton
-      tell={() => explainAt(decision, Math.max(store.playback.at(performance.now()), store.shownUs())).story}
-    />
-  );
+  const nowUs = (): number => Math.max(store.playback.at(performance.now()), store.shownUs());
+  return <StepThroughButton tell={() => explainAt(decision, nowUs(), fitSpanUs).story} />;
 }

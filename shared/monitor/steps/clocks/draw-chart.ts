@@ -1,11 +1,13 @@
 /** Draws a chart of the clocks as a whole SVG document, for the page and for a report. Lengths are in pixels. */
 
+import { roundDuration } from '../../../core/text/duration.ts';
 import { maxInSyncUs, spreadOf } from '../../../runtime/clock-agreement.ts';
 import { createLabelPlacer, textWidth } from '../../../simulation/diagram/labels.ts';
 import { type Attributes, element, escapeXml } from '../../../simulation/diagram/markup.ts';
 import { lightPalette } from '../../../simulation/diagram/palette.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
 import type { Palette } from '../../../simulation/diagram/shapes.ts';
+import { formatterFor } from '../arithmetic.ts';
 import { formatTimeSpan } from '../format.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 
@@ -16,27 +18,31 @@ export interface ChartStyle {
   readonly colour?: Palette;
 }
 
-const nameSize = 13;
-const smallSize = 12;
+const fontSize = 13;
 const rowHeight = 16;
 /** The labels of the marks take at most this many rows. A mark whose label has no place keeps its tooltip. */
 const maxMarkRows = 4;
 /** Clocks that agree are drawn as one line, so the axis covers at least this range, in microseconds. */
 const minRangeUs = 20_000;
+const minDotsRangeUs = 100;
 
 /** The labels have no room for the decimals of a table's column. */
-export const roundOffset = (us: number): number => (Math.abs(us) < maxInSyncUs ? us : Math.round(us / 1_000) * 1_000);
+export const roundOffset = (us: number): number =>
+  roundDuration(Math.abs(us) < maxInSyncUs ? us : Math.round(us / 1_000) * 1_000);
 export const formatOffset = (us: number): string => `${us < 0 ? '−' : '+'}${formatTimeSpan(roundOffset(us))}`;
 
-const widthOf = (texts: readonly string[], size: number): number =>
-  Math.max(0, ...texts.map((text) => textWidth(text, size)));
+const widthOf = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => textWidth(text, fontSize)));
 
 /** In microseconds. */
-function axisOf({ lines, reachUs }: ChartPicture): { low: number; high: number; ticks: readonly number[] } {
-  const valuesUs = reachUs ? [-reachUs, reachUs] : lines.flatMap(({ points }) => points.flatMap(({ us }) => us ?? []));
+function axisOf({ lines, dots = [], reachUs }: ChartPicture): { low: number; high: number; ticks: readonly number[] } {
+  const drawnUs = [
+    ...lines.flatMap(({ points }) => points.flatMap(({ us }) => us ?? [])),
+    ...dots.flatMap(({ us, boundUs }) => [us - boundUs, us + boundUs]),
+  ];
+  const valuesUs = reachUs ? [-reachUs, reachUs] : drawnUs;
   const lowest = valuesUs.reduce((a, b) => Math.min(a, b), valuesUs[0] ?? 0);
   const highest = valuesUs.reduce((a, b) => Math.max(a, b), lowest);
-  const margin = Math.max(0, minRangeUs - (highest - lowest)) / 2;
+  const margin = Math.max(0, (dots.length > 0 ? minDotsRangeUs : minRangeUs) - (highest - lowest)) / 2;
   const low = lowest - margin;
   const high = highest + margin;
   const step = niceStep((high - low) / 5);
@@ -57,14 +63,15 @@ function spreadOut(ys: readonly number[], min: number, max: number): readonly nu
 
 export function drawChart(chart: ChartPicture, style: ChartStyle): string {
   const { width, height, colour = (name) => lightPalette[name] ?? 'none' } = style;
-  const { title, lines, marks, gap } = chart;
+  const { title, lines, dots = [], marks, gap } = chart;
   const { low, high, ticks } = axisOf(chart);
-  const formatTick = (us: number): string => (us === 0 ? '0' : formatOffset(us));
+  const formatTick = (us: number): string =>
+    us === 0 ? '0' : dots.length > 0 ? formatterFor(1).signed(us) : formatOffset(us);
   const isAtStart = chart.namesAt === 'start';
   const labelOf = ({ name, label = name }: ChartLine): string => (width < 500 ? name : label);
   const named = lines.filter(({ isUnnamed }) => !isUnnamed);
-  const namesWidth = widthOf(named.map(labelOf), nameSize) + 16;
-  const ticksWidth = widthOf(ticks.map(formatTick), smallSize) + 8;
+  const namesWidth = widthOf(named.map(labelOf)) + 16;
+  const ticksWidth = widthOf(ticks.map(formatTick)) + 8;
   const left = isAtStart ? namesWidth : ticksWidth;
   const right = width - (isAtStart ? ticksWidth : namesWidth);
   const markRows = Math.max(1, Math.min(marks.length, maxMarkRows));
@@ -78,13 +85,13 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
   const place = createLabelPlacer([], width, height, true);
   /** Takes the first free one of some rows. A label may stand beside its position, or is left out. */
   function drawLabel({ position, text }: ChartLabel, ys: readonly number[], shifts = [0, 0.5, -0.5]) {
-    const size = { width: textWidth(text, smallSize) + 2, height: rowHeight };
+    const size = { width: textWidth(text, fontSize) + 2, height: rowHeight };
     const at = (shift: number, y = 0) => ({ x: xOf(position) + shift * size.width, y, ...size });
     const box = place([at(0, ys[0]), ...ys.flatMap((y) => shifts.map((shift) => at(shift, y)))]);
     return { y: box.y, markup: box.isOmitted ? '' : drawText(text, box.x, box.y, 'middle'), isOmitted: box.isOmitted };
   }
   const rowYs = Array.from({ length: markRows }, (_, i) => top - 20 - i * rowHeight);
-  const titleWidth = textWidth(title, smallSize);
+  const titleWidth = textWidth(title, fontSize);
   place([{ x: 0, y: top - 20, width: titleWidth, height: rowHeight }]);
 
   function drawLine({ hue, isDevice, isComputed, points }: ChartLine): string {
@@ -99,6 +106,18 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
       ...(isComputed && { 'stroke-opacity': 0.65 }),
       ...(isDevice && { 'stroke-dasharray': '5 5' }),
     });
+  }
+
+  function drawDot({ position, us, boundUs }: (typeof dots)[number]): string {
+    const x = xOf(position);
+    const isMarked = marks.some((mark) => mark.position === position);
+    const r = isMarked ? 5.5 : Math.max(1.5, Math.min(4, (right - left) / dots.length / 2));
+    const bar = {
+      d: `M${x} ${yOf(us - boundUs)}V${yOf(us + boundUs)}`,
+      stroke: colour('faint'),
+      'stroke-opacity': 0.5,
+    };
+    return element('path', bar) + element('circle', { cx: x, cy: yOf(us), r, fill: colour('text') });
   }
 
   // Each name stands near its end of its line. If not all fit, every second or third line gets one.
@@ -118,7 +137,7 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     const outwards = isAtStart ? -1 : 1;
     const nameY = nameYs[i] as number;
     const ink = colour(`hue-${line.hue}`);
-    const font = { fill: ink, 'font-size': nameSize, 'font-weight': line.isDevice ? 400 : 600, 'data-node': line.name };
+    const font = { fill: ink, 'font-weight': line.isDevice ? 400 : 600, 'data-node': line.name };
     const d = `M${edgeX + 11 * outwards} ${nameY}L${edgeX} ${y}H${x}`;
     const text = drawText(labelOf(line), edgeX + 14 * outwards, nameY, isAtStart ? 'end' : 'start', font);
     return element('g', { class: 'name' }, text + element('path', { d, stroke: ink, 'stroke-dasharray': '1 2' }));
@@ -130,12 +149,12 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     const points = lines.flatMap((line) => line.points);
     const endX = xOf(points.reduce((end, { position }) => Math.max(end, position), 0));
     const isBeside = ({ position }: (typeof points)[number]): boolean =>
-      xOf(position) >= endX - textWidth(text, nameSize) - 8;
+      xOf(position) >= endX - textWidth(text, fontSize) - 8;
     const ys = points.filter(isBeside).flatMap(({ us }) => (us === null ? [] : yOf(us)));
     const y = Math.max(...ys) + rowHeight - 2;
     const running = lines.filter((line) => line.points.at(-1)?.us != null);
     const isMerged = isAtStart && running.length > 1 && spreadOf(ys) < 4 && y < bottom;
-    return isMerged ? drawText(text, endX, y, 'end', { fill: colour('text'), 'font-size': nameSize }) : '';
+    return isMerged ? drawText(text, endX, y, 'end', { fill: colour('text') }) : '';
   }
 
   const breakStyle = { stroke: colour('ground'), 'stroke-width': 10, 'stroke-linecap': 'butt' };
@@ -156,17 +175,21 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
       const tooltip = element('title', {}, escapeXml(mark.text));
       return element('path', { d, stroke: colour('faint'), 'stroke-dasharray': '3 3' }, tooltip) + markup;
     }),
+    ...dots.map(drawDot),
     ...lines.map(drawLine),
     gap?.isBreak ? element('path', { d: `M${xOf(gap.position)} ${top - 10}V${bottom + 4}`, ...breakStyle }) : '',
     gap === undefined ? '' : drawLabel(gap, rowYs).markup,
     drawMergedLabel(),
     ...names,
   ];
-  const about = { role: 'img', 'aria-label': `Each clock’s ${title}: ${named.map(labelOf).join(', ')}` };
+  const about = {
+    role: 'img',
+    'aria-label': `${dots.length > 0 ? 'The' : 'Each clock’s'} ${title}: ${named.map(labelOf).join(', ')}`,
+  };
   const look = {
     fill: 'none',
     'font-family': 'system-ui, sans-serif',
-    'font-size': smallSize,
+    'font-size': fontSize,
     'stroke-linecap': 'round',
     'stroke-linejoin': 'round',
   };

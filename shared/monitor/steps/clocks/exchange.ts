@@ -5,13 +5,16 @@ import { arrowOf } from '../arrows.ts';
 import { type DiagramPicture, markAt } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';
 import { type CorrectionOf, type Explanation, lanesOf } from './explanation.ts';
+import { describeExchanges, describeResult, drawFit } from './fit.ts';
 
 const maxRoundingUs = 20;
-/** The unfinished slew is inferred. The rate correction between the exchange and the adjustment blurs it by less than this. */
-const slewUnitUs = 1_000;
+/** A client also allows for drift during the round trip, by less than this part of it. */
+const maxDrift = 1 / 1_000;
+/** The unfinished slew is inferred. With a fitted line, the rate correction blurs it, so a small one is left out. */
+const fittedSlew = { minUs: 5_000, unitUs: 1_000 };
 
 export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast): Explanation {
-  const { event, sample, rank, aloneUs, messages, absences } = correction;
+  const { event, sample, rank, aloneUs, later, fit, messages, absences } = correction;
   const client = cast.nameOf(event.node);
   const server = cast.nameOf(sample.of);
   const { round, number, operand, ms, signed } = formatterFor(10);
@@ -25,11 +28,12 @@ export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast
   const textbookUs = newTimeUs - t1;
 
   // The client adjusts its target clock, which already includes the rest of its slew.
-  const restUs = textbookUs - (aloneUs ?? textbookUs);
-  const slewUs = Math.abs(restUs) < slewUnitUs ? 0 : formatterFor(slewUnitUs).round(restUs);
-  const slewLine = `minus the unfinished slew ≈ ${number(textbookUs)} − ${operand(slewUs)} = ${signed(textbookUs - slewUs)}`;
-  const isCombined = aloneUs !== null && event.by !== aloneUs && Math.abs(event.by - textbookUs) > maxRoundingUs;
-  const result = `${isCombined ? 'Allowing for the other exchanges, ' : ''}${client} adjusted its clock by ${signed(event.by)}`;
+  const restUs = textbookUs - round(aloneUs ?? textbookUs);
+  const toleranceUs = maxRoundingUs + maxDrift * roundTripUs;
+  const isSlewing = Math.abs(restUs) > (fit === undefined ? toleranceUs : fittedSlew.minUs);
+  const slewUs = !isSlewing ? 0 : fit === undefined ? restUs : formatterFor(fittedSlew.unitUs).round(restUs);
+  const resultUs = textbookUs - slewUs;
+  const slewLine = `minus the unfinished slew = ${number(textbookUs)} − ${operand(slewUs)} = ${signed(resultUs)}`;
   const working = [
     `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
     `new time = Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(newTimeUs)}`,
@@ -56,6 +60,19 @@ export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast
   const distance = `${ms(Math.abs(textbookUs))}${noteMinutes(textbookUs)}`;
   const outcome = `${client} appeared to be ${distance} ${textbookUs < 0 ? 'ahead of' : 'behind'} ${server}`;
   const key = `The accuracy of one exchange is ±RTT / 2 = ±${ms(roundTripUs / 2)}.`;
+
+  // The result of several exchanges never stands beside the formula, which does not give it.
+  const isAlone = fit === undefined && Math.abs(event.by - resultUs) <= toleranceUs;
+  const adjusted = `adjusted its clock by ${signed(isAlone ? resultUs : event.by)}`;
+  const method = fit ? `fits a line to ${describeExchanges(fit)}` : `combines its ${event.samples} exchanges`;
+  const combines = `${client} does not rely on this result, but ${method}.`;
+  const value = { name: 'adjustment', us: event.by, text: signed(event.by) };
+  const last: StoryStep = fit
+    ? {
+        text: `${combines} ${describeResult(fit, 'its adjustment', value.text)}`,
+        ...drawFit(fit, value, cast, fit.readings.length - 1 - later),
+      }
+    : { text: isAlone ? `${client} ${adjusted}.` : `${combines} It ${adjusted}.`, picture };
   const steps: readonly StoryStep[] = [
     {
       text: `${client} reads its clock, T0, and sends REQUEST to ${server}.`,
@@ -76,8 +93,11 @@ export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast
       working: working.slice(1, 2),
     },
     { text: `So ${outcome}.`, picture, working: working.slice(2) },
-    { text: `${result}.`, picture },
+    last,
   ];
   const story = { title: `Cristian’s algorithm: ${subject.toLowerCase()}`, steps };
-  return { subject, outcome, picture, working: [...working, result], key, story };
+  const whole = { subject, outcome, picture, story };
+  return isAlone
+    ? { ...whole, working: [...working, `${client} ${adjusted}`], key }
+    : { ...whole, working, key: `${key} ${combines}` };
 }

@@ -54,17 +54,27 @@ function explainSelection(correction: CorrectionOf<'selection'>, cast: Cast): Ex
   const picture = { ...readings, mean: { us: event.by, text: signed(event.by) } };
   const outcome = `${client} followed ${event.truechimers.length} of ${rows.length} servers and adjusted its clock by ${signed(event.by)}`;
   const key = 'Each server’s clock lies within its band.';
+  // No event has the servers’ own bounds.
+  const widening = `${client} also allows for each server’s own error, which the bands do not show.`;
   const messages = tellMessages(correction, cast);
   const steps = [
     ...messages.filter(
       ({ picture: one }) => one.kind === 'groups' && one.groups[Number(one.count) - 1]?.kind === 'send',
     ),
     { text: `These are the servers’ offsets from ${client}’s clock. ${key}`, picture: readings },
-    { text: `${outcome}.`, picture },
+    { text: `${outcome}.`, picture, note: widening },
   ];
   const story = { title: 'A reading with Marzullo’s algorithm', steps };
   const working = rows.map(({ label, text }) => `${label}: ${text}`);
-  return { subject: 'A reading', outcome, picture, messages: wholeOf(messages), working, key, story };
+  return {
+    subject: 'A reading',
+    outcome,
+    picture,
+    messages: wholeOf(messages),
+    working,
+    key: `${key} ${widening}`,
+    story,
+  };
 }
 
 export function explainCorrection(correction: Correction, cast: Cast): Explanation {

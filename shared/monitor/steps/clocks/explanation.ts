@@ -10,7 +10,7 @@ export interface Explanation {
   /** The readings, if any were recorded. */
   readonly picture?: Picture;
   /** The messages, if `picture` does not have them. */
-  readonly messages?: Pick<StoryStep, 'picture' | 'note'> | undefined;
+  readonly messages?: Pick<StoryStep, 'picture' | 'working' | 'note'> | undefined;
   readonly working: readonly string[];
   readonly key: string;
   readonly story: Story;

@@ -1,5 +1,6 @@
 /** A round of Berkeley's algorithm. */
 
+import { median } from '../../../core/maths.ts';
 import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import { isFar } from '../../../runtime/sentences/sync-status.ts';
 import type { Step } from '../../../simulation/diagram/in-groups.ts';
@@ -8,6 +9,7 @@ import { arrowOf, describeOutcomes, describeStep } from '../arrows.ts';
 import { type GroupPicture, markAt, type OffsetPicture } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';
 import { type CorrectionOf, type Explanation, lanesOf } from './explanation.ts';
+import { describeExchanges, describeResult, drawFit } from './fit.ts';
 
 type Round = CorrectionOf<'round'>;
 /** What became of a clock's adjustment. It is `open` if the clock has recorded nothing, and no loss was recorded. */
@@ -44,24 +46,34 @@ function moveOf({ answers, frozen, messages, absences, untilUs }: Round, id: num
   return adjust && arrowOf(adjust, absences, '', untilUs).outcome === 'lost' ? 'lost' : 'open';
 }
 
+/** A new leader counts as the median of the clocks that have a vote, of which it may then exclude some. */
+function findGroup({ event, clocks }: Round, voteUs: number): Round['clocks'] {
+  const others = clocks.filter(({ id }) => id !== event.node);
+  const voters = others.filter(({ id }) => event.averaged.includes(id));
+  const givesVote = (group: Round['clocks']): boolean => Math.abs(median(group.map(({ us }) => us)) - voteUs) < 1;
+  return [voters, others].find((group) => group.length > 0 && givesVote(group)) ?? [];
+}
+
 export function explainRound(correction: Round, cast: Cast): Explanation {
-  const { event, sizeUs, absences, untilUs } = correction;
+  const { event, sizeUs, fit, absences, untilUs } = correction;
   const { counted = [], agreeing } = event;
   const { round, number, operand, signed, average, roundAverage } =
     sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(isFar(sizeUs) ? 1_000 : 10);
   const leader = cast.nameOf(event.node);
   const rule = averageNameOf(event.rule);
-  const terms = counted.map(({ offset }) => round(offset));
+  const ownUs = counted.find(({ of }) => of === event.node)?.offset ?? 0;
+  const group = round(ownUs) === 0 ? [] : findGroup(correction, ownUs).map(({ us }) => round(us));
+  const voteUs = group.length === 0 ? round(ownUs) : roundAverage('median', group, ownUs);
+  const terms = counted.map(({ of, offset }) => (of === event.node ? voteUs : round(offset)));
   const averageUs = roundAverage(rule, terms, event.average);
   const read = correction.clocks.flatMap(({ id, us, isLeftOut }) =>
     lanesOf(cast, [id]).map((lane) => ({ ...lane, us: round(us), isLeftOut, move: moveOf(correction, id) })),
   );
   const withMove = (move: Move) => read.filter((clock) => clock.move === move);
   const unread = cast.nodes.filter(({ id, role }) => role === 'member' && read.every((clock) => clock.id !== id));
-  const voteUs = round(counted.find(({ of }) => of === event.node)?.offset ?? 0);
   const exception =
     voteUs !== 0
-      ? `${leader} used the group’s time, ${signed(voteUs)}, instead of its own 0.`
+      ? `${leader} is a new leader, so it counts as the group’s time, ${signed(voteUs)}, not as 0.`
       : unread.length > 0 && `No reading from ${listMembers(unread)}.`;
 
   function describeOutcome(): string {
@@ -86,8 +98,9 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
     reference: `${leader}’s clock`,
     minRangeUs,
     mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
-    rows: read.map(({ label, hue, us, isLeftOut }) => {
-      return { label, hue, us, text: `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : ''}` };
+    rows: read.map(({ id, label, hue, us, isLeftOut }) => {
+      const vote = id === event.node && voteUs !== 0 ? `, counts as ${signed(voteUs)}` : '';
+      return { label, hue, us, text: `${signed(us)}${noteMinutes(us)}${isLeftOut ? ', left out' : vote}` };
     }),
   };
   const after = before.rows.map((row, i) => {
@@ -95,6 +108,7 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
     return move === 'step' || move === 'slew' ? { ...row, toUs: averageUs, isUnderWay: move === 'slew' } : row;
   });
   const sum = average(rule, terms, averageUs);
+  const vote = voteUs === 0 || group.length === 0 ? [] : [`group’s time = ${average('median', group, voteUs)}`];
   const differences = read.map(({ name, us, move }) => {
     const remark = move === 'refused' || move === 'ignored' || move === 'lost' ? `, ${move}` : '';
     return `${name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}${remark}`;
@@ -126,9 +140,20 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
   /** A page may lack the messages of a round. */
   function tellGroup(group: Step, more: string, rest?: Partial<StoryStep>): readonly StoryStep[] {
     if (!groups.includes(group)) return [];
-    const diagram = group === polls ? { ...whole.diagram, lanes } : whole.diagram;
+    const diagram = group === polls || (group === reports && fit) ? { ...whole.diagram, lanes } : whole.diagram;
     const picture = { ...whole, diagram, count: groups.indexOf(group) + 1 };
     return [{ text: `${describeStep(group, cast.nameOf)} ${more}`, picture, ...rest }];
+  }
+
+  /** One clock stands for all. */
+  function tellFit(): readonly StoryStep[] {
+    const clock = correction.clocks.find(({ id }) => id === fit?.of);
+    if (fit === undefined || clock === undefined) return [];
+    const name = cast.nameOf(clock.id);
+    const value = { name: `${name}’s offset`, us: clock.us, text: signed(clock.us) };
+    const fits = `${leader} fits a line to ${describeExchanges(fit)} with ${name}. ${describeResult(fit, value.name, value.text)}`;
+    const others = read.length > 2 ? ' Each other member has its own line.' : '';
+    return [{ text: `${fits}${others}`, ...drawFit(fit, value, cast) }];
   }
 
   const pollNote = 'A round can poll each member several times. One poll per member is shown.';
@@ -140,10 +165,11 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
   const steps: readonly StoryStep[] = [
     ...tellGroup(polls, `As the leader, it asks for their times in round ${event.round}.`, { note: pollNote }),
     ...tellGroup(reports, `From these times and the round trips, ${leader} estimates each clock’s offset.`),
+    ...tellFit(),
     {
       text: `${leader} takes the ${rule} of the offsets${leftOut.length === 0 ? '' : ` and leaves out ${formatAll(leftOut)}`}. ${exception || 'Its own offset is 0.'}`,
       picture: before,
-      working: [sum],
+      working: [...vote, sum],
     },
     ...tellGroup(adjusts, `Each adjustment is the ${rule} minus that clock’s offset.`, { working: differences }),
     {
@@ -160,7 +186,11 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
     subject: `Round ${event.round}`,
     outcome: describeOutcome(),
     picture: { ...before, heading: `offset from ${leader}`, rows: after },
-    messages: { picture: whole, note: [`Each name has its offset from ${leader}.`, pollNote, ...losses].join(' ') },
+    messages: {
+      picture: whole,
+      working: [...vote, sum, ...differences],
+      note: [`Each name has its offset from ${leader}.`, pollNote, ...losses].join(' '),
+    },
     working: [sum, ...differences],
     key: `Adjustment = ${rule} − offset. ${remark}`,
     story: { title: `Round ${event.round} of the Berkeley algorithm`, steps },

@@ -81,7 +81,9 @@ export const convergenceTeller: Teller<Convergence> = {
       const { subject, outcome, picture, messages, working, key } = explainCorrection(correction, cast);
       const drawn = messages?.picture ?? picture;
       const note = [key, messages?.note ?? []].flat().join(' ');
-      return drawn === undefined ? [] : { text: `${subject}: ${outcome}.`, picture: drawn, working, note };
+      return drawn === undefined
+        ? []
+        : { text: `${subject}: ${outcome}.`, picture: drawn, working: messages?.working ?? working, note };
     }),
   ],
   story(convergence, cast) {

@@ -103,10 +103,9 @@ describe('the Clocks view', () => {
         const { subject, working } = explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 });
         const [roundTripMs, , textbookMs, ownMs] = working.map((line) => evaluate(line.split(' ').at(-2)));
         const read = run.store.events.between(0, atS * 1e6).findLast((e) => e.kind === 'cristian.read' && e.node === 1);
-        expect([subject, working.length]).toEqual(['The shortest of 8 exchanges', 4]);
+        expect([subject, working.length]).toEqual(['The shortest of 8 exchanges', name === 'offset' ? 4 : 3]);
         expect(roundTripMs).toBeCloseTo(read.roundTrip / 1_000, 1);
         if (name === 'offset') expect(ownMs).toBeCloseTo(textbookMs, 1);
-        expect(working[3].includes('other exchanges')).toBe(Math.abs(ownMs - textbookMs) > 0.025);
       }
     },
   );
@@ -114,15 +113,6 @@ describe('the Clocks view', () => {
   it('calls a round zero only if its offsets round to zero too', () => {
     const roundOf = (us) => ({ kind: 'round', sizeUs: 3, event: { average: -3 }, clocks: [{ us }, { us: 0 }] });
     expect([-4, -6].map(roundOf).map(isZeroRound)).toEqual([true, false]);
-  });
-
-  it('ends with the recorded adjustment, also while a clock slews', () => {
-    const run = runUntil(20, ['9s step kmc 500ms', '13s step kmc -800ms'], { clock: 'cristian' });
-    for (const atS of [8, 12, 15, 17, 20]) {
-      const { working } = explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 });
-      const { by } = run.store.events.between(0, atS * 1e6).findLast((e) => e.kind === 'cristian.read' && e.node === 1);
-      expect(evaluate(working.at(-1).split(' ').at(-2))).toBeCloseTo(by / 1_000, 1);
-    }
   });
 
   it('gets from one exchange to within half a round trip of the adjustment, also while a clock slews', () => {
@@ -134,7 +124,7 @@ describe('the Clocks view', () => {
       const { by, trueUs: readUs } = run.store.events
         .between(0, atS * 1e6)
         .findLast((e) => e.kind === 'cristian.read' && e.node === nodes[0].id);
-      const slewMs = working[3].includes('unfinished slew') ? textbookMs - aloneMs : 0;
+      const slewMs = working[3]?.includes('unfinished slew') ? textbookMs - aloneMs : 0;
       expect(Math.abs(textbookMs - slewMs - by / 1_000), working.join('\n')).toBeLessThan(roundTripMs / 2);
       const { trueUs } = run.store.events
         .between(0, readUs)

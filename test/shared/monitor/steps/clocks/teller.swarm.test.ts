@@ -2,28 +2,10 @@
 import { expect, it } from 'vitest';
 import { correctionAt } from '../../../../../services/web/views/clocks/corrections.ts';
 import { messageNameOf } from '../../../../../shared/core/message-names.ts';
-import { decisionsIn } from '../../../../../shared/monitor/journal/corrections.ts';
-import { messagesIn } from '../../../../../shared/monitor/journal/messages.ts';
-import { isShown } from '../../../../../shared/monitor/viewer-data.ts';
+import { pageOf } from '../../../../helpers/sim/clock-runs.ts';
 import { expectTrueConvergence, expectTrueCorrection } from '../../../../helpers/swarm/clock-oracle.ts';
-import { clusterOf, journalRun, randomJournalRun, trueStateAt } from '../../../../helpers/swarm/journal-run.ts';
+import { clusterOf, journalRun, randomJournalRun } from '../../../../helpers/swarm/journal-run.ts';
 import { swarm } from '../../../../helpers/swarm/swarm.ts';
-
-/** The parts of a page's store from which the Clocks view cuts an ordinary correction. */
-function pageOf(run) {
-  const [events, messages] = [run.history.filter(isShown), messagesIn(run.history)];
-  const nodesAt = (atUs) =>
-    run.cast.nodes.map(({ id }) => {
-      const line = run.history.findLast((e) => e.kind === 'clock.line' && e.node === id && e.trueUs <= atUs);
-      return { id, state: trueStateAt(run, id, atUs), clock: { driftPpm: line?.driftPpm } };
-    });
-  return {
-    decisions: decisionsIn(events),
-    events: { between: (fromUs, toUs) => events.filter(({ trueUs }) => fromUs <= trueUs && trueUs <= toUs) },
-    messages: { between: (fromUs, toUs) => messages.filter(({ sentUs }) => fromUs <= sentUs && sentUs <= toUs) },
-    snapshots: { at: (atUs) => ({ state: { nodes: nodesAt(atUs) } }) },
-  };
-}
 
 /** Returns the kinds of the convergences and corrections that it has checked. */
 function expectTrueSteps(run) {
