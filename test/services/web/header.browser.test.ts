@@ -8,7 +8,7 @@ import { startChromium } from '../../helpers/browser/chromium.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { type SimulatedLab, startSimulated } from '../../helpers/browser/simulated.ts';
 
-const widths = [390, 640, 1024, 1101, 1152, 1280, 1366, 1600, 1920];
+const widths = [390, 640, 1024, 1152, 1241, 1280, 1366, 1600, 1920];
 
 let lab: SimulatedLab;
 let browser: Browser;
