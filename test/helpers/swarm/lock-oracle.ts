@@ -378,7 +378,7 @@ export function createLockOracle(run) {
       else if (sentence.startsWith('Grey messages')) expect(picture.arrows.some(({ isFaint }) => isFaint)).toBe(true);
       else
         expect(sentence).toMatch(
-          /^(Later steps are not shown|Some messages of other entries are hidden|A request is \(timestamp, id\)|The lowest goes first)\.$/,
+          /^(Later steps are not shown|Some messages of other entries are hidden|A request is \(timestamp, id\)|The lowest goes first|Each timestamp is the node’s Lamport clock minus [\d,]+)\.$/,
         );
     }
   }
@@ -539,7 +539,8 @@ export function createLockOracle(run) {
         }
       }
       expect(unexplained, text).toEqual([]);
-      const stampOf = (id) => open.get(id).entry.timestamp;
+      const common = /Lamport clock minus ([\d,]+)/.exec(steps[1].note)?.[1].replaceAll(',', '') ?? 0;
+      const stampOf = (id) => open.get(id).entry.timestamp - common;
       for (const line of working)
         expect(line.replace('request timestamps: ', '').split(', ').sort()).toEqual(
           [...open.keys()].map((id) => `${cast.nameOf(id)} ${stampOf(id)}`).sort(),
