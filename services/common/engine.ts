@@ -17,6 +17,14 @@ function setFlags(flags: readonly string[]): void {
   if (process.versions.node.startsWith('24.')) for (const flag of flags) setFlagsFromString(flag);
 }
 
+/**
+ * A simulation spreads its time over hundreds of functions, so optimising them takes almost a third of its CPU time.
+ * With this, V8 optimises only those that are called most, and inlines less.
+ */
+export function optimiseSparingly(): void {
+  setFlags(['--invocation-count-for-turbofan=15000', '--max-inlined-bytecode-size-cumulative=300']);
+}
+
 /** V8 applies `heap-growing-percent` only after a full collection. A quick command is not worth one. */
 const firstCollectionMs = 1_000;
 

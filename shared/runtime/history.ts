@@ -154,7 +154,8 @@ export const endsRequest = (event: {
  */
 export const noteKinds = ['command.result', 'node.silent', 'node.heard'] as const;
 export type Note = (typeof noteKinds)[number];
-export const isNote = (kind: string): boolean => (noteKinds as readonly string[]).includes(kind);
+const notes: ReadonlySet<string> = new Set(noteKinds);
+export const isNote = (kind: string): boolean => notes.has(kind);
 
 /** The outcomes of the messages of one kind, counted when they are passed to the link. */
 export interface MessageCount {

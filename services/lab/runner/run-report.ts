@@ -30,7 +30,6 @@ import { formatRunSummary } from './run-summary.ts';
 import { styleOf } from './story.ts';
 
 const routineClockKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
-  'clock.line',
   'clock.fitted',
   'cristian.sampled',
   'cristian.read',
@@ -108,7 +107,7 @@ export class RunReport {
 
   /** Messages and routine clock events are most of a history, and the summary draws no picture of them. */
   #isInHeadlines(kind: string): boolean {
-    return !isMessageEvent(kind) && (this.#isAboutClocks || !routineClockKinds.has(kind));
+    return kind === 'clock.line' ? this.#isAboutClocks : !isMessageEvent(kind) && !routineClockKinds.has(kind);
   }
 
   close(): void {

@@ -4,7 +4,7 @@ import { Argument, type Command, Option } from 'commander';
 import { elapsed } from '../../../../shared/core/time.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { withSmallHeap } from '../../../common/engine.ts';
+import { optimiseSparingly, withSmallHeap } from '../../../common/engine.ts';
 import { listProgramFiles } from '../../check/inputs.ts';
 import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../failure.ts';
 import { fileKinds } from '../../file-kinds.ts';
@@ -71,6 +71,7 @@ export function registerRun(program: Command): void {
     .addOption(new Option('--mutex <algorithm>', "replace the scenario's lock with your program").choices(['program']))
     .option('--timeout <duration>', 'real time for each answer of the program (default: 2s)', parseTimeoutOption)
     .action(async (name: string, flags: Flags, command: Command) => {
+      optimiseSparingly();
       await withSmallHeap(() => {
         const loaded = loadScenario(name);
         const scenario = applyProgramFlags(loaded, flags);
