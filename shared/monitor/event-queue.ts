@@ -36,7 +36,8 @@ export class EventQueue {
       const sign = event.trueUs > atUs - maxWaitUs ? signOfLifeIn(event) : undefined;
       return absent.some(({ id, stateSinceUs }) => id === sign?.node && sign.atUs > stateSinceUs + unreportedUs);
     };
-    const untilUs = Math.min(atUs, ...this.#pending.filter(awaitsNode).map(({ trueUs }) => trueUs - 1));
+    const awaiting = absent.length === 0 ? [] : this.#pending.filter(awaitsNode);
+    const untilUs = Math.min(atUs, ...awaiting.map(({ trueUs }) => trueUs - 1));
     const due = this.#pending.filter(({ trueUs }) => trueUs <= untilUs).sort((a, b) => a.trueUs - b.trueUs);
     this.#pending = this.#pending.filter(({ trueUs }) => trueUs > untilUs);
     for (const event of due) this.#deliver(event);
