@@ -8,7 +8,7 @@ import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts'
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import type { VerdictKind } from '../../../shared/checkers/verdict.ts';
+import { type VerdictKind, verdictKinds } from '../../../shared/checkers/verdict.ts';
 import { nodeStates } from '../../../shared/core/node-state.ts';
 import { maxHostSkewUs } from '../../../shared/monitor/frames/caveats.ts';
 import { describeChange } from '../../../shared/monitor/frames/changes.ts';
@@ -29,7 +29,6 @@ import { createMeters, type Meters, type MetricText } from '../../common/metrics
 import type { Scrape } from '../../common/net/http.ts';
 import type { Live } from './live.ts';
 
-const verdictNames: readonly VerdictKind[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
 const violations: readonly VerdictKind[] = ['expected-violation', 'bug'];
 /**
  * An election with one of these verdicts was not affected by any fault, so the formulas for message counts apply to it.
@@ -91,7 +90,7 @@ export function consoleMetrics(
     for (const rule of invariants) {
       registry.set('lockstep_rule_violated', { rule }, wrongNow.some((found) => found.rule === rule) ? 1 : 0);
       const verdict = verdicts.find((found) => found.rule === rule)?.verdict;
-      for (const verdictName of verdictNames)
+      for (const verdictName of verdictKinds)
         registry.set('lockstep_rule_verdict', { rule, verdict: verdictName }, verdictName === verdict ? 1 : 0);
       for (const verdictName of violations)
         raiseCounter(

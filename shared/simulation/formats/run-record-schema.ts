@@ -7,6 +7,7 @@
 import { z } from 'zod';
 import { averages } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { electionStarts } from '../../algorithms/elections/options.ts';
+import { verdictKinds } from '../../checkers/verdict.ts';
 import { nodeId } from '../../core/protocol.ts';
 import { anyNodeId, count, integer, offset } from '../../core/schema.ts';
 import { type Ppm, ppm, type TrueTime } from '../../core/time.ts';
@@ -108,7 +109,7 @@ const scenario = z.object({
   jitterUs: count,
   links: z.array(z.string()).exactOptional(),
   timeline: z.array(z.string()).exactOptional(),
-  verdicts: z.record(z.string(), z.enum(['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'])),
+  verdicts: z.record(z.string(), z.enum(verdictKinds)),
   expectations: z.array(z.object({ says: z.string(), met: z.boolean(), instead: z.string().optional() })),
 });
 
