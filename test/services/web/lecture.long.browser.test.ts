@@ -43,8 +43,8 @@ async function open(url: string): Promise<Page> {
 }
 
 /** The run has ended, so its note and the toolbar take space from the pictures. */
-async function openSimulated(nodes: number, instead = {}): Promise<Page> {
-  const edits = ['2s scramble', `5s kill ${leaders[nodes]}`];
+async function openSimulated(nodes: number, instead = {}, more: readonly string[] = []): Promise<Page> {
+  const edits = ['2s scramble', `5s kill ${leaders[nodes]}`, ...more];
   const run = await encodeSharedRun({ scenario: { nodes, thinkMs: 2_000, spanS: 12 }, instead, edits });
   return open(`${site.url}#run=${run}&view=home&at=12000000`);
 }
@@ -82,6 +82,7 @@ it.each([
   ['5 simulated members', () => openSimulated(5)],
   ['10 simulated members', () => openSimulated(10)],
   ['a ring and a stuck lock', () => openSimulated(10, { election: 'ring', mutex: 'ricart-agrawala' })],
+  ['a crashed holder', () => openSimulated(5, { mutex: 'central' }, ['8s kill holder'])],
 ])('Lecture shrinks no picture of %s, and keeps it in the window', async (_, openCluster) => {
   const page = await openCluster();
   for (const [view, names] of Object.entries(mainPictures)) {
