@@ -148,7 +148,7 @@ export async function typeInTabThatMissedEverything(context, url) {
   await first.eventually(stored).toContain('SECOND');
   await first.type('THIRD');
   for (const text of ['#SECOND #FIRST', '#THIRD #FIRST']) {
-    await first.press('Show the other text');
+    await first.press('Show the other version');
     await first.press('Swap: make this my program');
     await first.editor().toContain(text);
     await first.eventually(stored).toContain(text);

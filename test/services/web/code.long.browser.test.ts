@@ -172,6 +172,9 @@ describe('with JavaScript', () => {
     await button('Reset').click();
     expect(await code.download('bully.mjs')).toBe(readFileSync('services/starter/javascript/bully.mjs', 'utf8'));
     await code.editor.press('ControlOrMeta+z');
+    page.once('dialog', (dialog) => void dialog.accept());
+    await button('Reset').click();
+    await page.keyboard.press('ControlOrMeta+z');
     expect(await code.download('bully.mjs')).toBe('// mine');
   });
 });

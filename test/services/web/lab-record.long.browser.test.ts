@@ -179,7 +179,7 @@ it.each([
   await expect.poll(() => shownOn(page)).toEqual(unchecked);
   await expectLecturersProgram(page);
   await codeViewOf(page).choose('ring', 'JavaScript');
-  await press(page, 'Show the other text');
+  await press(page, 'Show the other version');
   await page.getByRole('dialog').getByText('Zoë’s text from another tab').waitFor();
 });
 

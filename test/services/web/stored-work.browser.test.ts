@@ -67,12 +67,12 @@ it('saves, removes and opens the work', async () => {
   await showView(page, 'Code');
   await code.editor.getByText('OLDER').waitFor();
   const beforeLooking = await stored();
-  await press(page, 'Show the other text');
+  await press(page, 'Show the other version');
   await page.getByRole('dialog').getByText('NEWER').waitFor();
   await press(page, 'Cancel');
   await page.locator('.other-texts dialog').waitFor({ state: 'detached' });
   expect(await stored()).toBe(beforeLooking);
-  await press(page, 'Show the other text');
+  await press(page, 'Show the other version');
   await press(page, 'Swap: make this my program');
   await code.editor.getByText('NEWER').waitFor();
 

@@ -33,7 +33,7 @@ it('catches up when it returns from the back/forward cache', async () =>
 it('gives either text back if two tabs have changed a program', async () => {
   const tab = await typeInTabThatMissedEverything(await openContext(), site.url);
   tab.page.once('dialog', (dialog) => dialog.accept());
-  await tab.press('Remove the other text');
+  await tab.press('Remove the other version');
   await tab.eventually(() => JSON.stringify(localStorage)).not.toContain('SECOND');
 });
 

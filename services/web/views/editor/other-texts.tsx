@@ -19,7 +19,7 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
   function swap(other: OtherText): void {
     if (!drafts.setAside(programKey, text)) {
       alert(
-        `The browser did not store a copy of ${fileName}, so this text stays in the editor. Both texts are still kept.`,
+        `The browser did not store a copy of ${fileName}, so this version stays in the editor. Both are still kept.`,
       );
       return;
     }
@@ -27,7 +27,7 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
     if (other.text !== text && !drafts.listUnsaved().includes(programKey)) drafts.remove(other.key);
   }
   function remove({ key }: OtherText): void {
-    if (confirm(`Remove the other text of ${fileName}? The text in the editor stays.`)) drafts.remove(key);
+    if (confirm(`Remove the other version of ${fileName}? The one in the editor stays.`)) drafts.remove(key);
   }
   const others = drafts.otherTextsOf(programKey);
   if (others.length === 0) return null;
@@ -37,25 +37,25 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
       {others.map((other, i) => (
         <p key={i} class="error-box warn other-text" role="alert">
           <span>
-            {fileName} has another text, with {pluralise(other.text.trimEnd().split('\n').length, 'line')}.
+            There is another version of {fileName}, with {pluralise(other.text.trimEnd().split('\n').length, 'line')}.
           </span>
           <button type="button" onClick={() => (shownKey.value = other.key)}>
-            Show the other text
+            Show the other version
           </button>
           <button type="button" onClick={() => remove(other)}>
-            Remove the other text
+            Remove the other version
           </button>
         </p>
       ))}
       {shown !== undefined && (
         <FormDialog
-          title={`The other text of ${fileName}`}
+          title={`The other version of ${fileName}`}
           submitLabel="Swap: make this my program"
           submit={() => swap(shown)}
           onClose={() => (shownKey.value = undefined)}
         >
           <pre tabIndex={0}>{shown.text}</pre>
-          <p>Your program is the text in the editor. Only that text is checked and graded. A swap keeps both texts.</p>
+          <p>Only the version in the editor is checked and graded. A swap keeps both.</p>
         </FormDialog>
       )}
     </div>

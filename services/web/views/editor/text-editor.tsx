@@ -96,11 +96,13 @@ function controlsOf(view: EditorView, extensions: Extension): EditorControls {
   const startOf = (line: number): number => view.state.doc.line(Math.min(Math.max(1, line), view.state.doc.lines)).from;
   const scrollTo = (line: number) => EditorView.scrollIntoView(startOf(line), { y: 'center' });
   return {
-    replaceText: (insert) =>
+    replaceText(insert) {
       view.dispatch({
         changes: { from: 0, to: view.state.doc.length, insert },
         annotations: isolateHistory.of('full'),
-      }),
+      });
+      view.focus();
+    },
     loadText: (doc) => view.setState(EditorState.create({ doc, extensions })),
     markLine: (line) => view.dispatch({ effects: [markLineAt.of(startOf(line)), scrollTo(line)] }),
     goToLine(line) {

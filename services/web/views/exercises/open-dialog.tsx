@@ -37,8 +37,8 @@ function Changes({ work, taken }: { readonly work: SavedWork; readonly taken: Si
     <>
       {replaced.length > 0 && (
         <p>
-          The file has another text of <b>{formatAll(replaced.map(nameProgram))}</b>. The browser’s text stays in Code,
-          under “Show the other text”.
+          The file has another version of <b>{formatAll(replaced.map(nameProgram))}</b>. The browser’s stays in Code,
+          under “Show the other version”.
         </p>
       )}
       {conflicts.map((task) => (
