@@ -7,17 +7,22 @@
  * somebody changed the host's clock.
  */
 import { elapsed, later, milliseconds } from '../../shared/core/time.ts';
+import type { WallJump } from '../../shared/core/wall-clock.ts';
 import { trueNow, wallNow } from './clock.ts';
 
 /** A wall-clock reading is discarded if the readings of true time before and after it are further apart than this. */
 const maxReadGapUs = 50;
 const tickUs = 1_000;
+const minJumpUs = 1_000_000;
+const maxJumps = 1_000;
 
 /** Moves `anchor` into the interval that a reading allows. That interval starts at `earliest` and is one tick long. */
 export const clampAnchor = (anchor: number, earliest: number): number =>
   Math.min(Math.max(anchor, earliest), earliest + tickUs - 1);
 
 export class WallAnchor {
+  /** The newest changes of the anchor that a time of day would show. */
+  readonly jumps: WallJump[] = [];
   #anchor = Number.NEGATIVE_INFINITY;
 
   /** Reads the clocks for 5 ms, so that one reading comes just after a tick of the wall clock. */
@@ -28,7 +33,10 @@ export class WallAnchor {
 
   /** Returns the anchor (the wall clock minus true time), in microseconds. */
   now(): number {
+    const before = this.#anchor;
     this.#read();
+    const byUs = this.#anchor - before;
+    if (Math.abs(byUs) >= minJumpUs && this.jumps.push({ atUs: trueNow(), byUs }) > maxJumps) this.jumps.shift();
     return this.#anchor;
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
+import type { WallClock } from '../../shared/core/wall-clock.ts';
 import { recordProcessFault } from '../../shared/monitor/commands/process-commands.ts';
 import { containerCommand } from '../../shared/monitor/frames/shell-commands.ts';
 import { Monitor } from '../../shared/monitor/monitor.ts';
@@ -65,7 +66,7 @@ async function run(config: Config): Promise<void> {
   });
   const ticker = new Ticker(tickOffsetMs);
   const wall = new WallAnchor();
-  const wallUs = (): number => wall.now();
+  const readWall = (): WallClock => ({ wallUs: wall.now(), wallJumps: wall.jumps });
   const relay = createLogRelay(config, wall);
   const collector = startCollector(cluster, config.key, monitor, {
     nowUs,
@@ -109,13 +110,14 @@ async function run(config: Config): Promise<void> {
     (verb, args) => links.execute(verb, args),
     nowUs,
   );
-  const port = createHttpPort(createApp(access, monitor, commands, undefined, collector.handleWaitingFrames, wallUs));
+  const port = createHttpPort(createApp(access, monitor, commands, undefined, collector.handleWaitingFrames, readWall));
   const live = serveLive({
     access,
     monitor,
     pingMs: config.pingMs,
-    wallUs,
+    wallUs: () => wall.now(),
     hello: {
+      wallJumps: wall.jumps,
       cluster: cluster.map(({ id, name, role }) => ({ id, name, role })),
       world: runtime,
       orchestrator,

@@ -18,12 +18,12 @@ import { loadHistory } from './runner/history-file.ts';
 async function fetchRun(flags: ClusterFlags): Promise<ReportedRun> {
   const { console: endpoint } = await openCluster(flags);
   const { nodes, world: runtime, setup } = await fetchState(endpoint);
-  const { wallUs, ...contents } = await fetchJournal(endpoint);
+  const { wallUs, wallJumps, ...contents } = await fetchJournal(endpoint);
   if (contents.curve.samples.length === 0)
     throw new Failure('the console has not received any event yet. Try again in a moment.');
   const journal = new Journal();
   journal.add(contents);
-  return captureRun(journal, { nodes, runtime, wallUs, setup });
+  return captureRun(journal, { nodes, runtime, wall: { wallUs, wallJumps }, setup });
 }
 
 async function readRun(path: string): Promise<ReportedRun> {

@@ -5,11 +5,13 @@
  * The cheapest checks of a request come first: host name, origin, rate limit, token, and only then the body. A GET
  * never changes anything.
  */
+
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import express, { type ErrorRequestHandler, type Express, type RequestHandler } from 'express';
 import { rateLimit } from 'express-rate-limit';
 import helmet from 'helmet';
+import type { WallClock } from '../../../shared/core/wall-clock.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { markAuthenticated, openPort, type Port } from '../../common/net/port.ts';
 import { packageFolder } from '../../common/package.ts';
@@ -75,7 +77,7 @@ const pageLimit = { min: 1, default: 500, max: 1_000 };
 
 /**
  * `updateHistory` adds the events that have arrived since the last tick, so that a client does not take them for later
- * ones. `wallUs` returns the host's wall clock minus true time.
+ * ones.
  */
 export function createApp(
   access: Access,
@@ -83,7 +85,7 @@ export function createApp(
   commands: CommandRouter,
   staticFolder: string = webUiFolder,
   updateHistory: () => void = () => undefined,
-  wallUs: () => number | undefined = () => undefined,
+  readWall: () => WallClock | undefined = () => undefined,
 ): Express {
   const app = express();
   app.disable('x-powered-by');
@@ -135,7 +137,7 @@ export function createApp(
     const { episodes, changes, curve, droppedEpisodes } = monitor.journal;
     // The episodes can have many megabytes, so each waits until the client has taken the one before it.
     function* writeLines(): Generator<string> {
-      for (const line of [{ wallUs: wallUs(), droppedEpisodes, changes, curve }, ...episodes])
+      for (const line of [{ ...readWall(), droppedEpisodes, changes, curve }, ...episodes])
         yield `${JSON.stringify(line)}\n`;
     }
     // A client that has left needs no answer.

@@ -2,6 +2,7 @@
 
 import { parseJson } from '../../../shared/core/json.ts';
 import { describeOtherRelease } from '../../../shared/core/release.ts';
+import type { WallClock } from '../../../shared/core/wall-clock.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { JournalUpdate } from '../../../shared/monitor/journal/journal.ts';
@@ -94,8 +95,7 @@ async function fetchHistoryPage(
   ) as HistoryResponse<HistoryEvent>;
 }
 
-/** `wallUs` is the wall clock of the console's host minus true time. */
-export async function fetchJournal(endpoint: ConsoleEndpoint): Promise<JournalUpdate & { readonly wallUs: number }> {
+export async function fetchJournal(endpoint: ConsoleEndpoint): Promise<JournalUpdate & WallClock> {
   const text = await fetchText(endpoint, '/api/journal', finishWithinMs);
   const [first, ...episodes] = text
     .trimEnd()

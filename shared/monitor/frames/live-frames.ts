@@ -12,6 +12,7 @@ import type { Status } from '../../algorithms/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeState } from '../../core/node-state.ts';
+import type { WallClock } from '../../core/wall-clock.ts';
 import type { ClockRecord } from '../../runtime/clock-record.ts';
 import type { MessageCount } from '../../runtime/history.ts';
 import type { Catalogue } from '../../runtime/node/catalogue.ts';
@@ -263,15 +264,13 @@ interface Frame<Type extends string> {
 /**
  * The first frame. It is sent again when the host's wall clock is changed, or when the executor of a command changes.
  */
-export interface HelloFrame extends Frame<'hello'> {
+export interface HelloFrame extends Frame<'hello'>, WallClock {
   /** The console's version of Lockstep. */
   readonly release: string;
   readonly cluster: readonly { readonly id: number; readonly name: string; readonly role: Role }[];
   readonly world: RuntimeName;
   /** Present on Docker Swarm and Kubernetes. */
   readonly orchestrator?: Orchestrator | undefined;
-  /** The wall clock minus true time, so that clocks can be shown as time of day. */
-  readonly wallUs: number;
   readonly grafana: string | null;
   /** The true time at which this console started. A new epoch means that event numbers start again. */
   readonly epoch: number;

@@ -9,7 +9,7 @@ export function writeOffsets(run: ReportedRun): string {
     'Time since the start (s)',
     ...clocks.map(({ name }) => `${name}: offset from true time (ms)`),
     // It comes last, so that the columns of a chart are side by side.
-    ...(run.wallUs === undefined ? [] : ['Time of day (UTC)']),
+    ...(run.wall === undefined ? [] : ['Time of day (UTC)']),
   ];
   const rows = samplesOfRun(run).map(({ atUs, errorsUs }) => [
     Math.round((atUs - run.startUs) / 1e3) / 1e3,

@@ -3,6 +3,7 @@
 import { release } from '../../core/release.ts';
 import { describeDuration, formatElapsed } from '../../core/text/duration.ts';
 import { pluralise } from '../../core/text/plural.ts';
+import { wallTimeAt } from '../../core/wall-clock.ts';
 import { describeChange, describeChangeInFull } from '../../monitor/frames/changes.ts';
 import type { RuntimeName } from '../../monitor/frames/live-frames.ts';
 import type { Episode } from '../../monitor/journal/episodes.ts';
@@ -43,15 +44,15 @@ export function nameEpisode(episode: Episode, { cast }: ReportedRun): string {
 
 function describeTime(run: ReportedRun, atUs: number): string {
   const elapsed = `${formatElapsed(atUs - run.startUs)} after the start`;
-  return run.wallUs === undefined ? elapsed : `${timeOfDayIn(run, atUs)} UTC, ${elapsed}`;
+  return run.wall === undefined ? elapsed : `${timeOfDayIn(run, atUs)} UTC, ${elapsed}`;
 }
 
 function writeCluster(run: ReportedRun): string {
-  const { cast, episodes, wallUs, startUs, endUs, runtime } = run;
+  const { cast, episodes, wall, startUs, endUs, runtime } = run;
   const setup = episodes.find((episode) => episode.setup !== null)?.setup ?? run.setup;
   const algorithms = setup === null ? [] : describeSetup(setup, run.hasFixedLeader === true);
   const listNodes = (role: string) => cast.nodes.flatMap((one) => (one.role === role ? one.label : [])).join(', ');
-  const day = wallUs === undefined ? '' : new Date((wallUs + startUs) / 1e3).toISOString().slice(0, 10);
+  const day = wall === undefined ? '' : new Date(wallTimeAt(wall, startUs) / 1e3).toISOString().slice(0, 10);
   const facts = [
     ['Members', listNodes('member')],
     ['Devices', listNodes('device')],
@@ -79,7 +80,7 @@ function writeChanges(run: ReportedRun): readonly string[] {
   if (run.changes.length === 0) return [];
   const writeRow = (name: string, cells: readonly (string | undefined)[]): string =>
     `<tr>${cells.map((cell) => (cell === undefined ? '' : tag(name, cell))).join('')}</tr>`;
-  const timeHeading = run.wallUs === undefined ? undefined : 'Time (UTC)';
+  const timeHeading = run.wall === undefined ? undefined : 'Time (UTC)';
   const rows = run.changes.map((change) =>
     writeRow('td', [
       timeOfDayIn(run, change.fromUs),

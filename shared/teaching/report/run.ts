@@ -1,5 +1,6 @@
 /** What the report and the table of offsets are written from. */
 
+import { type WallClock, wallTimeAt } from '../../core/wall-clock.ts';
 import type { RuntimeName, SetupView } from '../../monitor/frames/live-frames.ts';
 import type { JournalPart } from '../../monitor/journal/episodes.ts';
 import type { Journal } from '../../monitor/journal/journal.ts';
@@ -11,8 +12,8 @@ export interface ReportedCluster {
   readonly nodes: Parameters<typeof castOf>[0];
   /** A recording has none. */
   readonly runtime?: RuntimeName | undefined;
-  /** The wall clock minus true time. Only a running cluster has one. */
-  readonly wallUs?: number | undefined;
+  /** Only a running cluster has one. */
+  readonly wall?: WallClock | undefined;
   /** For a journal whose episodes name no algorithms. */
   readonly setup: SetupView | null;
   readonly hasFixedLeader?: boolean | undefined;
@@ -41,5 +42,5 @@ export function captureRun(journal: Journal, cluster: ReportedCluster, untilUs =
 }
 
 /** In UTC, as the log has it: `19:48:52.314`. */
-export const timeOfDayIn = ({ wallUs }: ReportedRun, atUs: number): string | undefined =>
-  wallUs === undefined ? undefined : formatTimeOfDay(wallUs + atUs, 0);
+export const timeOfDayIn = ({ wall }: ReportedRun, atUs: number): string | undefined =>
+  wall && formatTimeOfDay(wallTimeAt(wall, atUs), 0);

@@ -40,7 +40,7 @@ export async function startSimulated(overrides: ClusterOverrides = {}, pastS = 1
     operatorToken: token,
     viewerToken: undefined,
   };
-  const port = createHttpPort(createApp(access, room, operates, undefined, undefined, () => wallUs));
+  const port = createHttpPort(createApp(access, room, operates, undefined, undefined, () => ({ wallUs })));
   const live = serveLive({
     access,
     monitor: room,

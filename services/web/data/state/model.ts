@@ -1,6 +1,7 @@
 /** The web UI's store, and the state that it takes from the browser and the URL. */
 
 import { batch, computed, effect, signal } from '@preact/signals';
+import { wallTimeAt } from '../../../../shared/core/wall-clock.ts';
 import { formatTimeOfDay } from '../../../../shared/monitor/steps/format.ts';
 import { assignHues, ledgerHue } from '../../../../shared/monitor/steps/hues.ts';
 import { createSimulationPlayback } from '../playback/playhead.ts';
@@ -37,6 +38,10 @@ export const utcOffsetMinutes = (): number => -new Date().getTimezoneOffset();
 /** The viewer's local time at a true time, or at a clock's reading: `19:48:52.314`. */
 export const timeOfDay = (us: number): string =>
   formatTimeOfDay((store.hello.value?.wallUs ?? 0) + us, utcOffsetMinutes());
+
+/** The same for a true time that may be from before the computer slept. */
+export const pastTimeOfDay = (atUs: number): string =>
+  formatTimeOfDay(wallTimeAt(store.hello.value ?? { wallUs: 0 }, atUs), utcOffsetMinutes());
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 export const prefersReducedMotion = (): boolean => reducedMotion.matches;

@@ -13,7 +13,7 @@ import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { Working } from '../../components/panels/step-screen.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { openEpisodeId } from '../../data/control/past-links.ts';
-import { store, timeOfDay } from '../../data/state/model.ts';
+import { pastTimeOfDay, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
@@ -22,7 +22,7 @@ import './journal.css';
 /** A simulated run is computed ahead of what the user has seen. */
 const seenUntilUs = (): number => (isSimulated ? store.playback.live(performance.now()) : Number.POSITIVE_INFINITY);
 
-const Time = ({ atUs }: { readonly atUs: number }) => <time>{timeOfDay(atUs).slice(0, 8)}</time>;
+const Time = ({ atUs }: { readonly atUs: number }) => <time>{pastTimeOfDay(atUs).slice(0, 8)}</time>;
 
 /** With `kinds`, the list has only those episodes. */
 export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {

@@ -17,7 +17,7 @@ export function capturePageRun(): ReportedRun | undefined {
   const cluster = {
     nodes: hello.cluster,
     runtime: isRecording ? undefined : hello.world,
-    wallUs: isSimulated ? undefined : hello.wallUs,
+    wall: isSimulated ? undefined : hello,
     setup: store.shown.peek()?.setup ?? null,
     hasFixedLeader: hello.hasFixedLeader,
   };

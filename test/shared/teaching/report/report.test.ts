@@ -13,7 +13,7 @@ const edits = ['6s kill master', '9s restart master', '12s partition kmc,mit/tap
 const { journal, cast, history, messages } = journalRun(edits);
 const wallUs = Date.UTC(2027, 0, 5, 23, 59, 50) * 1e3;
 const capture = (more = {}, from = journal, untilUs = undefined) =>
-  captureRun(from, { nodes: cast.nodes, runtime: 'docker', wallUs, setup: null, ...more }, untilUs);
+  captureRun(from, { nodes: cast.nodes, runtime: 'docker', wall: { wallUs }, setup: null, ...more }, untilUs);
 const write = (run = capture(), choices = undefined) => writeRecord([writeRunReport(run, choices)]);
 const decode = (html) => html.replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code));
 const textsOf = (html, name) =>
@@ -42,7 +42,14 @@ it('gives each change its time of day in UTC, and its time since the start', () 
     ...['23:59:59.000', '9.000 s', expect.stringContaining('master')],
     ...['00:00:02.000', '12.000 s', expect.any(String)],
   ]);
-  expect(write(capture({ wallUs: undefined }))).not.toContain('UTC');
+  expect(write(capture({ wall: undefined }))).not.toContain('UTC');
+});
+
+it('keeps the time of day of a change from before the computer slept', () => {
+  const wall = { wallUs: wallUs + 3_600e6, wallJumps: [{ atUs: 7e6, byUs: 3_600e6 }] };
+  const html = write(capture({ wall }));
+  expect(textsOf(html, 'td').filter((_, i) => i === 3 || i === 6)).toEqual(['23:59:56.000', '00:59:59.000']);
+  expect(html).toContain('2027-01-05, 23:59:50');
 });
 
 it('keeps names and notes as text, in ASCII, and loads nothing', () => {
