@@ -5,8 +5,9 @@ import { type Area, notesKey } from './stored-data.ts';
 
 const marker = { format: 'lockstep-notes', version: 1 };
 
-/** An episode's number would give its note to an episode of the next run. */
-export const keyOf = ({ kind, fromUs }: Episode): string => `${kind} ${fromUs}`;
+/** An episode's number would give its note to an episode of the next run. Two nodes can crash at one instant. */
+export const keyOf = (episode: Episode): string =>
+  `${episode.kind} ${episode.fromUs}${episode.kind === 'crash' ? ` ${episode.node}` : ''}`;
 
 function readNotes(tab: Area): Readonly<Record<string, unknown>> {
   const stored = parseJson(tab.read(notesKey) ?? '');
