@@ -40,7 +40,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   // Without headings, the texts of the marks need space above the first lane and below the last.
   const top = headings === undefined ? textHeight + 10 : raisedHeight + 2 * textHeight + 8;
   const hasTextBelow = headings === undefined || marks.some(({ effect }) => effect !== undefined);
-  const bottom = (hasTextBelow ? textHeight + 10 : 10) + (times === undefined ? 0 : textHeight + 4);
+  const bottom = (hasTextBelow ? textHeight + 10 : Math.max(10, textHeight / 2 + 2)) + (times === undefined ? 0 : textHeight + 4);
   const gaps = Math.max(1, lanes.length - 1);
   const laneHeight = Math.max(
     laneHeights.min * fontSize,
