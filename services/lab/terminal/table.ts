@@ -10,6 +10,7 @@ import { parseDuration } from '../../../shared/core/time.ts';
 import { caveatsOf, describeCheckDelay, summarisedVerdictsOf } from '../../../shared/monitor/frames/caveats.ts';
 import { describeSplitBrain, describeWinners, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { findRivals } from '../../../shared/monitor/frames/rivals.ts';
 import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
@@ -60,6 +61,12 @@ const explainLeaders = (state: StateView): readonly string[] =>
     .filter((node) => shownStatusOf(node, state) === 'catching-up')
     .map(({ name }) => `${name} is catching up with the group. Its followers are compared with it.`);
 
+/** Two leaders or holders come in place of what holds, until a verdict lists them. */
+function describeHeld(state: StateView): string {
+  const isListed = (rule: string): boolean => state.verdicts.some((one) => one.rule === rule && one.ongoing);
+  return findRivals(state).find(({ rule }) => !isListed(rule))?.text ?? summariseHeld(state.verdicts);
+}
+
 /** Every line is indented by two spaces, because the table's first column marks the leaders. */
 const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
 
@@ -76,7 +83,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const agreement = judgeClocks(state);
   const held = [
     'node' in agreement ? describeInFull(agreement, undefined, state.spreadUs) : '',
-    [summariseHeld(state.verdicts), describeCheckDelay(state), hint].filter(Boolean).join(' '),
+    [describeHeld(state), describeCheckDelay(state), hint].filter(Boolean).join(' '),
   ]
     .filter((line) => line !== '')
     .map(wrap);

@@ -1,6 +1,7 @@
 /** One-sentence warnings that apply to everything the console shows. The web UI and the CLI both display them. */
 
-import type { Verdict } from '../../checkers/verdict.ts';
+import { type Problem, problemsOf } from '../../checkers/standing.ts';
+import type { Judgement, Verdict } from '../../checkers/verdict.ts';
 import { describeDuration } from '../../core/text/duration.ts';
 import type { HostView, NodeView, StateView } from './live-frames.ts';
 
@@ -35,6 +36,20 @@ export const summarisedVerdictsOf = ({
     if (!isBusy || one.verdict !== 'inconclusive') return [one];
     return one.ongoing?.verdict === 'expected-violation' ? [{ ...one, ...one.ongoing }] : [];
   });
+
+/** Whether a check has no result because the console or a node did not run for a while. That is no sign of a bug. */
+export const isSkipped = ({ verdict, cause }: Judgement): boolean =>
+  verdict === 'inconclusive' && (cause?.assumption === 'awake-observer' || cause?.assumption === 'no-long-pause');
+
+/** The problems that a view names. */
+export const summarisedProblemsOf = (state: Pick<StateView, 'verdicts' | 'isBusy'>): readonly Problem[] =>
+  problemsOf(summarisedVerdictsOf(state)).filter((problem) => !isSkipped(problem));
+
+/** The verdicts that have no result, and that the views do not name for that. */
+export function skippedVerdictsOf(state: Pick<StateView, 'verdicts' | 'isBusy'>): readonly Verdict[] {
+  const named = summarisedProblemsOf(state).map(({ of }) => of.rule);
+  return state.verdicts.filter(({ verdict, rule }) => verdict === 'inconclusive' && !named.includes(rule));
+}
 
 function describeOtherVersions(nodes: readonly NodeView[]): readonly string[] {
   const names = nodes.flatMap(({ name, hasOtherVersion }) => (hasOtherVersion ? [name] : []));

@@ -1,6 +1,6 @@
 /**
  * Two leaders, or two holders of the lock. A state shows them before any verdict does, because the checks run behind
- * it and allow an election to finish. No summary may be green while `describeRivals` has a sentence.
+ * it and allow an election to finish. No summary may be green while `findRivals` finds any.
  */
 
 import type { Severity } from '../../checkers/standing.ts';
@@ -20,12 +20,39 @@ export const holdersOf = ({ nodes, mutex }: Members): readonly string[] =>
 export const describeOverlap = (holders: readonly string[]): string =>
   `${formatAll(holders)} hold the lock at the same time`;
 
-/** Says what is true, and when that becomes a violation. */
-export function describeRivals(state: Members): { readonly text: string; readonly tone: Severity } | undefined {
+export interface Rivals {
+  readonly part: 'lock' | 'election';
+  /** The invariant that is violated, or soon will be. */
+  readonly rule: string;
+  /** Says what is true, and when that becomes a violation. */
+  readonly text: string;
+  readonly tone: Severity;
+}
+
+type Checked = Members & Pick<StateView, 'verdicts' | 'setup'>;
+
+function findHolders(state: Members): readonly Rivals[] {
   const holders = holdersOf(state);
-  if (holders.length > 1) return { text: `${describeOverlap(holders)}, which violates mutual exclusion.`, tone: 'bad' };
-  const leaders = leadersOf(state).map(({ name }) => name);
-  if (leaders.length < 2) return undefined;
-  const text = `${formatAll(leaders)} lead at the same time. That is a violation if it lasts longer than an election may take.`;
-  return { text, tone: 'warn' };
+  const text = `${describeOverlap(holders)}. That violates mutual exclusion.`;
+  return holders.length < 2 ? [] : [{ part: 'lock', rule: 'mutex.exclusion', text, tone: 'bad' }];
+}
+
+function findLeaders({ nodes, verdicts, setup }: Checked): readonly Rivals[] {
+  const leaders = leadersOf({ nodes }).map(({ name }) => name);
+  if (leaders.length < 2) return [];
+  const isSafe = setup?.mode === 'safe';
+  const rule = isSafe ? 'election.one-lease' : 'election.one-leader';
+  const condition = isSafe ? 'two of them hold a lease' : 'it lasts longer than an election may take';
+  const isViolated = verdicts.some((one) => one.rule === rule && one.ongoing !== undefined);
+  const text = `${formatAll(leaders)} are leaders at the same time. That is a violation${isViolated ? ', because' : ' if'} ${condition}.`;
+  return [{ part: 'election', rule, text, tone: isViolated ? 'bad' : 'warn' }];
+}
+
+/** The more serious come first. */
+export const findRivals = (state: Checked): readonly Rivals[] => [...findHolders(state), ...findLeaders(state)];
+
+/** The verdicts without those that still say "holds" about a rule that has rivals. */
+export function withoutOutdated(state: Checked): StateView['verdicts'] {
+  const rules = findRivals(state).map(({ rule }) => rule);
+  return state.verdicts.filter(({ rule, verdict }) => !rules.includes(rule) || !['holds', 'at-risk'].includes(verdict));
 }

@@ -7,7 +7,6 @@ import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { describeOverlap, holdersOf } from '../../../../shared/monitor/frames/rivals.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
 export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>
@@ -20,16 +19,8 @@ export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly st
     ([state, group]) => `${formatAll(group.map(({ name }) => name))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
   );
 
-export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {
-  const leaders = leadersOf(state).map(({ name }) => name);
-  if (leaders.length === 1) return undefined;
-  return leaders.length === 0 ? 'There is no leader' : `${formatAll(leaders)} are leaders at the same time`;
-}
-
-export function findOverlap(state: Pick<StateView, 'nodes' | 'mutex'>): string | undefined {
-  const holders = holdersOf(state);
-  return holders.length > 1 ? describeOverlap(holders) : undefined;
-}
+export const findLeaderProblem = (state: Pick<StateView, 'nodes'>): string | undefined =>
+  leadersOf(state).length === 0 ? 'There is no leader' : undefined;
 
 /** Critical sections last a fraction of a second, so a wait this long is not a queue. */
 const longWaitUs = 10_000_000;

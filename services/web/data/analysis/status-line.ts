@@ -4,27 +4,16 @@
  * follows in a second sentence.
  */
 
-import {
-  type Problem,
-  problemsOf,
-  type Severity,
-  splitByStanding,
-  worstOf,
-} from '../../../../shared/checkers/standing.ts';
+import { type Problem, type Severity, splitByStanding, worstOf } from '../../../../shared/checkers/standing.ts';
+import { summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { findRivals } from '../../../../shared/monitor/frames/rivals.ts';
 import { formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement, describeInFull } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { describeFault } from '../../text/faults.ts';
 import { describeOngoing, describeUnexplained } from '../../text/problems.ts';
-import {
-  describeAbsent,
-  findDeadlock,
-  findLeaderProblem,
-  findLongWait,
-  findOverlap,
-  type WaitingSince,
-} from './conditions.ts';
+import { describeAbsent, findDeadlock, findLongWait, type WaitingSince } from './conditions.ts';
 
 export interface StatusLine {
   readonly text: string;
@@ -32,7 +21,7 @@ export interface StatusLine {
 }
 
 export function statusLineOf(state: StateView, sinceUs: WaitingSince, atUs: number, showsClocks = true): StatusLine {
-  const problems = problemsOf(state.verdicts);
+  const problems = summarisedProblemsOf(state);
   const wrong = problems.find(({ when }) => when === 'now');
   const { text, tone } = describePresent(state, wrong, describeCondition(state, sinceUs, atUs), showsClocks);
   return {
@@ -52,9 +41,9 @@ function describePresent(
       text: `The invariant ${wrong.of.rule} is violated by a bug: ${wrong.finding}.`,
       tone: wrong.severity,
     };
-  const overlap = findOverlap(state);
+  const overlap = findRivals(state).find(({ part }) => part === 'lock');
   // The other condition is often the cause of the overlap.
-  if (overlap !== undefined) return { text: `${overlap}. ${condition ?? ''}`.trimEnd(), tone: 'bad' };
+  if (overlap !== undefined) return { text: `${overlap.text} ${condition ?? ''}`.trimEnd(), tone: 'bad' };
   const agreement = showsClocks ? judgeClocks(state) : undefined;
   const leads = `${state.leader} is the leader.`;
   if (agreement?.kind === 'stuck')
@@ -77,8 +66,8 @@ function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number
   const { leader, faults } = state;
   const unavailable = describeAbsent(state).join(', ');
   if (leader === null) return unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`;
-  const leaders = findLeaderProblem(state);
-  if (leaders !== undefined) return `${leaders}.`;
+  const leaders = findRivals(state).find(({ part }) => part === 'election');
+  if (leaders !== undefined) return leaders.text;
   if (unavailable !== '') return `${unavailable}. ${leader} is the leader.`;
   // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still
   // up.

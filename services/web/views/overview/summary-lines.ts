@@ -1,11 +1,11 @@
 /** The Overview's one line about the lock, and its one line about the verdicts. */
 
-import { type Problem, problemsOf, worstOf } from '../../../../shared/checkers/standing.ts';
+import { type Problem, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import { summarisedVerdictsOf } from '../../../../shared/monitor/frames/caveats.ts';
+import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { describeOverlap, describeRivals, holdersOf } from '../../../../shared/monitor/frames/rivals.ts';
+import { describeOverlap, findRivals, holdersOf } from '../../../../shared/monitor/frames/rivals.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';
@@ -21,16 +21,12 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }
 
-type Checked = Pick<StateView, 'verdicts' | 'checkDelayUs'> & Partial<StateView>;
-
 /** What is violated now or is about to be, if anything. */
-function presentLineOf(
-  { checkDelayUs, nodes = [], mutex = null }: Checked,
-  problems: readonly Problem[],
-): StatusLine | undefined {
+function presentLineOf(state: StateView, problems: readonly Problem[]): StatusLine | undefined {
   const now = problems.filter(({ when }) => when === 'now');
-  if (now.length === 0) return describeRivals({ nodes, mutex });
-  return { text: describeOngoing(now, { checkDelayUs }), tone: worstOf(now.map(({ severity }) => severity)) };
+  const tone = worstOf(now.map(({ severity }) => severity));
+  const [rivals] = tone === 'bad' ? [] : findRivals(state);
+  return rivals ?? (now.length === 0 ? undefined : { text: describeOngoing(now, state), tone });
 }
 
 /** The worst earlier violations that no fault explains, if there are any. */
@@ -46,29 +42,31 @@ function joinLines(...lines: readonly (StatusLine | undefined)[]): StatusLine {
 }
 
 /** The Overview's line. There is none while nothing is violated. */
-export function violationLineOf(state: Checked): StatusLine | undefined {
-  // What the console saw around a stall of its own is no sign of a bug.
-  const problems = problemsOf(summarisedVerdictsOf(state)).filter(
-    ({ cause }) => cause?.assumption !== 'awake-observer',
-  );
+export function violationLineOf(state: StateView): StatusLine | undefined {
+  const problems = summarisedProblemsOf(state);
   const line = joinLines(presentLineOf(state, problems), pastLineOf(problems));
   return line.text === '' ? undefined : line;
 }
 
 /** The title of the Verdicts view: the result of the last check, and any earlier violation that no fault explains. */
-export function verdictLineOf(state: Checked): StatusLine {
+export function verdictLineOf(state: StateView): StatusLine {
   if (state.verdicts.length === 0) return { text: 'No invariant has been checked yet.', tone: 'plain' };
-  const problems = problemsOf(state.verdicts);
+  const problems = summarisedProblemsOf(state);
   return joinLines(presentLineOf(state, problems) ?? heldLineOf(state, problems), pastLineOf(problems));
 }
 
-function heldLineOf(state: Checked, problems: readonly Problem[]): StatusLine {
-  const { verdicts, checkDelayUs, nodes = [], leader = null, setup = null } = state;
+function heldLineOf(state: StateView, problems: readonly Problem[]): StatusLine {
+  const { verdicts, checkDelayUs } = state;
   // The invariant that the clocks meet allows several rounds, but an obstacle is known at once.
-  if (judgeClocks({ nodes, leader, setup }).kind === 'stuck') return { text: 'The clocks need fixing.', tone: 'warn' };
+  if (judgeClocks(state).kind === 'stuck') return { text: 'The clocks need fixing.', tone: 'warn' };
   const hold = checkDelayUs > 0 ? `held ${describeDuration(checkDelayUs)} ago` : 'hold';
   const undecided = problems.filter(({ when }) => when === 'undecided').length;
-  return undecided > 0
-    ? { text: `${undecided} of ${verdicts.length} invariants cannot be decided, and the rest ${hold}.`, tone: 'plain' }
+  if (undecided > 0)
+    return {
+      text: `${undecided} of ${verdicts.length} invariants cannot be decided, and the rest ${hold}.`,
+      tone: 'plain',
+    };
+  return skippedVerdictsOf(state).length > 0
+    ? { text: `Some checks were skipped, and the other invariants ${hold}.`, tone: 'plain' }
     : { text: `All ${verdicts.length} invariants ${hold}.`, tone: 'good' };
 }

@@ -1,7 +1,9 @@
 /** Says whether one part of the cluster needs attention: its clocks, its elections or its lock. */
 
-import { problemsOf, worstOf } from '../../../../shared/checkers/standing.ts';
+import { worstOf } from '../../../../shared/checkers/standing.ts';
+import { summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { findRivals } from '../../../../shared/monitor/frames/rivals.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';
 import { describeFault } from '../../text/faults.ts';
@@ -25,24 +27,23 @@ export interface PartStatus extends StatusLine {
  * `problem` is a clause for what the view itself sees. It comes first, because a checker tolerates much that a fault
  * causes, and its verdicts arrive only once a second.
  */
-export function partStatusOf(
-  state: Pick<StateView, 'verdicts' | 'checkDelayUs'>,
-  part: Part,
-  problem?: string,
-): PartStatus {
+export function partStatusOf(state: StateView, part: Part, problem?: string): PartStatus {
+  const rivals = findRivals(state);
+  const own =
+    rivals.find((one) => one.part === part) ??
+    (problem === undefined ? undefined : { text: `${problem}.`, tone: 'warn' as const });
+  const seen = own ?? rivals[0];
   const { name, rules } = parts[part];
   // Every view shows a bug. Two leaders are the cause of what a view sees in its own part.
-  const problems = problemsOf(state.verdicts).filter(
+  const problems = summarisedProblemsOf(state).filter(
     ({ verdict, severity, of: { rule } }) =>
       severity !== 'good' &&
-      (verdict === 'bug' || rules.test(rule) || (rule === 'election.one-leader' && problem !== undefined)),
+      (verdict === 'bug' || rules.test(rule) || (rule === 'election.one-leader' && own !== undefined)),
   );
-  const ongoing = problems.filter(
-    ({ when, verdict }) => when === 'now' && (problem === undefined || verdict === 'bug'),
-  );
-  const tone = worstOf([problem === undefined ? 'good' : 'warn', ...problems.map(({ severity }) => severity)]);
+  const ongoing = problems.filter(({ when, verdict }) => when === 'now' && (own === undefined || verdict === 'bug'));
+  const tone = worstOf([seen?.tone ?? 'good', ...problems.map(({ severity }) => severity)]);
   const sentences = [
-    tone === 'good' || tone === 'plain' ? `No problems with ${name}.` : problem && `${problem}.`,
+    tone === 'good' || tone === 'plain' ? `No problems with ${name}.` : seen?.text,
     describeOngoing(ongoing, state),
     ongoing[0]?.verdict !== 'bug' && describeUnexplained(problems),
   ];

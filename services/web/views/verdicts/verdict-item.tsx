@@ -9,6 +9,7 @@ import {
   type Verdict,
 } from '../../../../shared/checkers/verdict.ts';
 import { type Assumption, assumptions } from '../../../../shared/core/assumptions.ts';
+import { isSkipped } from '../../../../shared/monitor/frames/caveats.ts';
 import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
 import { toLogSentence, toWebSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
 import { StatusIcon } from '../../components/widgets/icons.tsx';
@@ -90,10 +91,10 @@ export function Cause({ isPast, ...judgement }: Judgement & { readonly isPast?: 
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
   if (verdict !== 'inconclusive' && verdict !== 'at-risk')
     return <span class="soft">{nameCauses(judgement, { when: isPast ? ' at that time' : '' })}.</span>;
-  const label = verdict === 'inconclusive' ? 'It is unclear whether this is a bug, because' : 'But';
+  const doubt = isSkipped(judgement) ? 'The check was skipped' : 'It is unclear whether this is a bug';
   return (
     <span class="soft">
-      {label} {cause.description}.
+      {verdict === 'inconclusive' ? `${doubt}, because` : 'But'} {cause.description}.
     </span>
   );
 }

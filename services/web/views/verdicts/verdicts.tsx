@@ -1,14 +1,17 @@
 /** The Verdicts view: what is violated, what was violated earlier and what holds, beside the faults that led to it. */
 
-import { type Problem, problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
+import { type Problem, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
+import { withoutOutdated } from '../../../../shared/monitor/frames/rivals.ts';
 import type { Tone } from '../../../../shared/monitor/steps/event-sentences.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
 import { canShowInstant, showInstant } from '../../data/control/past-links.ts';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import { nameOf, store } from '../../data/state/model.ts';
+import { violationTitleOf } from '../../text/violation-titles.ts';
 import { useCoarseInstant } from '../overview/picture.tsx';
 import { verdictLineOf } from '../overview/summary-lines.ts';
 import { type Effects, groupByCause } from './effects.ts';
@@ -20,15 +23,22 @@ export function Verdicts() {
   // This hook also keeps the displayed state up to date, which no playback control does in this view.
   const atUs = useCoarseInstant();
   const incidents = incidentsAt(store, atUs, nameOf);
-  const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
-  const { undecided, atRisk, held } = splitByStanding(verdicts);
-  const problems = problemsOf(verdicts);
-  const { text, tone } = verdictLineOf({ ...store.shown.value, verdicts, checkDelayUs });
+  const state = store.shown.value;
+  if (state === undefined) return null;
+  const { atRisk, held } = splitByStanding(withoutOutdated(state));
+  const problems = summarisedProblemsOf(state);
+  const { text, tone } = verdictLineOf(state);
   const risks = atRisk.map(describeCauseOf);
-  const doubts = undecided.map(describeCauseOf);
+  const undecided = problems.flatMap(({ when, of }) => (when === 'undecided' ? of : []));
+  const skipped = skippedVerdictsOf(state);
   const earlier = problems.filter(({ when }) => when === 'earlier');
   const expected = earlier.filter(({ verdict }) => verdict === 'expected-violation');
-  const other = held.length < verdicts.length ? 'other ' : '';
+  const subject = pluralise(held.length, held.length < state.verdicts.length ? 'other invariant' : 'invariant');
+  // The title's "all hold" includes those that were violated earlier.
+  const [one, several] =
+    tone === 'good' && earlier.length > 0
+      ? ['has no recorded violation', 'have no recorded violation']
+      : ['holds', 'hold'];
   return (
     <div class="verdicts-view">
       <section class="panel" aria-labelledby="verdicts-title">
@@ -42,7 +52,12 @@ export function Verdicts() {
         <Invariants
           tone="plain"
           verdicts={undecided}
-          text={`${pluralise(undecided.length, 'invariant')} cannot be decided because ${doubts[0]}`}
+          text={`${pluralise(undecided.length, 'invariant')} cannot be decided because ${describeCauseOf(undecided[0])}`}
+        />
+        <Invariants
+          tone="plain"
+          verdicts={skipped}
+          text={`${pluralise(skipped.length, 'check was', 'checks were')} skipped`}
         />
         <Invariants
           tone="warn"
@@ -50,10 +65,10 @@ export function Verdicts() {
           text={`${pluralise(atRisk.length, 'invariant holds but is', 'invariants hold but are')} at risk, ${new Set(risks).size > 1 ? 'for example ' : ''}because ${risks[0]}`}
         />
         <Invariants
-          tone={tone === 'good' || held.length < verdicts.length ? 'good' : 'plain'}
+          tone={tone === 'good' ? 'good' : 'plain'}
           verdicts={held}
           isOpen={problems.every(({ when }) => when === 'undecided')}
-          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
+          text={`${subject} ${held.length === 1 ? one : several}`}
         />
       </section>
       <Incidents incidents={incidents.slice(-maxIncidents)} />
@@ -61,7 +76,8 @@ export function Verdicts() {
   );
 }
 
-const describeCauseOf = ({ cause }: Verdict): string => (cause ? cause.description : 'an assumption is broken');
+const describeCauseOf = (verdict: Verdict | undefined): string =>
+  verdict?.cause?.description ?? 'an assumption is broken';
 
 const Violations = ({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) =>
   problems.length === 0 ? null : (
@@ -87,7 +103,8 @@ const EarlierEffects = ({ groups }: { readonly groups: readonly Effects[] }) =>
             <span class="line-1">
               <statusIcons.warn />
               <strong>{cause}</strong> {atUs !== undefined && <span class="when">{ageOf(atUs)}</span>}
-            </span>
+            </span>{' '}
+            <span>{problems.map(({ of }) => violationTitleOf(of.rule)).join('. ')}.</span>
           </summary>
           <div>
             {problems.map((problem) => (
@@ -126,7 +143,7 @@ function Invariants({ tone, text, verdicts, isOpen = false }: InvariantsProps) {
 const maxIncidents = 10;
 
 function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
-  const status = store.shown.value && currentStatusSentence();
+  const status = currentStatusSentence();
   return (
     <section class="panel incidents" aria-labelledby="incidents-title">
       <h2 id="incidents-title">What happened</h2>

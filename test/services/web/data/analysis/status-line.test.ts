@@ -71,7 +71,7 @@ it('reports several holders of the lock before any other problem', () => {
   const holds = { mutex: { state: 'held', entries: 1, waitingFor: [], token: null } };
   const nodes = [nodeView('kmc', { boundUs: null }, holds), nodeView('mit', {}, holds)];
   expect(statusLineOf(stateView({ nodes }), () => undefined, 0)).toEqual({
-    text: expect.stringMatching(/^kmc and mit hold the lock[^.]*\.$/),
+    text: expect.stringMatching(/^kmc and mit hold the lock[^.]*\. That violates mutual exclusion\.$/),
     tone: 'bad',
   });
   expect(textOf({ nodes, leader: null })).toMatch(/^kmc and mit hold the lock.* no leader/);

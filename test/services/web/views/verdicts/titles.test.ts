@@ -1,11 +1,13 @@
 /** The title of the Verdicts view says first whether anything is wrong now. */
 import { expect, it } from 'vitest';
+import { formatStatus, plain } from '../../../../../services/lab/terminal/table.ts';
 import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
 import { invariantDescriptions } from '../../../../../services/web/text/invariants.ts';
 import { violationTitles } from '../../../../../services/web/text/violation-titles.ts';
 import { verdictLineOf, violationLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
-import { stateView } from '../../../../helpers/unit/frames.ts';
+import { withoutOutdated } from '../../../../../shared/monitor/frames/rivals.ts';
+import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 
 const [held, atRisk, undecided] = [{ verdict: 'holds' }, { verdict: 'at-risk' }, { verdict: 'inconclusive' }];
 const earlier = { verdict: 'expected-violation', isViolated: true };
@@ -43,7 +45,9 @@ it('has a title for the violation of each invariant', () =>
   expect(Object.keys(violationTitles).sort()).toEqual(Object.keys(invariantDescriptions).sort()));
 
 it.each([held, now])('gives the age of a late check (%#)', (kind) =>
-  expect(verdictLineOf({ verdicts: [{ ...kind, rule: 'mutex.a' }], checkDelayUs: 2e6 }).text).toContain('2 s ago'),
+  expect(verdictLineOf(stateView({ verdicts: [{ ...kind, rule: 'mutex.a' }], checkDelayUs: 2e6 })).text).toContain(
+    '2 s ago',
+  ),
 );
 
 it('shows an earlier bug in the views of the other parts too', () => {
@@ -61,12 +65,45 @@ it.each([
   expect(violationLineOf(stateView({ verdicts }))?.text).toBe(text);
 });
 
+/** The summary of each screen of the page. */
+const summariesOf = (state) => [
+  verdictLineOf(state),
+  violationLineOf(state),
+  statusLineOf(state, () => undefined, 0),
+  ...['clock', 'election', 'lock'].map((part) => partStatusOf(state, part)),
+];
+const terminalOf = (state) => formatStatus(state, { rows: 99, columns: 200, paint: plain }).join('\n');
+const leads = (name) => ({ leader: name });
+
 it.each([
-  [(name) => ({ leader: name }), 'warn', /^kmc and mit lead .* violation if it lasts/],
-  [() => ({ mutex: { state: 'held' } }), 'bad', /^kmc and mit hold the lock .* violates/],
-])('is not green with two leaders or holders, although every verdict holds (%#)', (fieldsOf, tone, text) => {
-  const nodes = ['kmc', 'mit'].map((name) => ({ name, up: true, state: 'running', ...fieldsOf(name) }));
-  const state = stateView({ verdicts: [held], nodes });
-  const line = { tone, text: expect.stringMatching(text) };
-  expect([verdictLineOf(state), violationLineOf(state)]).toEqual([line, line]);
+  ['election.one-leader', leads, 'classic', 'warn', /kmc and mit are leaders .* violation if it lasts/],
+  ['election.one-lease', leads, 'safe', 'warn', /kmc and mit are leaders .* violation if .* lease/],
+  ['mutex.exclusion', () => ({ mutex: { state: 'held' } }), 'classic', 'bad', /kmc and mit hold the lock .* violates/],
+])(
+  'no screen is green while two nodes contradict %s, although its verdict holds',
+  (rule, fieldsOf, mode, tone, text) => {
+    const nodes = ['kmc', 'mit'].map((name) => nodeView(name, {}, fieldsOf(name)));
+    const verdicts = [rule, 'clock.bound'].map((one) => ({ ...held, rule: one }));
+    const state = stateView({ verdicts, nodes, leader: 'mit', setup: { mode } });
+    for (const line of summariesOf(state)) expect(line).toMatchObject({ tone, text: expect.stringMatching(text) });
+    expect(terminalOf(state)).toMatch(text);
+    expect(terminalOf(state)).not.toMatch(/invariants? holds?/);
+    expect(withoutOutdated(state)).toEqual([verdicts[1]]);
+    // A milder violation does not hide them.
+    expect(verdictLineOf({ ...state, verdicts: [{ ...now, rule: 'clock.bound' }] }).text).toMatch(text);
+  },
+);
+
+it.each([
+  [{ isBusy: true }, undefined],
+  [{}, { assumption: 'awake-observer' }],
+  [{}, { assumption: 'no-long-pause' }],
+])('no screen suggests a bug after a stall (%#)', (fields, cause) => {
+  const verdicts = ['clock.bound', 'election.agreement', 'mutex.votes'].flatMap((rule) => [
+    { ...undecided, rule, cause },
+    { ...undecided, rule: `${rule}2`, cause, isViolated: true },
+  ]);
+  const lines = summariesOf(stateView({ verdicts, ...fields }));
+  expect(lines.map((line) => line?.text).join()).not.toMatch(/bug|decided|violated/);
+  expect(lines[0]).toEqual({ tone: 'plain', text: expect.stringMatching(/^Some checks were skipped/) });
 });
