@@ -50,11 +50,13 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
   }
 
   /** Ends a node's leadership, after checking its overlap with others up to now. */
-  function end({ node, trueUs }: HistoryEvent): void {
+  function end(event: HistoryEvent): void {
+    const { node, trueUs } = event;
     if (!leaderships.has(node)) return;
     const overlap = overlapAt((trueUs - 1) as TrueTime);
     maxOverlap = overlapAt(trueUs).longest;
-    for (const violation of overlap.violations) findings.record(violation);
+    // The search for a cause prefers the nodes at the end of a proof.
+    for (const violation of overlap.violations) findings.record({ ...violation, proof: [event, ...violation.proof] });
     if (overlap.violations.length > 0 && !isCounted) [occasions, isCounted] = [occasions + 1, true];
     leaderships.delete(node);
     if (leaderships.size < 2) isCounted = false;

@@ -128,7 +128,8 @@ describe('election.one-leader', () => {
       evidence: [expect.objectContaining({ node: 5 }), expect.objectContaining({ node: 3 })],
     });
     expect(two().after(2_300).follows(5, 3, 2).after(9_000).found('one-leader')).toBe('holds');
-    expect(two().after(2_400).follows(5, 3, 2).found('one-leader')).toBe('bug');
+    const ended = two().after(2_400).follows(5, 3, 2).verdict('one-leader');
+    expect([ended.verdict, ended.evidence.map(({ node }) => node)]).toEqual(['bug', [5, 3, 5]]);
     expect(two().after(2_300).stops(5).after(9_000).found('one-leader')).toBe('holds');
   });
   it('counts a repeated announcement as the same leadership', () => {
