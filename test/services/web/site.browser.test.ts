@@ -214,7 +214,7 @@ describe('the site', () => {
       .locator('> details', { hasText: 'More than one leader' })
       .getByText(/^The network was partitioned/)
       .click();
-    await earlier.getByText('More than one leader').waitFor();
+    await earlier.getByText('More than one leader', { exact: true }).waitFor();
     await page.getByText('The partition ended').waitFor();
     await page.getByRole('heading', { name: /^All \d+ invariants hold\.$/ }).waitFor();
     await page.close();

@@ -5,6 +5,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { splitByStanding } from '../../../../shared/checkers/standing.ts';
+import { findRivals } from '../../../../shared/monitor/frames/rivals.ts';
 import { copyText } from '../../components/input/clipboard.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
@@ -17,7 +18,7 @@ import {
   writeSavedRun,
 } from '../../data/simulation/experiment/shared-run.ts';
 import { chooseRun, compareWith, differenceFromShared, experiment, runResult } from '../../data/simulation/source.ts';
-import { currentUrlState, runText } from '../../data/state/model.ts';
+import { currentUrlState, runText, store } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
 import { isReportOpen } from '../report/open-report.ts';
@@ -28,6 +29,7 @@ export function RunResultPanel() {
   const result = runResult.value;
   if (result === undefined) return <p class="soft">The simulation is still running…</p>;
   const { wrongNow, wrongEarlier, undecided } = splitByStanding(result.verdicts);
+  const hasRivals = store.shown.value !== undefined && findRivals(store.shown.value).length > 0;
   const violations = [...wrongNow, ...wrongEarlier];
   return (
     <section aria-label="Result">
@@ -56,7 +58,7 @@ export function RunResultPanel() {
             </span>
           </li>
         ))}
-        {violations.length + undecided.length === 0 && (
+        {violations.length + undecided.length === 0 && !hasRivals && (
           <li class="good">
             <statusIcons.good />
             all {result.verdicts.length} invariants held
