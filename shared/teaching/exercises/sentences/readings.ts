@@ -81,11 +81,13 @@ export function restateTimes(question: GivenTimes): Readings {
   const time = (us: number) => formatTime(question, us);
   const column = (flag: Flag, noun: string, write: (exchange: Exchange) => string): string =>
     countAndList(
-      exchanges.map((each, i) => withName((names ?? labels.get(flag))?.[i], write(each))),
+      exchanges.map((each, i) =>
+        withName((exchanges.length > 1 ? (names ?? labels.get(flag)) : undefined)?.[i], write(each)),
+      ),
       noun,
     );
   const clients = exchanges.map(({ sentUs, roundTrip }, i) =>
-    sentUs === undefined ? `${names?.[i]}` : `${names?.[i]} with T1 = ${time(sentUs + roundTrip)}`,
+    sentUs === undefined ? `${names?.[i]}` : `${names?.[i]} = ${time(sentUs + roundTrip)}`,
   );
   return {
     ...(names && { clients: countAndList(clients, 'client') }),

@@ -21,6 +21,7 @@ it.each([
     { 'round-trip': /22 ms, 20 ms$/, 'min-delay': /^8 ms for the request, 6 ms/ },
   ],
   ['cristian', { t0: '8:00:01', 'round-trip': '6s', 'server-time': '7:59:40' }, {}],
+  ['cristian', { clients: 'PC=10:00:05', 'round-trip': '800 ms', 'server-time': '10:00:00' }, {}],
   ['berkeley', { clocks: 'Master=3:00\nkmc = 3:15, MIT=3:25' }, {}],
   ['cristian', { 'round-trip': '20,5', 'server-time': '7, 9' }, { 'round-trip': /^2 round trips: 20, 5$/ }],
   [
