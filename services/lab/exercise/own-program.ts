@@ -20,7 +20,8 @@ import type { Account } from '../../../shared/teaching/exercises/program/account
 import type { ProgramSetting } from '../../../shared/teaching/exercises/program/old-clock.ts';
 import { playTask } from '../../../shared/teaching/exercises/program/play.ts';
 import { toProgramEntry } from '../../../shared/teaching/exercises/program/report.ts';
-import { type ProgramTask, toProgramTask } from '../../../shared/teaching/exercises/program/task.ts';
+import { toProgramTask } from '../../../shared/teaching/exercises/program/task.ts';
+import type { ProgramTask } from '../../../shared/teaching/exercises/program/types.ts';
 import { type OutputRemark, writeRecord } from '../../../shared/teaching/exercises/record.ts';
 import { writeWorkedAnswer } from '../../../shared/teaching/exercises/report.ts';
 import { simulateTask } from '../../../shared/teaching/exercises/simulate.ts';

@@ -1,6 +1,5 @@
 /** Writes lengths of time as the question does: with units, or as plain numbers, which count as seconds. */
 import { formatClock, formatLength, formatOperand, formatSigned, formatTwelveHourClock } from './format.ts';
-import type { Notation } from './reader/times.ts';
 
 export interface Units {
   /** Without a sign. */
@@ -22,6 +21,9 @@ const plainNumbers: Units = {
 };
 
 export const unitsOf = ({ isPlain }: { readonly isPlain: boolean }): Units => (isPlain ? plainNumbers : timeUnits);
+
+/** `15:25`, `3:25 PM`, or `1500ms` and plain numbers. */
+export type Notation = '24-hour' | '12-hour' | 'duration';
 
 /** How a question writes the readings of its clocks. */
 export interface TimeStyle {

@@ -22,7 +22,7 @@ import type { OutputRemark } from '../record.ts';
 import type { Diagram, Mark, Message } from '../types.ts';
 import { type ProgramSetting, remarkOnOldClock } from './old-clock.ts';
 import { judgeSteps, type Outcome } from './outcome.ts';
-import type { ProgramTask } from './task.ts';
+import type { ProgramTask } from './types.ts';
 
 export interface Account extends Pick<Outcome, 'isCorrect' | 'result'> {
   /** The lines that the program printed, each after the name of its node. */

@@ -14,7 +14,7 @@ import { type GivenTimes, readCristian } from '../reader/cristian.ts';
 import { readQuestion } from '../reader/index.ts';
 import type { Task } from '../types.ts';
 import type { TimeStyle } from '../units.ts';
-import type { AdaptedTask } from './task.ts';
+import type { AdaptedTask } from './types.ts';
 
 /** The assignments promise that no message takes longer, so a correct program may have short timeouts. */
 const maxDelay = milliseconds(24);

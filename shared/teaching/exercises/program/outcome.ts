@@ -6,7 +6,7 @@ import { formatLength } from '../format.ts';
 import { ascending, type Namer, processNamer } from '../processes.ts';
 import type { Lane } from '../types.ts';
 import { formatReading, unitsOf } from '../units.ts';
-import type { ClockGoal, ProgramTask } from './task.ts';
+import type { ClockGoal, ProgramTask } from './types.ts';
 
 export interface Outcome {
   readonly isCorrect: boolean;

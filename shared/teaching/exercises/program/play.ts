@@ -4,7 +4,8 @@ import { type Account, describeRun } from './account.ts';
 import type { ProgramSetting } from './old-clock.ts';
 import { judgeSteps } from './outcome.ts';
 import { type RunProgram, runTask } from './runs.ts';
-import { type ProgramTask, toProgramTask } from './task.ts';
+import { toProgramTask } from './task.ts';
+import type { ProgramTask } from './types.ts';
 
 /** The assignment `berkeley` lets a program leave out clocks that are further apart than this. */
 const keptSpreadUs = 400_000;

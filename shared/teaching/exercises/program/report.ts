@@ -3,7 +3,7 @@ import { printable, printableLines } from '../../../core/text/printable.ts';
 import { type Entry, keepTogether, type ReportSource, tag, writeGiven } from '../record.ts';
 import { outputClass, type WorkedAnswer, writeFigure, writeInput } from '../report.ts';
 import type { Account } from './account.ts';
-import type { ProgramTask } from './task.ts';
+import type { ProgramTask } from './types.ts';
 
 export interface SourceFile {
   readonly name: string;
@@ -42,8 +42,7 @@ export const writeSources = (sources: readonly SourceFile[]): readonly string[] 
     tag('pre', printableLines(text.trimEnd()).join('\n'), 'scrolls'),
   ]);
 
-export const describeCheck = (check: OwnWork['check']): string =>
-  'reason' in check ? check.reason : check.summary.replace(/^[^:]*/, 'Check');
+export const describeCheck = (check: OwnWork['check']): string => ('reason' in check ? check.reason : check.summary);
 
 export const writeCheck = (check: OwnWork['check']): string =>
   keepTogether(

@@ -3,7 +3,7 @@ import { microseconds, sum, type TrueTime } from '../../../core/time.ts';
 import type { HistoryEvent } from '../../../runtime/history.ts';
 import type { Scenario } from '../../../simulation/scenario/scenario.ts';
 import type { ProgramRun, ProgramRunOptions } from '../../../simulation/simulator/run-program.ts';
-import type { ClientExchange, ProgramTask } from './task.ts';
+import type { ClientExchange, ProgramTask } from './types.ts';
 
 export type RunProgram = (scenario: Scenario, options: ProgramRunOptions) => ProgramRun;
 

@@ -1,9 +1,10 @@
 /** Reads the times of a question on NTP: four for each exchange. */
 import type { Input } from '../fields.ts';
+import type { Notation } from '../units.ts';
 import { maxExchanges } from './cristian.ts';
 import { type Form, InputError, mismatch, type Read, requireCount, textOr } from './form.ts';
 import { type Entry, splitList, splitRows } from './list.ts';
-import { askAboutNoon, differenceOf, type Notation, notationOf, parseTime } from './times.ts';
+import { askAboutNoon, differenceOf, notationOf, parseTime } from './times.ts';
 import { ntpEpochSeconds } from './timestamp.ts';
 import { askAboutDecimals, isNumber, joinValues, type Rewrite, readValues, withoutSpaces } from './values.ts';
 

@@ -2,6 +2,7 @@
 import { type Duration, microseconds } from '../../../core/time.ts';
 import type { Flag } from '../fields.ts';
 import { dayUs, halfDay } from '../format.ts';
+import type { Notation } from '../units.ts';
 import { parseLength, parsePlainNumber } from './duration.ts';
 import { type Form, InputError } from './form.ts';
 import { type CalendarDate, expandTimestamp, isTimestamp, splitDate } from './timestamp.ts';
@@ -16,9 +17,6 @@ export interface Time {
   readonly notation: Notation;
   readonly date?: CalendarDate | undefined;
 }
-
-/** `15:25`, `3:25 PM`, or `1500ms` and plain numbers. */
-export type Notation = '24-hour' | '12-hour' | 'duration';
 
 const hourUs = 3_600e6;
 const amOrPm = /\s*([ap])\.?\s?m\.?$/i;
