@@ -1,11 +1,15 @@
 /** Draws nodes on a ring, and messages between them, as a whole SVG document. Lengths are in pixels. */
 
+import { sine } from '../../core/maths.ts';
 import {
   type Box,
   createLabelPlacer,
   type Line,
+  lengthOf,
+  type Point,
   placesAround,
   textWidth,
+  upwards,
   wrapText,
 } from '../../simulation/diagram/labels.ts';
 import { type Attributes, element, escapeXml } from '../../simulation/diagram/markup.ts';
@@ -23,7 +27,6 @@ interface RingStyle {
   readonly isBare?: boolean;
 }
 
-type Point = Pick<Box, 'x' | 'y'>;
 type RingNode = RingPicture['nodes'][number];
 type RingArrow = RingPicture['arrows'][number];
 type TextLine = readonly [text: string, style: Attributes];
@@ -47,13 +50,13 @@ export function drawRing(picture: Omit<RingPicture, 'kind'>, style: RingStyle): 
   const middle = { x: width / 2, y: (height + queueHeight) / 2 };
 
   function centreOf(node: number): Point {
-    const angle = (2 * Math.PI * nodes.findIndex(({ id }) => id === node)) / nodes.length;
-    return { x: middle.x + radiusX * Math.sin(angle), y: middle.y - radiusY * Math.cos(angle) };
+    const turns = nodes.findIndex(({ id }) => id === node) / nodes.length;
+    return { x: middle.x + radiusX * sine(turns), y: middle.y - radiusY * sine(turns + 0.25) };
   }
   function lineOf({ from, to }: RingArrow): Line {
     const a = centreOf(from);
     const b = centreOf(to);
-    const share = (radius + 3) / (Math.hypot(b.x - a.x, b.y - a.y) || 1);
+    const share = (radius + 3) / (lengthOf(b.x - a.x, b.y - a.y) || 1);
     const dx = share * (b.x - a.x);
     const dy = share * (b.y - a.y);
     return { x1: a.x + dx, y1: a.y + dy, x2: b.x - dx, y2: b.y - dy };
@@ -93,7 +96,7 @@ export function drawRing(picture: Omit<RingPicture, 'kind'>, style: RingStyle): 
       ? [...wrap(caption, { fill }), ...wrap(detail, { fill, 'font-weight': 400 })]
       : wrap([caption, detail].filter(Boolean).join(', '), { fill });
     if (lines.length === 0) return '';
-    const direction = isBeside ? Math.atan2(0, at.x - middle.x) : Math.atan2(at.y - middle.y, 0);
+    const direction = isBeside ? { x: at.x - middle.x, y: 0 } : { x: 0, y: at.y - middle.y };
     return drawLabel(lines, place(placesAround(at, sizeOf(lines), direction, [radius + 6, radius + fontSize])), at);
   }
 
@@ -104,7 +107,7 @@ export function drawRing(picture: Omit<RingPicture, 'kind'>, style: RingStyle): 
     const { x1, y1, x2, y2 } = lineOf(arrow);
     const at = { x: (x1 + x2) / 2, y: (y1 + y2) / 2 };
     const lines: readonly TextLine[] = [[text, arrow.isFaint ? { fill: colour('soft'), 'font-weight': 400 } : {}]];
-    const places = placesAround(at, sizeOf(lines), Math.atan2(x2 - x1, y1 - y2), [8, fontSize]);
+    const places = placesAround(at, sizeOf(lines), { x: y1 - y2, y: x2 - x1 }, [8, fontSize]);
     const box = place(places, arrow.isFaint);
     return box.isOmitted ? '' : drawLabel(lines, box, at);
   }
@@ -112,7 +115,7 @@ export function drawRing(picture: Omit<RingPicture, 'kind'>, style: RingStyle): 
   function drawCentre(text: string): string {
     const lines = wrapText(text, 2 * (radiusX - radius), fontSize).map((line): TextLine => [line, {}]);
     const size = sizeOf(lines);
-    const box = place([{ ...middle, ...size }, ...placesAround(middle, size, 0, [0, fontSize, 2 * fontSize])]);
+    const box = place([{ ...middle, ...size }, ...placesAround(middle, size, upwards, [0, fontSize, 2 * fontSize])]);
     return drawLabel(lines, box, box);
   }
 
@@ -131,7 +134,7 @@ export function drawRing(picture: Omit<RingPicture, 'kind'>, style: RingStyle): 
   /** The token lies on the inner edge of its node. */
   function drawToken(node: number): string {
     const { x, y } = centreOf(node);
-    const share = (1.15 * radius) / Math.hypot(middle.x - x, middle.y - y);
+    const share = (1.15 * radius) / lengthOf(middle.x - x, middle.y - y);
     const at = { cx: x + share * (middle.x - x), cy: y + share * (middle.y - y) };
     return element('circle', { class: 'token', ...at, r: 0.4 * radius, stroke: colour('panel'), 'stroke-width': 3 });
   }

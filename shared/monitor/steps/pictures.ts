@@ -54,10 +54,8 @@ export interface RingPicture {
   readonly isUnlinked?: boolean;
   /** The node that has the token. */
   readonly tokenAt?: number | undefined;
-  /** A queue above its owner, with its first node on the left. */
-  readonly queue?:
-    | { readonly title: string; readonly owner?: number | undefined; readonly nodes: readonly LessonNode[] }
-    | undefined;
+  /** A queue above the ring, with its first node on the left. */
+  readonly queue?: { readonly title: string; readonly nodes: readonly LessonNode[] } | undefined;
   /** A text in the middle of the ring. */
   readonly centre?: string | undefined;
 }

@@ -1,6 +1,6 @@
 /** Draws a step diagram as SVG. An arrow has the colour of its sender. Lengths are in pixels. */
 
-import { type Box, createLabelPlacer, type Line, placesAround, textWidth, xAt } from './labels.ts';
+import { type Box, createLabelPlacer, type Line, placesAround, textWidth, upwards, xAt } from './labels.ts';
 import { type Attributes, element, escapeXml } from './markup.ts';
 import { drawArrow, drawBar, type Palette } from './shapes.ts';
 import type { Lane, Layout, PlacedArrow, PlacedBar, PlacedMark } from './types.ts';
@@ -40,7 +40,8 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   // Without headings, the texts of the marks need space above the first lane and below the last.
   const top = headings === undefined ? textHeight + 10 : raisedHeight + 2 * textHeight + 8;
   const hasTextBelow = headings === undefined || marks.some(({ effect }) => effect !== undefined);
-  const bottom = (hasTextBelow ? textHeight + 10 : Math.max(10, textHeight / 2 + 2)) + (times === undefined ? 0 : textHeight + 4);
+  const bottom =
+    (hasTextBelow ? textHeight + 10 : Math.max(10, textHeight / 2 + 2)) + (times === undefined ? 0 : textHeight + 4);
   const gaps = Math.max(1, lanes.length - 1);
   const laneHeight = Math.max(
     laneHeights.min * fontSize,
@@ -83,7 +84,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   ): string {
     const [first] = places;
     // A label that must be shown may move away from its places, if other labels have taken them.
-    const further = isOptional || isDense ? [] : placesAround(first, first, -Math.PI / 2, [0, textHeight]);
+    const further = isOptional || isDense ? [] : placesAround(first, first, upwards, [0, textHeight]);
     const near = place(places, true);
     const box = near.isOmitted && further.length > 0 ? place([first, ...further]) : near;
     if (box.isOmitted) return '';

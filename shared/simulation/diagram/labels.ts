@@ -1,5 +1,7 @@
 /** Finds free places for the labels of a picture. Lengths are in pixels. */
 
+import { sine } from '../../core/maths.ts';
+
 const widthOf = (character: string): number =>
   /[mwMW+−…]/.test(character)
     ? 1
@@ -20,10 +22,15 @@ export interface Line {
   readonly y2: number;
 }
 
-/** `x` and `y` are the centre. */
-export interface Box {
+export interface Point {
   readonly x: number;
   readonly y: number;
+}
+
+export const lengthOf = (x: number, y: number): number => Math.sqrt(x * x + y * y);
+
+/** `x` and `y` are the centre. */
+export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
@@ -39,28 +46,34 @@ export function crosses(line: Line, { x, y, width, height }: Box): boolean {
   return Math.max(...ends) > x - width / 2 && Math.min(...ends) < x + width / 2;
 }
 
-/** Clockwise and anticlockwise in turn, in steps of a sixteenth of a circle. */
-const turns = Array.from({ length: 16 }, (_, i) => (Math.PI / 8) * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
+/** Clockwise and anticlockwise alternately, in sixteenths of a turn. */
+const rotations = Array.from({ length: 16 }, (_, i) => (Math.ceil(i / 2) / 16) * (i % 2 === 0 ? 1 : -1)).map(
+  (turns) => ({ sin: sine(turns), cos: sine(turns + 0.25) }),
+);
 
-/**
- * The places of a label round a point or a disc, at each of some distances from its centre. The first lies in
- * `direction`, an angle in radians from the right, clockwise.
- */
+export const upwards: Point = { x: 0, y: -1 };
+
+/** The places of a label round a point, at each of some distances from it. The first lies in `direction`. */
 export function placesAround(
-  anchor: Pick<Box, 'x' | 'y'>,
+  anchor: Point,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  direction: number,
+  direction: Point,
   distances: readonly [number, ...number[]],
 ): readonly [Box, ...Box[]] {
+  const length = lengthOf(direction.x, direction.y) || 1;
+  const directions = rotations.map(({ sin, cos }) => ({
+    x: (cos * direction.x - sin * direction.y) / length,
+    y: (sin * direction.x + cos * direction.y) / length,
+  }));
   /** The label touches the circle with a corner, or with the middle of an edge. */
   const sideOf = (share: number): number => Math.max(-1, Math.min(1, 4 * share)) / 2;
-  const at = (distance: number, angle: number): Box => ({
-    x: anchor.x + distance * Math.cos(angle) + width * sideOf(Math.cos(angle)),
-    y: anchor.y + distance * Math.sin(angle) + height * sideOf(Math.sin(angle)),
+  const at = (distance: number, { x, y }: Point): Box => ({
+    x: anchor.x + distance * x + width * sideOf(x),
+    y: anchor.y + distance * y + height * sideOf(y),
     width,
     height,
   });
-  return distances.flatMap((distance) => turns.map((turn) => at(distance, direction + turn))) as [Box, ...Box[]];
+  return distances.flatMap((distance) => directions.map((one) => at(distance, one))) as [Box, ...Box[]];
 }
 
 /** Breaks a text at spaces into lines that fit into `width`. */

@@ -4,7 +4,7 @@
  */
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { type Box, createLabelPlacer, placesAround } from '../../../../shared/simulation/diagram/labels.ts';
+import { type Box, createLabelPlacer, placesAround, upwards } from '../../../../shared/simulation/diagram/labels.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { colour } from '../../styles/colours.ts';
 import { lineOf, type Shape, shapeOf } from '../../styles/message-style.ts';
@@ -168,7 +168,7 @@ function drawLabel(
   const height = Math.max(11, size * 2);
   ctx.font = `${height}px system-ui, sans-serif`;
   const { width } = ctx.measureText(text);
-  const position = place(placesAround({ x, y }, { width, height }, -Math.PI / 2, [size + 4, size + 4 + height]), true);
+  const position = place(placesAround({ x, y }, { width, height }, upwards, [size + 4, size + 4 + height]), true);
   if (position.isOmitted) return;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';

@@ -173,6 +173,6 @@ export function drawLock(
       arrows.length > 1 || members.length > maxLabelledSize ? arrows.map((one) => ({ ...one, label: '' })) : arrows,
     isUnlinked: kind !== 'token-on-ring',
     tokenAt,
-    queue: kind === 'queue' ? { title: queueTitle, owner: coordinator?.id, nodes: queued } : undefined,
+    queue: kind === 'queue' ? { title: queueTitle, nodes: queued } : undefined,
   };
 }
