@@ -2,7 +2,7 @@
 
 import { roundDuration } from '../../../core/text/duration.ts';
 import { maxInSyncUs, spreadOf } from '../../../runtime/clock-agreement.ts';
-import { createLabelPlacer, textWidth } from '../../../simulation/diagram/labels.ts';
+import { type Box, createLabelPlacer, crosses, textWidth } from '../../../simulation/diagram/labels.ts';
 import { type Attributes, element, escapeXml } from '../../../simulation/diagram/markup.ts';
 import { lightPalette } from '../../../simulation/diagram/palette.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
@@ -84,15 +84,33 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
 
   const place = createLabelPlacer([], width, height, true);
   /** Takes the first free one of some rows. A label may stand beside its position, or is left out. */
-  function drawLabel({ position, text }: ChartLabel, ys: readonly number[], shifts = [0, 0.5, -0.5]) {
+  function drawLabel({ position, text }: ChartLabel, ys: readonly number[], shifts = [0, 0.5, -0.5]): string {
     const size = { width: textWidth(text, fontSize) + 2, height: rowHeight };
     const at = (shift: number, y = 0) => ({ x: xOf(position) + shift * size.width, y, ...size });
     const box = place([at(0, ys[0]), ...ys.flatMap((y) => shifts.map((shift) => at(shift, y)))]);
-    return { y: box.y, markup: box.isOmitted ? '' : drawText(text, box.x, box.y, 'middle'), isOmitted: box.isOmitted };
+    return box.isOmitted ? '' : drawText(text, box.x, box.y, 'middle');
   }
-  const rowYs = Array.from({ length: markRows }, (_, i) => top - 20 - i * rowHeight);
+  const rowYs = Array.from({ length: markRows }, (_, i) => rowHeight / 2 + i * rowHeight);
   const titleWidth = textWidth(title, fontSize);
-  place([{ x: 0, y: top - 20, width: titleWidth, height: rowHeight }]);
+  const topLabels: Box[] = [place([{ x: 0, y: rowHeight / 2, width: titleWidth, height: rowHeight }])];
+
+  /** A mark is a line that hangs from its label. The line crosses no label, and no later label covers it. */
+  function drawMark({ position, text }: ChartLabel): string {
+    const x = xOf(position);
+    const size = { width: textWidth(text, fontSize) + 2, height: rowHeight };
+    const inwards = position < 0.5 ? 0.5 : -0.5;
+    const [first, ...others] = rowYs
+      .filter((y) => topLabels.every((label) => !crosses({ x1: x, y1: y + rowHeight / 2, x2: x, y2: top }, label)))
+      .flatMap((y) => [0, inwards, -inwards].map((shift) => ({ x: x + shift * (size.width + 10), y, ...size })));
+    const box = first && place([first, ...others]);
+    const isShown = box !== undefined && !box.isOmitted;
+    const fromY = isShown ? box.y + rowHeight / 2 : top - 8;
+    if (isShown) topLabels.push(box);
+    if (fromY < top - 12) place([{ x, y: (fromY + top) / 2 + 1, width: 0, height: top - fromY }]);
+    const line = { d: `M${x} ${fromY}V${bottom}`, stroke: colour('faint'), 'stroke-dasharray': '3 3' };
+    const tooltip = element('title', {}, escapeXml(text));
+    return element('path', line, tooltip) + (isShown ? drawText(text, box.x, box.y, 'middle') : '');
+  }
 
   function drawLine({ hue, isDevice, isComputed, points }: ChartLine): string {
     const corners = points.map(({ position, us }) => (us === null ? undefined : `${xOf(position)} ${yOf(us)}`));
@@ -136,6 +154,7 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     const edgeX = isAtStart ? left : right;
     const outwards = isAtStart ? -1 : 1;
     const nameY = nameYs[i] as number;
+    place([{ x: edgeX + (outwards * (namesWidth + 12)) / 2, y: nameY, width: namesWidth - 12, height: rowHeight }]);
     const ink = colour(`hue-${line.hue}`);
     const font = { fill: ink, 'font-weight': line.isDevice ? 400 : 600, 'data-node': line.name };
     const d = `M${edgeX + 11 * outwards} ${nameY}L${edgeX} ${y}H${x}`;
@@ -162,23 +181,19 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
   const timeShifts = chart.timeTitle === undefined ? [0, 0.5, -0.5, -0.7] : [0];
   const content = [
     element('rect', { width, height, fill: colour('panel') }),
-    drawText(title, 0, top - 20, 'start'),
+    drawText(title, 0, rowHeight / 2, 'start'),
     ...ticks.flatMap((us) => [
       element('path', { d: `M${left} ${yOf(us)}H${right}`, stroke: colour('grid') }),
       drawText(formatTick(us), isAtStart ? width : left - 6, yOf(us), 'end'),
     ]),
-    ...chart.times.map((time) => drawLabel(time, [bottom + 18], timeShifts).markup),
+    ...chart.times.map((time) => drawLabel(time, [bottom + 18], timeShifts)),
     chart.timeTitle === undefined ? '' : drawText(chart.timeTitle, xOf(0.5), height - 8, 'middle'),
-    ...marks.map((mark) => {
-      const { y, markup, isOmitted } = drawLabel(mark, rowYs);
-      const d = `M${xOf(mark.position)} ${isOmitted ? top - 8 : y + 8}V${bottom}`;
-      const tooltip = element('title', {}, escapeXml(mark.text));
-      return element('path', { d, stroke: colour('faint'), 'stroke-dasharray': '3 3' }, tooltip) + markup;
-    }),
+    // The outer marks get the upper rows, so that the labels of close marks form a staircase.
+    ...marks.toSorted((a, b) => Math.abs(b.position - 0.5) - Math.abs(a.position - 0.5)).map(drawMark),
     ...dots.map(drawDot),
     ...lines.map(drawLine),
     gap?.isBreak ? element('path', { d: `M${xOf(gap.position)} ${top - 10}V${bottom + 4}`, ...breakStyle }) : '',
-    gap === undefined ? '' : drawLabel(gap, rowYs).markup,
+    gap === undefined ? '' : drawLabel(gap, rowYs.toReversed()),
     drawMergedLabel(),
     ...names,
   ];
