@@ -49,6 +49,14 @@ async function openSimulated(nodes: number, instead = {}, more: readonly string[
   return open(`${site.url}#run=${run}&view=home&at=12000000`);
 }
 
+async function openAfterHolderCrashed(): Promise<Page> {
+  const page = await openSimulated(5, { mutex: 'central' }, ['8s enter kmc', '8s enter mit', '8.05s kill kmc']);
+  await showView(page, 'Lock');
+  await page.getByRole('heading', { name: /still granted to kmc/ }).waitFor();
+  expect(await page.locator('.queue .inside').textContent()).toContain('kmc');
+  return page;
+}
+
 async function startLive(members: number) {
   const leader = clusterOf(members).findLast(({ role }) => role === 'member');
   const lab = await startSimulated({ members, timeline: [{ at: 5e6, verb: 'kill', node: leader.name }] }, 12);
@@ -82,7 +90,7 @@ it.each([
   ['5 simulated members', () => openSimulated(5)],
   ['10 simulated members', () => openSimulated(10)],
   ['a ring and a stuck lock', () => openSimulated(10, { election: 'ring', mutex: 'ricart-agrawala' })],
-  ['a crashed holder', () => openSimulated(5, { mutex: 'central' }, ['8s kill holder'])],
+  ['a crashed holder', openAfterHolderCrashed],
 ])('Lecture shrinks no picture of %s, and keeps it in the window', async (_, openCluster) => {
   const page = await openCluster();
   for (const [view, names] of Object.entries(mainPictures)) {
