@@ -72,7 +72,7 @@ export function drawQuestion({ task, exercise }, seed) {
   return exercise === 'berkeley' ? drawBerkeley(random, count) : drawElection(random, exercise);
 }
 
-export const followsRing = [
+const followsRing = [
   'this.nodes.find((id) => id > node) ?? this.nodes[0]',
   'this.ring[(this.ring.indexOf(node) + 1) % this.ring.length]',
 ];
