@@ -28,10 +28,11 @@ export const recordCanvasTexts = (page: Page): Promise<unknown> =>
     const { fillText, fillRect, clearRect } = context;
     function erase(ctx: CanvasRenderingContext2D, x: number, y: number, width: number, height: number): void {
       const canvas: RecordedCanvas = ctx.canvas;
-      canvas.texts = canvas.texts?.filter(({ top, bottom, left, right }) => {
-        const spansCanvas = x <= 0 && width >= canvas.width / devicePixelRatio - 1;
-        return !((spansCanvas || (x <= left && right <= x + width)) && y <= top && bottom <= y + height);
-      });
+      // A text may reach beyond the canvas, or be left from before the canvas became smaller.
+      const isWhole = x <= 0 && y <= 0 && Math.min(width - canvas.width, height - canvas.height) >= -1;
+      const isCovered = ({ top, bottom, left, right }: Rect): boolean =>
+        x <= left && right <= x + width && y <= top && bottom <= y + height;
+      canvas.texts = canvas.texts?.filter((text) => !isWhole && !isCovered(text));
     }
     context.clearRect = function (...area) {
       erase(this, ...area);
