@@ -45,7 +45,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   const gaps = Math.max(1, lanes.length - 1);
   const laneHeight = Math.max(
     laneHeights.min * fontSize,
-    Math.min(laneHeights.max * fontSize * scale, (availableHeight - top - bottom) / gaps),
+    Math.min(laneHeights.max * fontSize * scale * scale, (availableHeight - top - bottom) / gaps),
   );
   const height = Math.floor(top + laneHeight * gaps + bottom);
   const yOf = (node: number): number => top + laneHeight * lanes.findIndex(({ id }) => id === node);
