@@ -192,6 +192,10 @@ async function measure({ minFontPx = 0 }: Demands): Promise<readonly string[]> {
     .map((element) => ({ element, box: element.getBoundingClientRect(), layer: layerOf(element) }))
     .map((node) => ({ ...node, seen: clip(node.box, node.element) }));
 
+  // A picture may scroll along its time axis, but must show all its nodes.
+  for (const element of root.querySelectorAll('.step-diagram > div, .members'))
+    if (isShown(element) && element.scrollHeight > element.clientHeight + tolerance)
+      faults.add(`${describe({ text: 'a picture', element })} scrolls down`);
   for (const [i, one] of texts.entries()) {
     if (one.isCut) faults.add(`${describe(one)} is cut off`);
     if (one.fontPx < minFontPx - 0.05) faults.add(`${describe(one)} has only ${one.fontPx.toFixed(1)} pixels`);

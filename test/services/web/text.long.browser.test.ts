@@ -115,6 +115,7 @@ describe.concurrent.each([3, 5, 10])('with %i members', (nodes) => {
       await one.page.locator('.step-through').waitFor();
       for (const view of shownViews) {
         await show(one.page, view);
+        if (view === 'history') await one.page.locator('.headline', { hasText: / won / }).first().click();
         await one.onEachScreen(async () => {
           await one.measure(view);
           if (partViews.includes(view)) await measureStory(one, view);
