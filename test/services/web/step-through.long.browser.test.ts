@@ -9,6 +9,7 @@ import { showView } from '../../helpers/browser/navigation.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
 import { storeAfter } from '../../helpers/browser/simulated-store.ts';
 import { type Site, serveSite } from '../../helpers/browser/site.ts';
+import { findTextFaults } from '../../helpers/browser/text-faults.ts';
 
 let site: Site;
 let browser: Browser;
@@ -61,28 +62,6 @@ it('keeps its story for a viewer without the token, while the cluster holds anot
   await page.locator('.line.live').waitFor();
 });
 
-/** The texts of the open step's picture that leave the window or cover each other, and whatever scrolls down. */
-const findLayoutFaults = (page: Page) =>
-  page.locator('.story').evaluate((story) => {
-    const texts = [...story.querySelectorAll('svg text, .offsets span, .offsets strong')]
-      .filter(({ textContent }) => textContent !== '')
-      .map((text) => ({ text: text.textContent, box: text.getBoundingClientRect() }));
-    // A box includes the space above and below the letters.
-    const covers = (a: DOMRect, b: DOMRect) =>
-      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > a.height / 4;
-    const scrolls = story.querySelector('[role=img][tabindex]') !== null;
-    return [
-      ...texts.filter(({ box }) => !scrolls && (box.left < 0 || box.right > innerWidth)).map(({ text }) => text),
-      ...texts.flatMap((a, i) =>
-        texts.slice(0, i).flatMap((b) => (!scrolls && covers(a.box, b.box) ? `${a.text} covers ${b.text}` : [])),
-      ),
-      ...[story, ...story.querySelectorAll('.step-diagram > div')]
-        .filter(({ scrollHeight, clientHeight }) => scrollHeight > clientHeight)
-        .map(({ className }) => `${className} scrolls down`),
-    ];
-  });
-
 async function expectRoomInEveryStep(page: Page): Promise<void> {
   await button(page, 'Step through').click();
   const total = Number(/of (\d+)$/.exec(await page.locator('.story h2').textContent())[1]);
@@ -94,35 +73,12 @@ async function expectRoomInEveryStep(page: Page): Promise<void> {
     await page.setViewportSize(size);
     for (let step = direction > 0 ? 1 : total; step >= 1 && step <= total; step += direction) {
       await page.getByText(`${step} of ${total}`, { exact: true }).waitFor();
-      await expect.poll(() => findLayoutFaults(page), { timeout: 10_000, message: `step ${step}` }).toEqual([]);
+      expect(await findTextFaults(page), `step ${step}`).toEqual([]);
       await page.keyboard.press(key);
     }
   }
   expect(await seriousViolationsOn(page)).toEqual([]);
 }
-
-const stories = [
-  ['elections', { election: 'bully' }, ['5s kill LEADER']],
-  ['elections', { election: 'ring' }, ['5s kill LEADER', '5s kill mit']],
-  ['clocks', { clock: 'berkeley' }, ['5s scramble']],
-  ['clocks', { clock: 'cristian' }, []],
-] as const;
-
-it.each(stories.flatMap((story) => [5, 10].map((nodes) => [...story, nodes] as const)))(
-  'has room for every label of %s with %j after %j, with %i members',
-  async (view, instead, edits, nodes) => {
-    const leader = nodes === 5 ? 'master' : 'barbara';
-    const page = await openRun(
-      view,
-      9.5,
-      { nodes },
-      edits.map((edit) => edit.replace('LEADER', leader)),
-      instead,
-    );
-    await page.locator('.transport', { hasText: '09.500' }).waitFor();
-    await expectRoomInEveryStep(page);
-  },
-);
 
 it.each([
   ['central-lease', 10],
