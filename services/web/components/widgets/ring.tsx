@@ -3,7 +3,6 @@ import { drawRing } from '../../../../shared/monitor/steps/draw-ring.ts';
 import type { RingPicture } from '../../../../shared/monitor/steps/pictures.ts';
 
 interface Props extends Pick<RingPicture, 'nodes' | 'arrows'> {
-  readonly shape: 'small';
   readonly label: string;
 }
 

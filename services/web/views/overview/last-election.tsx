@@ -128,5 +128,5 @@ function ElectionRing({ diagram }: { readonly diagram: StepDiagram }) {
   const links = new Map(
     diagram.arrows.filter(({ outcome }) => outcome === 'received').map((a) => [`${a.from} ${a.to}`, a]),
   );
-  return <Ring nodes={nodes} arrows={[...links.values()]} shape="small" label="The ring of members" />;
+  return <Ring nodes={nodes} arrows={[...links.values()]} label="The ring of members" />;
 }
