@@ -11,6 +11,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { CurvePoints, NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { formatterFor } from '../../../../shared/monitor/steps/arithmetic.ts';
 import * as format from '../../../../shared/monitor/steps/format.ts';
 import { type FitResiduals, fitResidualsOf, type Rates, ratesOf } from '../../data/analysis/clock-statistics.ts';
 import { minuteUs } from '../../data/analysis/clocks-at-rest.ts';
@@ -118,9 +119,11 @@ function describeBound(node: NodeView): string {
     return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
   if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
   const deviation = trueOffsetFromLeaderUs - offsetFromLeaderUs;
+  // The table's two offsets are rounded, and this must be their difference.
+  const shownUs = formatterFor(10).round(trueOffsetFromLeaderUs) - formatterFor(10).round(offsetFromLeaderUs);
   const narrower =
     steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
-  return `The estimate is ${format.formatTimeSpan(deviation)} off, ${Math.abs(deviation) <= boundUs ? 'within' : 'which violates'} its bound of ${format.formatErrorBound(boundUs)}${narrower}.`;
+  return `The estimate is ${format.formatTimeSpan(shownUs)} off, ${Math.abs(deviation) <= boundUs ? 'within' : 'which violates'} its bound of ${format.formatErrorBound(boundUs)}${narrower}.`;
 }
 
 function BoundFigure({ node, samples }: { readonly node: NodeView; readonly samples: readonly Sample[] }) {

@@ -104,7 +104,7 @@ const EarlierEffects = ({ groups }: { readonly groups: readonly Effects[] }) =>
               <statusIcons.warn />
               <strong>{cause}</strong> {atUs !== undefined && <span class="when">{ageOf(atUs)}</span>}
             </span>{' '}
-            <span>{problems.map(({ of }) => violationTitleOf(of.rule)).join('. ')}.</span>
+            <span class="effects">{problems.map(({ of }) => violationTitleOf(of.rule)).join('. ')}.</span>
           </summary>
           <div>
             {problems.map((problem) => (
