@@ -219,7 +219,7 @@ function roundRules(run, event, steps) {
     '[Rr]ound %': (count) => Number(count) === event.round,
     [`${rule} of (?:the other )?%(?: members?)?`]: (_, count) => Number(count) === event.counted.length,
     // `test/helpers/swarm/clock-oracle.ts` compares these counts with the nodes and the arrows that they stand for.
-    '% (?:members|messages)': (count) => Number(count) < run.cast.nodes.length,
+    '% (?:members|messages?)': (count) => Number(count) < run.cast.nodes.length,
   };
 }
 
@@ -292,7 +292,7 @@ function givenRules(run, event) {
     '(?:^|its clock by )#': (text) => isNear(amountOf(text), event.by, 5),
     '% of % servers': (followed, all) =>
       Number(followed) === truechimers.length && Number(all) === truechimers.length + falsetickers.length,
-    '% (?:members|messages)': (count) => Number(count) < run.cast.nodes.length,
+    '% (?:members|messages?)': (count) => Number(count) < run.cast.nodes.length,
   };
 }
 
