@@ -5,7 +5,6 @@
 
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
-import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 
 /** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
@@ -18,9 +17,6 @@ export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly st
   ].map(
     ([state, group]) => `${formatAll(group.map(({ name }) => name))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
   );
-
-export const findLeaderProblem = (state: Pick<StateView, 'nodes'>): string | undefined =>
-  leadersOf(state).length === 0 ? 'There is no leader' : undefined;
 
 /** Critical sections last a fraction of a second, so a wait this long is not a queue. */
 const longWaitUs = 10_000_000;

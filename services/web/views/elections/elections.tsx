@@ -7,7 +7,6 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { formatCount, formatLimits, formatTermNumber } from '../../../../shared/monitor/steps/format.ts';
 import { PartitionButton } from '../../components/operate/partition.tsx';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
-import { findLeaderProblem } from '../../data/analysis/conditions.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { KillLeaderButton } from '../overview/leader.tsx';
@@ -26,7 +25,7 @@ export function Elections() {
   return (
     <PartView
       part="election"
-      problem={state && findLeaderProblem(state)}
+      problem={state?.leader === null ? 'There is no leader' : undefined}
       summary="message timeline and earlier elections"
       details={<SpaceTimeDiagram />}
     >
