@@ -46,7 +46,7 @@ it.each([
   await page.locator('.picture-crash', { hasText: /master is waiting for RELEASE from \w+, which is down/ }).waitFor();
   await page.locator('.part-status', { hasText: 'The lock is stuck' }).waitFor();
   expect((await page.locator('.first-screen').textContent()).match(/wait(?:s|ing) for RELEASE/g)).toHaveLength(1);
-  expect(await countControls(page)).toBe(12);
+  expect(await countControls(page)).toBe(11);
   expect(await seriousViolationsOn(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Kill the holder' }).click();
