@@ -24,7 +24,14 @@ it('a late viewer opens each episode in its picture and in Step through, after t
   const viewer = await page.context().browser().newPage();
   viewer.on('pageerror', (error) => errors.push(error));
   await page.close();
-  await viewer.goto(lab.url.replace(/#.*/, ''), { waitUntil: 'networkidle' });
+  // On a busy machine, the network is idle before the page has asked for its other views.
+  const asked = [/lazy-views/, /prefetched/].map((name) => viewer.waitForRequest(name, { timeout: 60_000 }));
+  const pending = new Set();
+  viewer.on('request', (request) => request.resourceType() === 'script' && pending.add(request));
+  viewer.on('requestfinished', (request) => pending.delete(request));
+  await Promise.all([viewer.goto(lab.url.replace(/#.*/, '')), ...asked]);
+  await viewer.locator('.overview').waitFor();
+  await expect.poll(() => pending.size).toBe(0);
   await lab.stop();
   await viewer.locator('.line.reconnecting').waitFor();
 
