@@ -1,6 +1,7 @@
 /** Opens every view, step and lesson on every screen. No text may cover another text or a node, or be cut off. */
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, it, type TestContext } from 'vitest';
+import { afterAll, beforeAll, it, type TestContext } from 'vitest';
+import type { Experiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
 import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { type View, views } from '../../../services/web/data/state/url-state.ts';
 import { lessons } from '../../../services/web/lessons/index.ts';
@@ -92,36 +93,49 @@ async function show(page: Page, view: View): Promise<void> {
   await page.getByText('Loading…').first().waitFor({ state: 'detached' });
 }
 
-describe.concurrent.each([3, 5, 10])('with %i members', (nodes) => {
+interface Run {
+  readonly name: string;
+  readonly experiment: Experiment;
+  readonly shownViews: readonly View[];
+}
+
+/** Together, the runs of one cluster have every kind of picture. */
+function runsOf(nodes: number): readonly Run[] {
   const members = names.slice(0, nodes);
-  const leader = members.at(-1);
-  const down = nodes === 3 ? [leader] : [leader, members.at(-2)];
+  const down = members.slice(nodes === 3 ? -1 : -2);
   const kills = down.map((name) => `5s kill ${name}`);
   const crowd = members.slice(0, 3).flatMap((name) => (down.includes(name) ? [] : `9s enter ${name}`));
   const half = Math.floor(nodes / 2);
-  const partition = `5s partition ${members.slice(0, half)}/${members.slice(half)}`;
-
-  // Together, the runs have every kind of picture.
+  const partition = [`5s partition ${members.slice(0, half)}/${members.slice(half)}`, '7s kill kmc'];
   const runs = [
-    [{ election: 'bully', clock: 'berkeley', mutex: 'central' }, ['2s scramble', ...kills, ...crowd], views],
+    [{ election: 'bully', mutex: 'central' }, ['2s scramble', ...kills, ...crowd], views],
     [{ election: 'ring', clock: 'cristian', mutex: 'token-ring' }, kills, ['home', ...partViews]],
-    [{ election: 'chang-roberts', clock: 'marzullo', mutex: 'ricart-agrawala' }, [...kills, ...crowd], partViews],
-    [{ election: 'bully', clock: 'ntp', mutex: 'raymond' }, [partition, '7s kill kmc'], ['home', 'room', ...partViews]],
+    [{ election: 'chang-roberts', mutex: 'ricart-agrawala' }, [...kills, ...crowd], ['elections', 'lock']],
+    [{ election: 'bully', mutex: 'raymond' }, partition, ['home', 'room', 'elections', 'lock']],
   ] as const;
+  return runs.map(([instead, edits, shownViews]) => ({
+    name: `${nodes} members, ${Object.values(instead).join(', ')}`,
+    experiment: { scenario: { nodes, thinkMs: 2_000, spanS: 13 }, instead, edits },
+    shownViews,
+  }));
+}
 
-  it.for(runs)('%j has readable views and steps', async ([instead, edits, shownViews], context) => {
-    const run = await encodeSharedRun({ scenario: { nodes, thinkMs: 2_000, spanS: 13 }, instead, edits });
-    await tour(`run=${run}&view=clocks&at=12000000`, context, async (one) => {
-      await one.page.locator('.step-through').waitFor();
-      for (const view of shownViews) {
-        await show(one.page, view);
-        if (view === 'history') await one.page.locator('.headline', { hasText: / won / }).first().click();
-        await one.onEachScreen(async () => {
-          await one.measure(view);
-          if (partViews.includes(view)) await measureStory(one, view);
-        });
-      }
-    });
+const runs: readonly Run[] = [
+  ...[10, 5, 3].flatMap(runsOf),
+  { name: 'falsetickers', experiment: { scenario: 'falsetickers', spanS: 13, edits: [] }, shownViews: ['clocks'] },
+];
+
+it.concurrent.for(runs)('the views and steps of $name are readable', async ({ experiment, shownViews }, context) => {
+  await tour(`run=${await encodeSharedRun(experiment)}&view=clocks&at=12000000`, context, async (one) => {
+    await one.page.locator('.step-through').waitFor();
+    for (const view of shownViews) {
+      await show(one.page, view);
+      if (view === 'history') await one.page.locator('.headline', { hasText: / won / }).first().click();
+      await one.onEachScreen(async () => {
+        await one.measure(view);
+        if (partViews.includes(view)) await measureStory(one, view);
+      });
+    }
   });
 });
 
