@@ -75,6 +75,8 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   const drawBacking = ({ x, y, width, height }: Box): string =>
     element('rect', { x: x - width / 2, y: y - height / 2, width, height, fill: colour('panel') });
 
+  const writtenTexts = new Set<string>();
+
   function drawLabel(
     text: string,
     places: readonly [Box, ...Box[]],
@@ -83,11 +85,13 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     isOptional = false,
   ): string {
     const [first] = places;
-    // A label that must be shown may move away from its places, if other labels have taken them.
-    const further = isOptional || isDense ? [] : placesAround(first, first, upwards, [0, textHeight]);
+    // A label that must be shown may move away from its places, if other labels have taken them. If it still
+    // finds none, it is left out only if it repeats another.
+    const further = isOptional || isDense ? [] : placesAround(first, first, upwards, [0, textHeight, 2 * textHeight]);
     const near = place(places, true);
-    const box = near.isOmitted && further.length > 0 ? place([first, ...further]) : near;
+    const box = near.isOmitted && further.length > 0 ? place([first, ...further], writtenTexts.has(text)) : near;
     if (box.isOmitted) return '';
+    writtenTexts.add(text);
     return (isDense ? drawBacking({ ...box, width: 0.85 * box.width }) : '') + drawText(text, box, fill, more);
   }
 

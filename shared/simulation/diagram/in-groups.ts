@@ -127,7 +127,10 @@ function minWidthsOf(
   const headings = runs.map(([{ label }]) => textWidth(label, fontSize) + 6);
   const widths = runs.flatMap((run, i) => {
     const [{ kind, label }] = run;
-    const heading = hasTwoRows && i > 0 ? Math.max(...headings.slice(i - 1, i + 2)) / 2 : (headings[i] ?? 0);
+    const shared = Math.max(...headings.slice(Math.max(0, i - 1), i + 2)) / 2;
+    // The first heading and the last have no neighbour to reach over.
+    const isOuter = i === 0 || i === runs.length - 1;
+    const heading = hasTwoRows ? Math.max(shared, isOuter ? (headings[i] ?? 0) : 0) : (headings[i] ?? 0);
     const width = kind === 'wait' ? waitWidthOf(label, fontSize) : heading;
     return run.map(() => Math.max(hasTwoRows ? stepWidths.minInTwoRows : stepWidths.min, width / run.length));
   });
