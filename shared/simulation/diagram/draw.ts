@@ -85,11 +85,10 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     isOptional = false,
   ): string {
     const [first] = places;
-    // A label that must be shown may move away from its places, if other labels have taken them. If it still
-    // finds none, it is left out only if it repeats another.
-    const further = isOptional || isDense ? [] : placesAround(first, first, upwards, [0, textHeight, 2 * textHeight]);
     const near = place(places, true);
-    const box = near.isOmitted && further.length > 0 ? place([first, ...further], writtenTexts.has(text)) : near;
+    // If other labels have taken its places, only the first label with a text moves further. A repeat is left out.
+    const mayMove = near.isOmitted && !isOptional && !isDense && !writtenTexts.has(text);
+    const box = mayMove ? place(placesAround(first, first, upwards, [0, textHeight, 2 * textHeight])) : near;
     if (box.isOmitted) return '';
     writtenTexts.add(text);
     return (isDense ? drawBacking({ ...box, width: 0.85 * box.width }) : '') + drawText(text, box, fill, more);
