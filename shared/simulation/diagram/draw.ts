@@ -148,7 +148,8 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
       kind === 'inside' ? (fromX + toX) / 2 : Math.max((fromX + toX) / 2, toX - textWidth(text, fontSize) / 2 - 2);
     if (kind !== 'down') return labelLane(text, x, node, -1, colourOf(node), { 'font-weight': 700 });
     // This label interrupts the dotted line, because the lane above may be close.
-    const box = place([boxOf(text, x, yOf(node))]);
+    const earlier = Array.from({ length: Math.floor((x - fromX) / fontSize) }, (_, i) => x - (i + 1) * fontSize);
+    const box = place([boxOf(text, x, yOf(node)), ...earlier.map((otherX) => boxOf(text, otherX, yOf(node)))]);
     return drawBacking({ ...box, height: 4 }) + drawText(text, box, colour('bad'), { 'font-weight': 700 });
   }
 
