@@ -148,8 +148,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
       kind === 'inside' ? (fromX + toX) / 2 : Math.max((fromX + toX) / 2, toX - textWidth(text, fontSize) / 2 - 2);
     if (kind !== 'down') return labelLane(text, x, node, -1, colourOf(node), { 'font-weight': 700 });
     // This label interrupts the dotted line, because the lane above may be close.
-    const earlier = Array.from({ length: Math.floor((x - fromX) / fontSize) }, (_, i) => x - (i + 1) * fontSize);
-    const box = place([boxOf(text, x, yOf(node)), ...earlier.map((otherX) => boxOf(text, otherX, yOf(node)))]);
+    const box = place([boxOf(text, x, yOf(node))]);
     return drawBacking({ ...box, height: 4 }) + drawText(text, box, colour('bad'), { 'font-weight': 700 });
   }
 
@@ -228,6 +227,9 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   if (headings !== undefined) place([{ x: width / 2, y: 0, width, height: headingYOf() + textHeight / 2 }]);
   if (times !== undefined) place([{ x: width / 2, y: timeY, width, height: textHeight }]);
 
+  // These labels have only one place, so they take it first.
+  const downLabels = new Map(bars.filter(({ kind }) => kind === 'down').map((bar) => [bar, labelBar(bar)]));
+
   const plot = [
     ...lanes.map(drawLane),
     ...lanes
@@ -238,7 +240,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     ...arrows.map((arrow) => drawArrow(arrow, lineOf(arrow), colourOf(arrow.from), colour, scale)),
     ...marks.map(drawMark),
     ...marks.map(labelMark),
-    ...bars.map(labelBar),
+    ...bars.map((bar) => downLabels.get(bar) ?? labelBar(bar)),
     ...arrows.map(labelArrow),
     ...(headings ?? []).flatMap(({ fromX, toX, text, isRaised }) => [
       drawText(text, { x: (fromX + toX) / 2, y: headingYOf(isRaised) }, colour('text'), {
