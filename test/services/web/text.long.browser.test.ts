@@ -125,19 +125,26 @@ const runs: readonly Run[] = [
   { name: 'falsetickers', experiment: { scenario: 'falsetickers', spanS: 13, edits: [] }, shownViews: ['clocks'] },
 ];
 
-it.concurrent.for(runs)('the views and steps of $name are readable', async ({ experiment, shownViews }, context) => {
-  await tour(`run=${await encodeSharedRun(experiment)}&view=clocks&at=12000000`, context, async (one) => {
-    await one.page.locator('.step-through').waitFor();
-    for (const view of shownViews) {
-      await show(one.page, view);
-      if (view === 'history') await one.page.locator('.headline', { hasText: / won / }).first().click();
-      await one.onEachScreen(async () => {
-        await one.measure(view);
-        if (partViews.includes(view)) await measureStory(one, view);
-      });
-    }
-  });
-});
+/** A story can have over a hundred steps, and several pages share the computer. */
+const limit = { timeout: 600_000 };
+
+it.concurrent.for(runs)(
+  'the views and steps of $name are readable',
+  limit,
+  async ({ experiment, shownViews }, context) => {
+    await tour(`run=${await encodeSharedRun(experiment)}&view=clocks&at=12000000`, context, async (one) => {
+      await one.page.locator('.step-through').waitFor();
+      for (const view of shownViews) {
+        await show(one.page, view);
+        if (view === 'history') await one.page.locator('.headline', { hasText: / won / }).first().click();
+        await one.onEachScreen(async () => {
+          await one.measure(view);
+          if (partViews.includes(view)) await measureStory(one, view);
+        });
+      }
+    });
+  },
+);
 
 it.concurrent.for(lessons.map(({ name }) => name))('the lesson %s is readable', (name, context) =>
   tour(`lesson=${name}`, context, (one) =>
