@@ -71,8 +71,11 @@ it.each(['central-lease', 'token-ring', 'ricart-agrawala', 'maekawa'])(
     const told = tellCrowd(mutex, 1);
     expectRecorded(told);
     expect(told.entered).toHaveLength(5);
-    expect(expectTrueArithmetic(told.story)).toBe(1);
-    expect(told.story.steps.at(-1).working[0]).toContain(`= ${told.sent.length} messages`);
+    // Messages of one kind need no sum.
+    const isSum = mutex !== 'token-ring';
+    expect(expectTrueArithmetic(told.story)).toBe(Number(isSum));
+    const total = isSum ? `= ${told.sent.length} messages` : `: ${told.sent.length} TOKEN messages`;
+    expect(told.story.steps.at(-1).working[0]).toContain(total);
   },
 );
 
