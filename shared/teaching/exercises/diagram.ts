@@ -87,6 +87,8 @@ const maxGroupedArrows = 300;
 
 /** The page shrinks the figure by a tenth. In return, the groups of the lab sheet's elections need not cross. */
 const extraGroupWidth = 80;
+/** Headings in two rows need this much more at the edges. */
+const edgeWidth = 40;
 
 /** Draws one group of messages after another, as the Overview does. Returns `undefined` if that does not help. */
 function drawGroups(diagram: StepDiagram, width: number, colour: Palette | undefined): string | undefined {
@@ -100,12 +102,7 @@ function drawGroups(diagram: StepDiagram, width: number, colour: Palette | undef
   }));
   const lost = arrows.length - delivered.length;
   if (lost > 0) legend.push({ text: `not delivered (${lost})`, sample: { outcome: 'lost' } });
-  // If the headings stand in two rows, the last may reach beyond its step.
-  const ends = (layout.headings ?? []).map(({ fromX, toX, text }) => (fromX + toX + textWidth(text, fontSize)) / 2);
-  return drawFigure(
-    { ...layout, width: Math.ceil(Math.max(width, ...ends)) },
-    { height: heightOf(lanes) + 2 * fontSize, fontSize, legend, colour },
-  );
+  return drawFigure(layout, { height: heightOf(lanes) + 2 * fontSize, fontSize, legend, colour });
 }
 
 /** The colours are those of the light theme, unless `colour` gives others. */
@@ -119,8 +116,9 @@ export function drawDiagram(diagram: AnyDiagram, colour?: Palette): string {
     hue: (diagram.lanes.filter((lane) => lane.id < id).length % 12) + 1,
   }));
   const width = pageWidth - namesWidthOf(lanes, fontSize);
+  const drawWider = (by: number): string | undefined => drawGroups(toStepDiagram(diagram, lanes), width + by, colour);
   const grouped = diagram.prefersGroups
-    ? drawGroups(toStepDiagram(diagram, lanes), width + extraGroupWidth, colour)
+    ? (drawWider(extraGroupWidth) ?? drawWider(extraGroupWidth + edgeWidth))
     : undefined;
   if (grouped !== undefined) return grouped;
   const arrows = arrowsOf(diagram);
