@@ -70,7 +70,7 @@ async function checkLesson(page: Page, lesson): Promise<void> {
     expect(await page.locator('.said li').count()).toBe(ruleCount);
     const [sheet] = await Promise.all([page.waitForEvent('download'), page.getByText('Save the sheet').click()]);
     const html = readFileSync(await sheet.path(), 'utf8');
-    const drawn = html.match(/<figure>(?:<svg|<div class="lesson-picture"><div class="offsets">)/g);
+    const drawn = html.match(/<figure>(?:<svg|<div class="offsets">)/g);
     expect(drawn).toHaveLength(html.match(/<figure>/g).length);
     if (process.env.SCREENSHOTS) await sheet.saveAs(join(process.env.SCREENSHOTS, sheet.suggestedFilename()));
   });
