@@ -19,14 +19,22 @@ let lab: SimulatedLab;
 let browser: Browser;
 let observed: ObservedPage;
 let page: Page;
+/** The number of the last event before the page watched. */
+let unwatchedSeq: number;
 beforeAll(async () => {
-  [lab, browser] = await Promise.all([startSimulated({}, 30), startChromium()]);
+  [lab, browser] = await Promise.all([startSimulated({}, 2), startChromium()]);
   observed = await openPage(browser, { viewport: { width: 1280, height: 720 } });
   ({ page } = observed);
   page.setDefaultTimeout(60_000);
   await page.goto(`${lab.url}&view=cluster`);
   await page.locator('.node .crown').waitFor();
   await page.getByRole('button', { name: 'clock messages', pressed: false }).click();
+  // A page can go back only to times that it has watched.
+  unwatchedSeq = lab.monitor.history.newest;
+  for (let second = 0; second < 30; second += 1) {
+    lab.fastForward(1);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
 });
 afterAll(async () => {
   await browser?.close();
@@ -58,7 +66,7 @@ type Received = ConsoleEvent & { readonly from: number; readonly delayUs: number
 
 it('draws each message within a pixel of its true position, and none without an event', async () => {
   const history: ConsoleEvent[] = [];
-  for (let seq = lab.monitor.history.newest - 8_000; seq < lab.monitor.history.newest; ) {
+  for (let seq = unwatchedSeq; seq < lab.monitor.history.newest; ) {
     const page = lab.monitor.history.after(seq, 1_000);
     history.push(...page.events);
     seq = page.next;

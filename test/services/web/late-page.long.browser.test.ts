@@ -90,7 +90,7 @@ it('saves the open episode or all events, and says which', async () => {
 
 it.each([
   { view: 'Lock', place: '.picture-entry .step-diagram', before: 'kmc', after: 'REPLY' },
-  { view: 'History', place: '.history tbody', before: 'mutex.', after: 'arrived after' },
+  { view: 'History', place: '.history tbody', before: 'critical section', after: 'arrived after' },
 ])('shows the messages in $view if they arrive while the page is paused', async ({ view, place, before, after }) => {
   const { lab, page, show, end } = await visitSimulated({ mutex: { algorithm: 'ricart-agrawala' } });
   onTestFinished(end);

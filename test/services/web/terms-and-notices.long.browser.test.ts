@@ -44,6 +44,8 @@ it('reports a kill beside the nodes, and zooms to its election', async () => {
   expect(notice.x).toBeGreaterThan(topology.x + topology.width);
   expect(notice.y + notice.height).toBeLessThan(diagram.y);
   await page.locator('.node', { hasText: 'sols' }).locator('.crown').waitFor();
+  const lastElection = () => visit.lab.monitor.journal.lastAt('election');
+  await expect.poll(lastElection, { timeout: 30_000 }).toMatchObject({ winners: [4], isOver: true });
   await press('Zoom to the last election');
   await page.locator('.line.paused').waitFor();
   expect(await shownFamilies()).toEqual(['election']);
