@@ -4,7 +4,17 @@ import { statusIcons } from '../components/widgets/icons.tsx';
 import { Menu } from '../components/widgets/menu.tsx';
 import { isOperating, operatorCapabilities, setOperating } from '../data/control/operator.ts';
 import { recording } from '../data/playback/run-progress.ts';
-import { drawsCluster, hidesCluster, isLecture, lessonName, openExercise, openView, store, toggleLecture, view } from '../data/state/model.ts';
+import {
+  drawsCluster,
+  hidesCluster,
+  isLecture,
+  lessonName,
+  openExercise,
+  openView,
+  store,
+  toggleLecture,
+  view,
+} from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
 import { isLessonListOpen } from '../lessons/progress.ts';

@@ -42,8 +42,7 @@ function FaultButton({ fault }: { readonly fault: FaultView }) {
       commands={undoCommand === undefined ? [] : [undoCommand]}
       title={`${text}; ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
     >
-      <span>{fault.verb === 'partition' ? fault.verb : text}</span>{' '}
-      <span class="left">{formatRemaining(fault)}</span>
+      <span>{fault.verb === 'partition' ? fault.verb : text}</span> <span class="left">{formatRemaining(fault)}</span>
       {undoCommand !== undefined && <span aria-hidden="true">×</span>}
     </SendButton>
   );
