@@ -33,11 +33,18 @@ const routineClockKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
   'clock.fitted',
   'cristian.sampled',
   'cristian.read',
+  'cristian.compared',
+  'marzullo.sampled',
+  'marzullo.selected',
   'berkeley.round-started',
   'berkeley.round-finished',
   'berkeley.sampled',
   'berkeley.adjusted',
 ]);
+
+/** Most events are heartbeats, and only the checkers read them. */
+const isHeartbeat = (event: HistoryEvent): boolean =>
+  (event.kind === 'message.sent' || event.kind === 'message.received') && event.message.kind === 'heartbeat.beat';
 
 export class RunReport {
   readonly #checker: ScenarioChecker;
@@ -67,7 +74,11 @@ export class RunReport {
   observe(event: HistoryEvent): void {
     this.#lastUs = event.trueUs;
     this.#transcript?.spool.write(`${this.#transcript.format(event)}\n`);
-    if (!this.#isChecked(event)) return;
+    if (isHeartbeat(event)) this.#checker.observe(event);
+    else if (this.#isChecked(event)) this.#checkAndTell(event);
+  }
+
+  #checkAndTell(event: HistoryEvent): void {
     if (isElectionActivity(event)) this.#lastElectionActivity = event;
     if (this.#isInHeadlines(event.kind)) this.#journal.observe(event);
     else this.#journal.observeWithoutPicture(event);
