@@ -297,7 +297,6 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   }
 
   function recordReceipt(event: EventOf<'message.received'>): void {
-    if (!isElectionKind(event.message.kind)) return;
     if (copies.observe(event)) recordCopy(event);
     else recordMessage(event);
   }
@@ -445,6 +444,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
 
   const on: EventHandlers = {
     each: (event, _node, at) => advanceTo(event, at),
+    readsMessage: isElectionKind,
     'election.started': recordStart,
     'election.elected': recordElected,
     'message.sent': recordMessage,
