@@ -19,10 +19,10 @@ function setFlags(flags: readonly string[]): void {
 
 /**
  * A simulation spreads its time over hundreds of functions, so optimising them takes almost a third of its CPU time.
- * With this, V8 optimises only those that are called most, and inlines less.
+ * With this, V8 optimises only those that are called most.
  */
 export function optimiseSparingly(): void {
-  setFlags(['--invocation-count-for-turbofan=15000', '--max-inlined-bytecode-size-cumulative=300']);
+  setFlags(['--invocation-count-for-turbofan=15000']);
 }
 
 /** V8 applies `heap-growing-percent` only after a full collection. A quick command is not worth one. */
@@ -39,7 +39,7 @@ function collectGarbage(): void {
  * between two collections. A long run would then use much more memory than a short one.
  */
 export async function withSmallHeap<T>(work: () => Promise<T>): Promise<T> {
-  setFlags(['--semi-space-growth-factor=1', '--heap-growing-percent=20']);
+  setFlags(['--semi-space-growth-factor=1', '--heap-growing-percent=50']);
   const timer = setTimeout(collectGarbage, firstCollectionMs).unref();
   try {
     return await work();
