@@ -62,8 +62,9 @@ export function convergenceCheckers(
 
   /** With several leaders the highest counts, and without any the highest member. */
   function findLeader(): SegmentEvent | undefined {
-    const members = cluster.ids.flatMap((id) => segments.get(id) ?? []);
-    const leader = members.findLast(({ node, leader }) => node === leader) ?? members.at(-1);
+    const { ids } = cluster;
+    const id = ids.findLast((one) => segments.get(one)?.leader === one) ?? ids.findLast((one) => segments.has(one));
+    const leader = id === undefined ? undefined : segments.get(id);
     return leader && waits.algorithmOf(leader.node) !== 'program' ? leader : undefined;
   }
 
