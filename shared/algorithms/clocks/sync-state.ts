@@ -180,7 +180,7 @@ const sampleErrorAt = (sample: DriftSample, raw: RawTime): Duration =>
 export function acceptSample(s: SyncState, errorBound: ErrorBound, sample: DriftSample, round = 0): SyncState {
   const samples = appendDriftSample(s.samples, sample);
   const corrected = recordCorrection({ ...s, samples }, errorBound, round);
-  const limit = ppm(Math.max(...samples.map((other) => other.apart)));
+  const limit = ppm(samples.reduce((most, { apart }) => Math.max(most, apart), sample.apart as number));
   const drift = isDriftBelow(samples, limit) ? undefined : estimateDrift(samples);
   if (drift !== undefined && Math.abs(drift.rate) - Math.max(drift.uncertainty, drift.worst) > limit) {
     const why = `the measured drift against the leader is ${drift.rate.toFixed(0)} ppm, but two correct clocks differ by at most ${limit.toFixed(0)} ppm`;

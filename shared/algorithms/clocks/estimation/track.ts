@@ -83,8 +83,8 @@ export function addExchange(track: Track, exchange: Exchange, rho: Ppm): Track {
   const { at } = exchange;
   const bounds = narrowBounds(track.bounds, exchange, rho);
   if (bounds.low <= bounds.high && at >= track.bounds.at) {
-    const kept = track.exchanges.length < maxExchanges ? track.exchanges : track.exchanges.slice(1 - maxExchanges);
-    const exchanges = kept.toSpliced(kept.length, 0, exchange);
+    const exchanges = track.exchanges.toSpliced(track.exchanges.length, 0, exchange);
+    while (exchanges.length > maxExchanges) exchanges.shift();
     const nextProbation = exchanges.length === maxExchanges ? initialProbation : track.nextProbation;
     return {
       ...track,

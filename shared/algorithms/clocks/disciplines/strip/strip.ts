@@ -64,14 +64,23 @@ function hasRateChange(line: Strip, recent: Strip, exchanges: readonly Exchange[
   return Math.min(...clearances) < line.margin + line.slack;
 }
 
+function sumRoundTrips(exchanges: readonly Exchange[], first: number): number {
+  let sum = 0;
+  for (let i = first; i < exchanges.length; i += 1) {
+    const { high, low } = exchanges[i] as Exchange;
+    sum = sum + high - low;
+  }
+  return sum;
+}
+
 /** The widest strip of the last `count` exchanges. */
 function findWidestStrip(plot: Plot, count: number, expected: Ppm): Strip {
   const { at } = plot.exchanges.at(-1) as Exchange;
   const first = plot.exchanges.length - count;
   const requests = lowerHull(plot.ages, plot.requests, first);
   const replies = lowerHull(plot.ages, plot.replies, first);
+  const meanRoundTrip = sumRoundTrips(plot.exchanges, first) / count;
   // `slackAt` estimates the mean delay above the minimum, given the width of the strip at that rate.
-  const meanRoundTrip = plot.exchanges.slice(-count).reduce((sum, { high, low }) => sum + high - low, 0) / count;
   const slackAt = (rate: number): number =>
     Math.max(1, (meanRoundTrip - lowerEdge(requests, rate) - lowerEdge(replies, -rate)) / 2);
   const points = { at, exchanges: count, slack: slackAt(expected), requests, replies };
