@@ -122,7 +122,7 @@ export class Calm {
     const { aftermath, isNeeded = () => true } = this.#needs;
     const nodes = of ?? this.#cluster.membersAndLedger;
     return (
-      (this.#faults.conflicts.length === 0 ? undefined : this.conflictsAt(level)[0]) ??
+      this.conflictsAt(level)[0] ??
       this.#faults.findDisturbance({ since: (since - aftermath) as TrueTime, at, overBy }, nodes, isNeeded) ??
       (level === 'led' ? this.#findMissingLeader(at) : undefined) ??
       this.#broken.findExplanation(assumptionsOf[level], { since, at, overBy, of: nodes }) ??
