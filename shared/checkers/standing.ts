@@ -2,7 +2,7 @@
  * Says whether anything is wrong, now or earlier, and how serious it is.
  * A verdict's kind covers the whole run, so on its own it cannot tell a cluster
  * that is broken from one that has recovered. Every summary of verdicts starts here.
- * A summary of a running cluster also needs `shared/monitor/frames/rivals.ts`.
+ * A summary of a running cluster also needs `shared/monitor/frames/leaders.ts`.
  */
 import { bySeverity, type Judgement, type Verdict, type VerdictKind } from './verdict.ts';
 

@@ -2,8 +2,8 @@
 
 import { worstOf } from '../../../../shared/checkers/standing.ts';
 import { summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
+import { findRivals } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { findRivals } from '../../../../shared/monitor/frames/rivals.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';
 import { describeFault } from '../../text/faults.ts';

@@ -4,7 +4,7 @@ import { type Problem, splitByStanding } from '../../../../shared/checkers/stand
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
-import { withoutOutdated } from '../../../../shared/monitor/frames/rivals.ts';
+import { withoutOutdated } from '../../../../shared/monitor/frames/leaders.ts';
 import type { Tone } from '../../../../shared/monitor/steps/event-sentences.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
