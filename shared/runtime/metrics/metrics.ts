@@ -153,7 +153,7 @@ export const metrics = {
   ),
   lockstep_console_last_event_age_seconds: gauge(
     consoleOnly,
-    "Time since the last change of a node's state, partition, heal, jump of a clock, switch or restart of the lock. The label is a text for people. NaN if there was none.",
+    "Time since the last change of a node's state, partition, heal, jump of a clock, switch or restart of the lock. The label describes it. NaN if there was none.",
     { event: 'own' },
   ),
   lockstep_console_clock_ahead_seconds: gauge(
