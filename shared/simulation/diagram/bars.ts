@@ -148,7 +148,7 @@ export class Bars {
     const { node, kind, trueUs } = event;
     if (!isNote(kind)) this.#noteEvent(node, trueUs);
     if (
-      (!isNote(kind) && kind !== 'node.started' && kind !== 'node.stopped' && !this.#canBeInPause(event)) ||
+      (!isNote(kind) && kind !== 'node.started' && kind !== 'node.stopped' && !this.#canBeInSilence(event)) ||
       kind === 'node.heard'
     )
       this.markUp(node, event.incarnation, trueUs);
@@ -231,11 +231,13 @@ export class Bars {
 
   /**
    * The last events before a pause are reported only after it, and the simulator records injected faults also for a
-   * paused node. Neither shows that the pause had ended.
+   * paused node. Neither shows that the pause had ended. A node that is cut off keeps recording events, so only the
+   * console's note shows that it is reachable again.
    */
-  #canBeInPause({ node, kind, incarnation, trueUs }: BarEvent): boolean {
+  #canBeInSilence({ node, kind, incarnation, trueUs }: BarEvent): boolean {
     const run = this.bars(node, 'up').findLast((bar) => bar.toUs < trueUs);
     if (run?.incarnation !== incarnation || kind === 'heartbeat.stalled') return false;
+    if (run.stateAfter === 'unreachable') return true;
     const isInjected = kind === 'link.shaped' || kind === 'clock.fault' || kind === 'node.lies';
     return isSilent(run.stateAfter) && (isInjected || trueUs - run.toUs < maxReportLagUs);
   }

@@ -65,6 +65,16 @@ it('has a crash once, whether the node or the console records it, or both', () =
   expect(changesOf([...start, ...lines, ...restart]).slice(1)).toEqual(['5 crashed 1,2', '20 restarted 1']);
 });
 
+it('keeps a node that was cut off unreachable until the console hears it, although it recorded events', () => {
+  const changes = changesOf([
+    ...start,
+    [5, 3, 'node.silent', { state: 'unreachable' }],
+    [7, 3, 'heartbeat.suspected', { peer: 1 }],
+    [13, 3, 'node.heard'],
+  ]);
+  expect(changes.slice(1)).toEqual(['5 unreachable 3', '13 resumed 3']);
+});
+
 it('calls a process unreachable that seemed to have crashed, but went on', () => {
   const changes = changesOf([...start, [5, 1, 'node.silent'], [5, 2, 'node.silent'], [9, 1, 'node.heard']]);
   expect(changes.slice(1)).toEqual(['5 crashed 2', '5 unreachable 1', '9 resumed 1']);
