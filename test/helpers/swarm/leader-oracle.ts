@@ -272,7 +272,8 @@ function electionRules(run, election) {
     [/^the network was partitioned$/, () => trueCutsAt(run, cutUs).length > 0],
     [/^The partition ended (.+) after this election began$/, (time) => time === spanOf(healAfter(run, cutUs) - fromUs)],
     ...leaderRules(run, 'After that', aftermathUs),
-    ...cutRules(run, cutUs),
+    // An election can outlast the partition that caused it, and run into another. Only the first is described.
+    ...(cutUs <= fromUs ? cutRules(run, cutUs) : []),
     ...(cause === null ? [] : changeRules(run, cause)),
   ];
 }
