@@ -114,6 +114,10 @@ export function agreement(
         ', ',
       );
     if (isMinority) return { description: listFollowed(dissenting) };
+    // Any running node may lead, so the only fact is that the nodes differ.
+    const [first] = cluster.live;
+    if (anyLeads === true && first !== undefined && leaderOf(first) === leader)
+      return { description: clause`${listFollowed(dissenting)}, but ${listFollowed([first])}` };
     const lost = mode === 'safe' ? findLostMajority(observer, leader, at) : undefined;
     if (lost === undefined)
       return { description: clause`${listFollowed(dissenting)}, but the leader should be ${name(leader)}` };

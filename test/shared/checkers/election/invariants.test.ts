@@ -219,6 +219,10 @@ describe('election.agreement', () => {
     });
     expect(agreed.follows(1, 5, 3).found('agreement')).toBe('holds');
   });
+  it('names no rightful leader if any node may lead', () => {
+    const { detail } = new ElectionHistory({ algorithm: 'timed' }).follows(1, 3, 2).verdict('agreement');
+    expect(detail).toContain('p2 follows p5, p3 follows p5, p5 follows p5, but p1 follows p3');
+  });
   it('is not delayed by a device that joins', () => {
     const joined = new ElectionHistory().emit(9, 'node.started', { name: 'phone', role: 'device' });
     expect(joined.follows(1, 3, 2).found('agreement')).toBe('bug');
