@@ -53,7 +53,11 @@ function compareViews({ snapshot: { state }, nodes }, store, context) {
     const [, word] = new RegExp(`^  ${name} +(\\w+)`, 'm').exec(status);
     expect(describeFaults(shown), context).toMatch(new RegExp(`${name}[^.]* (is|are) ${word}\\.`));
   }
-  expect(/^(Expected|Possibly|A bug)/.test(verdictLineOf(shown).text), context).toBe(status.includes('Does not hold'));
+  const { text } = verdictLineOf(shown);
+  // The page has one line, which names two leaders or holders before any lesser violation.
+  const [rivals] = /^[^.]* at the same time\. That [^.]*\./.exec(text) ?? [];
+  if (rivals) expect(status, context).toContain(rivals);
+  else expect(/^(Expected|Possibly|A bug)/.test(text), context).toBe(status.includes('Does not hold'));
 
   const { last, next } = state.elections;
   for (const { attempted, delivered } of Object.values(last?.messages ?? {}))

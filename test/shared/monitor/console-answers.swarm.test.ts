@@ -32,6 +32,8 @@ function playAndCompare(seed, members = 5) {
 // A missed incarnation, a crash while a pause holds the snapshots back, and a history saved during a pause.
 it.each([23, 67, 132, 143, 286, 431])('the answers agree for seed %i', (seed) => playAndCompare(seed));
 
+it('two leaders are named while another invariant is violated', () => playAndCompare(169, 4));
+
 it('a poll that a paused node reports late was not sent during the pause of its sender', () => playAndCompare(38));
 
 it.each([3, 5, 10, 20])('the Clocks view shows what each round of %i members recorded', (members) => {
