@@ -93,12 +93,14 @@ function describeLinks(cuts: readonly Cut[], nameOf: NameOf): string {
   return parts.join(', and ');
 }
 
-export function describeCuts(cuts: readonly Cut[], nameOf: NameOf): string {
+/** `isRest` says that these cuts are left after one of several partitions has ended. */
+export function describeCuts(cuts: readonly Cut[], nameOf: NameOf, isRest = false): string {
   const sides = sidesOf(cuts);
   const names = sides.map((side) => listNames(side, nameOf));
-  if (sides.length === 0) return `The links ${describeLinks(cuts, nameOf)} were cut`;
-  if (sides.length > 2) return `The network was partitioned into ${sides.length} sides: ${names.join('; ')}`;
-  return `The network was partitioned: ${names[0]} ${sides[0]?.length === 1 ? 'was' : 'were'} cut off from ${names[1]}`;
+  const opening = isRest ? 'Another partition remained' : 'The network was partitioned';
+  if (sides.length === 0) return `${isRest ? `${opening}: the` : 'The'} links ${describeLinks(cuts, nameOf)} were cut`;
+  if (sides.length > 2) return `${opening} ${isRest ? 'with' : 'into'} ${sides.length} sides: ${names.join('; ')}`;
+  return `${opening}: ${names[0]} ${sides[0]?.length === 1 ? 'was' : 'were'} cut off from ${names[1]}`;
 }
 
 function describeClockFaults(events: readonly ConsoleEvent[], nameOf: NameOf): string {

@@ -29,6 +29,16 @@ const keyOf = ({ verb, how }: Shaped): string => `${verb} ${how}`;
 const endOf = ({ event }: Fault): number => event.trueUs + (event.lasts ?? Number.POSITIVE_INFINITY);
 const isCut = ({ event }: Fault): boolean => event.verb === 'partition';
 
+/** A node records a fault once, so its next record of that kind is of another command, unless a heal has caused it. */
+function countUntilRepeat(events: readonly Shaped[]): number {
+  if (events.some(({ verb }) => verb === 'heal')) return events.length;
+  const repeatsUs = [...Map.groupBy(events, (event) => `${event.node} ${keyOf(event)}`).values()].flatMap(
+    (own) => own.find(({ trueUs }) => trueUs > Number(own[0]?.trueUs))?.trueUs ?? [],
+  );
+  const count = events.findIndex(({ trueUs }) => repeatsUs.includes(trueUs));
+  return count > 0 ? count : events.length;
+}
+
 /** Gets each change of the cuts, with the links that are cut from then on. A change comes again if it grows. */
 type OnCut = (change: Change, cuts: readonly Cut[]) => void;
 
@@ -60,7 +70,7 @@ export class LinkChangeCutter implements Cutter {
       this.#keep(expiryUs, [], ({ change }) => !expired.includes(change.id));
       this.advanceTo(atUs);
     } else if (first !== undefined && first.trueUs + commandUs <= atUs) {
-      this.#takeCommands(this.#pending.splice(0));
+      this.#takeCommands(this.#pending.splice(0, countUntilRepeat(this.#pending)));
       this.advanceTo(atUs);
     }
   }

@@ -52,9 +52,12 @@ function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number
   return drawMarks(lanes, marks, clip(partition.absences, sinceUs, untilUs), leads);
 }
 
+const describeBeginning = ({ cuts, cause }: Partition, nameOf: Cast['nameOf']): string =>
+  describeCuts(cuts, nameOf, cause?.kind === 'healed');
+
 /** The steps while the links were cut, and those after it. */
 function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryStep[])[] {
-  const { fromUs, healedUs, cuts, isTruncated } = partition;
+  const { fromUs, healedUs, isTruncated } = partition;
   const leadersAt = (atUs: number): string => describeLeaders(leadersBefore(partition, atUs), cast.nameOf);
   function tell(opening: string, sinceUs: number, untilUs: number, ending: string): readonly StoryStep[] {
     const picture = draw(partition, cast, sinceUs, untilUs);
@@ -67,7 +70,7 @@ function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryS
       { text: `${ending}, ${leadersAt(untilUs)}.`, picture, note: isTruncated ? 'Later steps are left out.' : '' },
     ];
   }
-  const during = tell(describeCuts(cuts, cast.nameOf), fromUs, healedUs ?? never, 'With the links still cut');
+  const during = tell(describeBeginning(partition, cast.nameOf), fromUs, healedUs ?? never, 'With the links still cut');
   if (healedUs === null) return [during];
   return [
     during,
@@ -77,10 +80,10 @@ function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryS
 
 export const partitionTeller: Teller<Partition> = {
   headline(partition, { nameOf }) {
-    const { fromUs, healedUs, cuts } = partition;
+    const { fromUs, healedUs } = partition;
     const leaders = leadersBefore(partition, healedUs ?? never).map(nameOf);
     return [
-      describeCuts(cuts, nameOf),
+      describeBeginning(partition, nameOf),
       ...(leaders.length > 1 ? [`${formatAll(leaders)} led at the same time`] : []),
       ...(healedUs === null ? [] : [`it ended after ${formatTimeSpan(healedUs - fromUs)}`]),
     ].join('; ');

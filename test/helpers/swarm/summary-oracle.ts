@@ -142,6 +142,16 @@ export function checkSummary(lines, { scenario, history }, pauses) {
       ],
       [/^The links from .* were cut$|^The network was partitioned into /, () => isNow(partition.at)],
       [
+        /^Another partition remained/,
+        () => {
+          const partitions = scenario.timeline.filter(({ verb, at }) => verb === 'partition' && at < atUs);
+          const hasHealed = (one) =>
+            scenario.timeline.some(({ verb, at }) => verb === 'heal' && one.at < at && at < atUs);
+          const remains = (one) => one.at + (one.lasts ?? Infinity) >= untilUs && !hasHealed(one);
+          return partitions.some(endsFault) && partitions.some(remains);
+        },
+      ],
+      [
         /^it ended after (.*)$/,
         (span) =>
           scenario.timeline.some(
@@ -173,7 +183,10 @@ export function checkSummary(lines, { scenario, history }, pauses) {
     const [, command] = /^> (.*?)(?: \(as configured, .*\))?$/.exec(text) ?? [];
     if (command !== undefined) return commands.push(...parseTimelineLine(`${time}s ${command}`, scenario).entries);
     const clauses = listClauses(atUs);
-    for (const clause of text.split(/; |\. /)) {
+    // The semicolons between the sides of a partition end no clause.
+    const sides = Number(/ (\d+) sides: /.exec(text)?.[1] ?? 1);
+    const parts = text.split(/; |\. /);
+    for (const clause of [parts.slice(0, sides).join('; '), ...parts.slice(sides)]) {
       const [pattern, isTrue] = clauses.find(([one]) => one.test(clause)) ?? [];
       expect(pattern, `a known sentence: ${clause}`).toBeDefined();
       expect(isTrue(...pattern.exec(clause).slice(1)), clause).toBe(true);

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
 import { JournalWriter } from '../../../../shared/monitor/journal/writer.ts';
 import { setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
+import { partitionTeller } from '../../../../shared/monitor/steps/partition.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 import { mutexConfigOf } from '../../../../shared/runtime/tuning.ts';
 
@@ -78,6 +79,22 @@ it('keeps a node that was cut off unreachable until the console hears it, althou
 it('calls a process unreachable that seemed to have crashed, but went on', () => {
   const changes = changesOf([...start, [5, 1, 'node.silent'], [5, 2, 'node.silent'], [9, 1, 'node.heard']]);
   expect(changes.slice(1)).toEqual(['5 crashed 2', '5 unreachable 1', '9 resumed 1']);
+});
+
+it('keeps two partitions apart that follow each other at once', () => {
+  const second = [shape(5.1, 2, 'partition', [1, 3]), ...[1, 3].map((node) => shape(5.1, node, 'partition', [2]))];
+  expect(changesOf([...start, ...split(5), ...second]).slice(1)).toEqual([
+    '5 partitioned 1,2,3',
+    '5.1 partitioned 2,1,3',
+  ]);
+});
+
+it('says that a partition remains when another one ends', () => {
+  const second = [shape(7, 2, 'partition', [3], { lasts: 2e6 })];
+  const last = journalOf([...start, ...split(5), ...second]).episodes.findLast(({ kind }) => kind === 'partition');
+  expect(partitionTeller.headline(last, { nameOf: (id) => 'abc'[id - 1] })).toBe(
+    'Another partition remained: a was cut off from b and c',
+  );
 });
 
 it('has a partition once, and its end by a heal or by its duration', () => {
