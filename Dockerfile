@@ -1,6 +1,6 @@
 # One image for every container of a cluster: node, console, key and the command line differ only in their command.
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
-ARG NODE_IMAGE=node:24.22.3-trixie-slim
+ARG NODE_IMAGE=node:26.15.1-trixie-slim
 # `grade --image` replaces this.
 ARG GRADER_IMAGE=${NODE_IMAGE}
 
