@@ -2,6 +2,6 @@
  * Gives every property-based test a fixed seed, so that a run does not depend on chance. `PROPERTY_SEED=N` tries other
  * inputs.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED || 1) });

@@ -30,10 +30,10 @@ it.each([
   expect(() => parseMutations(text, 'list')).toThrow(`list:${line}: expected`),
 );
 
-it('draws a sample without repeats that depends on the seed alone', () => {
+it('draws a sample without repeats that depends on the seed alone', async () => {
   const items = Array.from({ length: 300 }, (_, i) => i);
-  expect(new Set(drawSample(items, 30, 1)).size).toBe(30);
-  expect(drawSample(items, 30, 1)).toEqual(drawSample(items, 30, 1));
-  expect(drawSample(items, 30, 2)).not.toEqual(drawSample(items, 30, 1));
-  expect(drawSample(items, 301, 1)).toEqual(items);
+  expect(new Set(await drawSample(items, 30, 1)).size).toBe(30);
+  expect(await drawSample(items, 30, 1)).toEqual(await drawSample(items, 30, 1));
+  expect(await drawSample(items, 30, 2)).not.toEqual(await drawSample(items, 30, 1));
+  expect(await drawSample(items, 301, 1)).toEqual(items);
 });

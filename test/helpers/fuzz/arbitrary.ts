@@ -2,7 +2,7 @@
  * Generates values that a schema accepts, with a bias towards its limits. The generator is derived from the schema, so
  * it covers each new message or event automatically.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { z } from 'zod';
 import { anyNodeId, id, programMessage, senderIncarnation, senderTerm } from '../../../shared/core/schema.ts';
 import { termText, vector } from '../../../shared/runtime/wire/event-schema.ts';

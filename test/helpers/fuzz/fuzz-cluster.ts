@@ -75,7 +75,7 @@ export async function fuzzCluster({ members, phase, seed, log = () => undefined 
 
     const keylessClients = connectWithoutKey(cluster);
     await launcher.control('kill', device);
-    const asDevice = new Intruder(cluster, 101, key, seed);
+    const asDevice = await Intruder.create(cluster, 101, key, seed);
     await asDevice.start();
     await runPhase(asDevice, phase, 1);
     const bugs = (await state()).verdicts.flatMap(({ rule, verdict, detail }) =>
@@ -84,7 +84,7 @@ export async function fuzzCluster({ members, phase, seed, log = () => undefined 
     log(`${asDevice.sent} frames as ${device}: ${bugs.join('; ') || 'no bug'}`);
 
     await launcher.control('kill', member);
-    const asMember = new Intruder(cluster, 1, key, seed);
+    const asMember = await Intruder.create(cluster, 1, key, seed);
     await asMember.start();
     await runPhase(asMember, phase, 0.5);
     const halfway = maxResidentMemory(launcher);

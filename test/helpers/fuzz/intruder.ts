@@ -43,18 +43,19 @@ export class Intruder {
   readonly #server: Server;
   #stopped = false;
 
-  constructor(cluster: Cluster, id: number, key: Uint8Array, seed: number) {
+  static async create(cluster: Cluster, id: number, key: Uint8Array, seed: number): Promise<Intruder> {
     const self = cluster.find((peer) => peer.id === id);
     if (self === undefined) throw new Error(`${id} is not in the cluster`);
+    const identity = { key, cluster: fingerprint(cluster), id, incarnation: Date.now() * 1_000 };
+    const context = { cluster: rolesOf(cluster), from: identity };
+    return new Intruder(cluster, self, identity, await Traitor.create(context, seed, Date.now() * 1_000, malformed));
+  }
+
+  private constructor(cluster: Cluster, self: Peer, identity: Identity, traitor: Traitor) {
     this.#self = self;
     this.#cluster = cluster;
-    this.#identity = { key, cluster: fingerprint(cluster), id, incarnation: Date.now() * 1_000 };
-    this.#traitor = new Traitor(
-      { cluster: rolesOf(cluster), from: this.#identity },
-      seed,
-      Date.now() * 1_000,
-      malformed,
-    );
+    this.#identity = identity;
+    this.#traitor = traitor;
     const sockets = new WebSocketServer({ noServer: true });
     this.#server = createServer().on('upgrade', (request, socket, head) => {
       socket.on('error', () => socket.destroy());

@@ -3,7 +3,7 @@
  * and Pease 1982, TOPLAS 4(3)). Each message or event is either unchanged, or has one field that is at its limit,
  * missing or of another type.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Random, stream } from '../../../shared/core/random.ts';
 import { events } from '../../../shared/runtime/wire/events.ts';
 import { messages } from '../../../shared/runtime/wire/messages.ts';
@@ -15,6 +15,11 @@ const samplesEach = 30;
 type Schemas = Readonly<
   Record<string, (typeof messages)[keyof typeof messages] | (typeof events)[keyof typeof events]>
 >;
+
+interface Samples {
+  readonly messages: readonly unknown[];
+  readonly events: readonly object[];
+}
 
 export class Traitor {
   readonly #from: SenderContext['from'];
@@ -28,13 +33,21 @@ export class Traitor {
    * `wallUs` is the current clock reading in microseconds since 1970. `malformed` is the fraction of values that fit no
    * schema.
    */
-  constructor(context: SenderContext, seed: number, wallUs: number, malformed: number) {
+  static async create(context: SenderContext, seed: number, wallUs: number, malformed: number): Promise<Traitor> {
+    const samples = {
+      messages: await samplesOf(messages, context, seed),
+      events: (await samplesOf(events, context, seed)) as readonly object[],
+    };
+    return new Traitor(context, seed, wallUs, malformed, samples);
+  }
+
+  private constructor(context: SenderContext, seed: number, wallUs: number, malformed: number, samples: Samples) {
     this.#from = context.from;
     this.#random = stream(seed, 'traitor', context.from.id);
     this.#wallUs = wallUs;
     this.#malformed = malformed;
-    this.#messages = samplesOf(messages, context, seed);
-    this.#events = samplesOf(events, context, seed) as readonly object[];
+    this.#messages = samples.messages;
+    this.#events = samples.events;
   }
 
   message(): unknown {
@@ -83,9 +96,10 @@ export class Traitor {
   }
 }
 
-const samplesOf = (schemas: Schemas, context: SenderContext, seed: number): readonly unknown[] =>
-  Object.values(schemas).flatMap((schema) =>
-    fc
-      .sample(arbitrary(schema, context), { numRuns: samplesEach, seed })
-      .filter((value) => schema.safeParse(value).success),
-  );
+async function samplesOf(schemas: Schemas, context: SenderContext, seed: number): Promise<readonly unknown[]> {
+  const ofEach = await Array.fromAsync(Object.values(schemas), async (schema) => {
+    const values = await fc.sample(arbitrary(schema, context), { numRuns: samplesEach, seed });
+    return values.filter((value) => schema.safeParse(value).success);
+  });
+  return ofEach.flat();
+}

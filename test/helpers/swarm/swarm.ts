@@ -14,6 +14,8 @@ export const hasBudget = Number(SWARM_SHARE_MS ?? 0) > 0;
 /** The last of the seeds that take turns. */
 const lastKnownSeed = 200;
 
+type FurtherSeeds = 'of-the-day' | 'next' | 'in-turn' | 'none';
+
 /**
  * Runs seeds 1 to `minSeeds`. If there is a budget, it continues with further seeds:
  * - `of-the-day` are new every day. They suit a property that must hold for every seed.
@@ -26,33 +28,58 @@ const lastKnownSeed = 200;
 export function swarm<T>(
   minSeeds: number,
   runSeed: (seed: number) => T,
-  furtherSeeds: 'of-the-day' | 'next' | 'in-turn' | 'none' = 'next',
-  minFurther: number = furtherSeeds === 'of-the-day' ? 1 : 0,
+  furtherSeeds?: FurtherSeeds,
+  minFurther?: number,
 ): readonly T[] {
-  if (SWARM_SEED !== undefined) return [runSeed(Number(SWARM_SEED))];
+  return Array.from(chooseSeeds(minSeeds, furtherSeeds, minFurther), (seed) => {
+    try {
+      return runSeed(seed);
+    } catch (error) {
+      throw nameSeed(error, seed);
+    }
+  });
+}
+
+/** Like `swarm`, for an asynchronous check. The seeds run one after another. */
+export function asyncSwarm<T>(
+  minSeeds: number,
+  runSeed: (seed: number) => Promise<T>,
+  furtherSeeds?: FurtherSeeds,
+  minFurther?: number,
+): Promise<readonly T[]> {
+  return Array.fromAsync(chooseSeeds(minSeeds, furtherSeeds, minFurther), (seed) =>
+    runSeed(seed).catch((error: unknown) => {
+      throw nameSeed(error, seed);
+    }),
+  );
+}
+
+/** Measures the time that the seeds take, so the caller must run each before it asks for the next. */
+function* chooseSeeds(
+  minSeeds: number,
+  furtherSeeds: FurtherSeeds = 'next',
+  minFurther: number = furtherSeeds === 'of-the-day' ? 1 : 0,
+): Generator<number> {
+  if (SWARM_SEED !== undefined) return yield Number(SWARM_SEED);
   const beganMs = performance.now();
-  const results = Array.from({ length: minSeeds }, (_, i) => runOrNameSeed(runSeed, i + 1));
-  if (!hasBudget || furtherSeeds === 'none') return results;
+  for (let seed = 1; seed <= minSeeds; seed += 1) yield seed;
+  if (!hasBudget || furtherSeeds === 'none') return;
   if (furtherSeeds === 'in-turn') {
     const known = Array.from({ length: lastKnownSeed - minSeeds }, (_, i) => minSeeds + i + 1);
-    return [...results, ...shareOfDay(known, minFurther).map((seed) => runOrNameSeed(runSeed, seed))];
+    return yield* shareOfDay(known, minFurther);
   }
 
   const deadlineMs = performance.now() + Number(SWARM_SHARE_MS);
-  const meanMs = (): number => (performance.now() - beganMs) / results.length;
+  let count = minSeeds;
+  const meanMs = (): number => (performance.now() - beganMs) / count;
   const offset = furtherSeeds === 'of-the-day' ? firstSeedOfDay : 0;
-  while (results.length < minSeeds + minFurther || performance.now() + meanMs() < deadlineMs)
-    results.push(runOrNameSeed(runSeed, offset + results.length + 1));
-  return results;
+  for (; count < minSeeds + minFurther || performance.now() + meanMs() < deadlineMs; count += 1)
+    yield offset + count + 1;
 }
 
-function runOrNameSeed<T>(runSeed: (seed: number) => T, seed: number): T {
-  try {
-    return runSeed(seed);
-  } catch (error) {
-    if (error instanceof Error) error.message += `\n\nto run only seed ${seed}: ${replayCommand(seed)}\n`;
-    throw error;
-  }
+function nameSeed(error: unknown, seed: number): unknown {
+  if (error instanceof Error && !isReplay) error.message += `\n\nto run only seed ${seed}: ${replayCommand(seed)}\n`;
+  return error;
 }
 
 /** True if only one seed runs. Assertions about totals over all seeds do not apply then. */

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { env } from 'node:process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
   createLocalCluster,
@@ -188,7 +188,7 @@ describe('the NTP port', () => {
     socket.on('message', (bytes) => answers.push(bytes));
     // Leaves out valid client requests: mode 3, and version 1, which had no mode.
     const junk = fc.uint8Array({ maxLength: 1_400 }).filter(([first = 0]) => (first & 7) !== 3 && (first & 0x3f) !== 8);
-    for (const bytes of fc.sample(junk, 500)) socket.send(bytes, cluster.port(1), '127.0.0.1');
+    for (const bytes of await fc.sample(junk, { numRuns: 500 })) socket.send(bytes, cluster.port(1), '127.0.0.1');
     await until('they are counted', async () => (await requests('ignored')) > 100);
     expect((await ask(1, Buffer.concat([clientRequest, Buffer.alloc(1_000)]))).length).toBe(48);
     expect(answers).toEqual([]);

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { StateWriter } from '../../../services/node/state-writer.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
@@ -15,7 +15,7 @@ function openWriter(disk) {
 it('never replaces a state with an older one, and ends with the newest', async () => {
   const disk = controlDisk();
   const actions = fc.constantFrom('write', 'background', 'background', 'step', 'step', 'refuse', 'finish');
-  const property = fc.asyncProperty(fc.array(actions, { maxLength: 12 }), async (list) => {
+  const property = fc.property(fc.array(actions, { maxLength: 12 }), async (list) => {
     const { writer, read } = openWriter(disk);
     const results = [];
     let newest = 0;

@@ -1,7 +1,7 @@
 /** Nothing that a student has typed is lost, and nothing is left after a removal, whatever the tabs do. */
 import { readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { launch } from 'puppeteer-core';
 import { afterAll, beforeAll, expect, it, onTestFailed, onTestFinished } from 'vitest';
 import { chromiumOptions } from '../../helpers/browser/chromium.ts';
@@ -195,7 +195,8 @@ it.each(runs)('keeps the work in a random sequence: seed %i', { timeout: 900_000
   }
 
   const draws = fc.tuple(fc.nat(2), fc.constantFrom(...names), fc.nat(99));
-  for (const [i, [index, name, n]] of fc.sample(draws, { seed, numRuns: 50, unbiased: true }).entries()) {
+  const sequence = await fc.sample(draws, { seed, numRuns: 50, plugins: [fc.unbiased()] });
+  for (const [i, [index, name, n]] of sequence.entries()) {
     played.push(`${i}: tab ${index}, ${name} ${n}`);
     tabs[index] ??= await openTab(context, site.url);
     await turnTo(tabs[index]);

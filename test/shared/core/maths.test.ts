@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { exp, log, median, power, sine } from '../../../shared/core/maths.ts';
 
@@ -29,8 +29,8 @@ describe('the engine-independent maths functions', () => {
 });
 
 describe('the median', () => {
-  it('is the middle of the sorted values, and leaves the list unchanged', () => {
-    fc.assert(
+  it('is the middle of the sorted values, and leaves the list unchanged', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: -9, max: 9 }), { minLength: 1, maxLength: 40, size: 'max' }), (values) => {
         const sorted = values.toSorted((a, b) => a - b);
         const middle = (sorted.length - 1) / 2;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type ClockTime,
@@ -69,8 +69,8 @@ describe('the drift over a span', () => {
     expect(driftOver(seconds(60), ppm(-50))).toBe(-3_000);
   });
 
-  it('never exceeds its bound, for positive or negative spans', () => {
-    fc.assert(
+  it('never exceeds its bound, for positive or negative spans', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), fc.double({ min: 0, max: 1e5, noNaN: true }), (span, rate) => {
         const bound = maxDriftOver(us(span), ppm(rate));
         expect(Number.isSafeInteger(bound)).toBe(true);
@@ -133,8 +133,8 @@ describe('a duration as text', () => {
   it('is rejected if it is too long to count exactly', () =>
     expect(parseDuration(`${'9'.repeat(20)}h`)).toBeUndefined());
 
-  it('is unchanged after formatting and parsing', () => {
-    fc.assert(
+  it('is unchanged after formatting and parsing', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e9, max: 1e9 }), (n) => {
         expect(parseDuration(`${n}us`)).toBe(n);
       }),

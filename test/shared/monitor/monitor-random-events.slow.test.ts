@@ -1,5 +1,5 @@
 /** The monitor does not throw for any sequence of well-formed events, whatever the verdicts are. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
@@ -24,8 +24,8 @@ const randomEvent = fc.record({
   ) as fc.Arbitrary<object>,
 });
 
-it('the monitor survives random events in random order', () => {
-  fc.assert(
+it('the monitor survives random events in random order', async () => {
+  await fc.assert(
     fc.property(
       fc.array(randomEvent, { minLength: 50, maxLength: 300 }),
       fc.constantFrom('central-lease', 'maekawa', 'raymond', 'lamport'),

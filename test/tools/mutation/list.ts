@@ -1,7 +1,7 @@
 /** Reads the mutation lists: the `.txt` files in this folder, one for each area of the source. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface Mutation {
   readonly file: string;
@@ -47,9 +47,8 @@ export const findStale = (root: string, mutations: readonly Mutation[]): readonl
   });
 
 /** `size` of the items, or all if there are fewer, in their order. The same seed gives the same sample. */
-export function drawSample<T>(items: readonly T[], size: number, seed: number): readonly T[] {
+export async function drawSample<T>(items: readonly T[], size: number, seed: number): Promise<readonly T[]> {
   const length = Math.min(size, items.length);
-  return fc
-    .sample(fc.noBias(fc.subarray([...items], { minLength: length, maxLength: length })), { seed, numRuns: 1 })
-    .flat() as T[];
+  const subsets = fc.noBias(fc.subarray([...items], { minLength: length, maxLength: length }));
+  return (await fc.sample(subsets, { seed, numRuns: 1 })).flat() as T[];
 }

@@ -69,6 +69,6 @@ export async function select(root: string, args: string[]): Promise<Selection> {
     ...lists.flatMap((name) => readList(root, name)),
     ...(paths.length > 0 || since !== undefined ? await generate(root, paths, since) : []),
   ];
-  const mutants = sample === undefined ? all : drawSample(all, Number(sample), Number(seed));
+  const mutants = sample === undefined ? all : await drawSample(all, Number(sample), Number(seed));
   return { mutants, total: all.length, isCloseOnly: close, tests };
 }

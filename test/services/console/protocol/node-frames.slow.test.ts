@@ -2,7 +2,7 @@
  * Malformed events and watermarks, as a faulty node or another version may send: each field of each kind is omitted or
  * given another type. The monitor must not throw, and no malformed event may reach a checker.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeNodeFrame, type FrameSender } from '../../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
@@ -37,8 +37,8 @@ type Kind = keyof typeof events;
 const kinds = Object.keys(events) as readonly Kind[];
 
 /** Returns a valid event of this kind with as many fields as possible. */
-function validEvent(kind: Kind): Readonly<Record<string, unknown>> {
-  const samples = fc.sample(arbitrary(events[kind], { cluster: kmc.cluster, from: { id: 1, incarnation: 1 } }), {
+async function validEvent(kind: Kind): Promise<Readonly<Record<string, unknown>>> {
+  const samples = await fc.sample(arbitrary(events[kind], { cluster: kmc.cluster, from: { id: 1, incarnation: 1 } }), {
     numRuns: 15,
     seed: 1,
   });
@@ -56,8 +56,8 @@ function validEvent(kind: Kind): Readonly<Record<string, unknown>> {
 }
 
 describe.each(kinds)('%s', (kind) => {
-  it('with a missing or mistyped field is counted as unreadable and not checked', () => {
-    const event = validEvent(kind);
+  it('with a missing or mistyped field is counted as unreadable and not checked', async () => {
+    const event = await validEvent(kind);
     const monitor = newMonitor();
     const nodes = Object.values(startNodes(monitor, {}));
     const node = monitor.nodes.find(({ id }) => id === 1) ?? expect.fail();
@@ -84,8 +84,8 @@ describe.each(kinds)('%s', (kind) => {
   });
 });
 
-it('accepts an event that contains a message from another node', () => {
-  const received = { ...validEvent('message.received'), seq: 1, from: 5, delayUs: 5, sentLamport: 1 };
+it('accepts an event that contains a message from another node', async () => {
+  const received = { ...(await validEvent('message.received')), seq: 1, from: 5, delayUs: 5, sentLamport: 1 };
   const [request, poll] = [
     { kind: 'cristian.request', attempt: 1, incarnation: 9 },
     { kind: 'berkeley.poll', term: { number: 1, node: 5, incarnation: 7 }, round: 1, probe: 1 },
@@ -93,8 +93,8 @@ it('accepts an event that contains a message from another node', () => {
   expect([request, poll]).toMatchObject([{ unreadable: [] }, { unreadable: [] }]);
 });
 
-describe('a true time', () => {
-  const event = { ...validEvent('node.stopped'), seq: 1, trueUs: 5_000_000 };
+describe('a true time', async () => {
+  const event = { ...(await validEvent('node.stopped')), seq: 1, trueUs: 5_000_000 };
   const events = (sender: Partial<FrameSender>) =>
     decodeNodeFrame(JSON.stringify({ type: 'events', events: [event] }), { ...kmc, ...sender });
   const upto = (sender: Partial<FrameSender>) =>

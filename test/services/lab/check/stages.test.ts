@@ -2,7 +2,7 @@
  * The result of a check depends on the seeds alone, and not on the number of threads or the order in which they finish.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkStages } from '../../../../services/lab/check/stages.ts';
 import { assignments } from '../../../helpers/built-in-assignments.ts';
@@ -21,7 +21,7 @@ const playerOf = (size, play) => ({ size, play, shrink: async (failure) => ({ ..
 
 test('the lowest failing seed is reported, in whatever order the trials finish', async () => {
   const failingSeeds = fc.uniqueArray(fc.integer({ min: 11, max: 18 }), { minLength: 1 });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.scheduler(),
     fc.integer({ min: 1, max: 10 }),
     failingSeeds,

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer as readBytes } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findWantedFile, listNamedFolders } from '../../../../services/lab/grade/commands.ts';
 import { openZip } from '../../../../services/lab/grade/entries.ts';
@@ -119,7 +119,7 @@ const wrappers = [
 ];
 
 test('every student has exactly one row, or grade stops with advice that leads there', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.oneof(fc.constantFrom(...exports), ownLayout),
     fc.array(student, { minLength: 1, maxLength: 7 }),
     fc.constantFrom(...wrappers),

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
@@ -143,7 +143,7 @@ const withoutMark = ({ submission }) => ({ submission, whyNoMark: 'it cannot sta
 
 test('a score goes into its own empty cell, all other cells stay, and a second grading changes nothing', async () => {
   const path = join(temporaryFolder(), 'export.zip');
-  const property = fc.asyncProperty(course, async (drawn) => {
+  const property = fc.property(course, async (drawn) => {
     const { rows, scores, select, isCanvas, marks, read } = await openCourse(drawn, path);
     const first = await (await read(rows)).fill(marks);
     const expected = rows.map((row, i) => row.with(4, row[4] || `${scores[i] ?? ''}`));
@@ -164,7 +164,7 @@ test('after two runs and marks given by hand, an import loses no mark, and chang
   const path = join(temporaryFolder(), 'export.zip');
   // Canvas reads no tabs.
   const courses = course.filter(({ separator }) => separator !== '\t');
-  const property = fc.asyncProperty(courses, async (drawn) => {
+  const property = fc.property(courses, async (drawn) => {
     const { kind, replace, exportsAgain, language, separator } = drawn;
     const students = kind === 'Canvas groups' ? shareInGroups(drawn.students) : drawn.students;
     const { rows, scores, isCanvas, marks, read } = await openCourse({ ...drawn, students }, path);

@@ -1,5 +1,5 @@
 /** NTP replies in the byte layout of RFC 5905, and how their fields follow from the node's synchronisation state. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clampAnchor } from '../../../../services/common/wall-anchor.ts';
 import { serverStateOf } from '../../../../services/node/ntp/ntp.ts';
@@ -47,8 +47,8 @@ describe('a timestamp', () => {
     expect(toNtpTimestamp(midnight(2026, 1, 1) + fraction) & 0xffff_ffffn).toBe(ticks);
   });
 
-  it('converts back to the same microsecond in either era', () => {
-    fc.assert(
+  it('converts back to the same microsecond in either era', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: midnight(1970, 1, 1), max: midnight(2100, 1, 1) }), (at) => {
         const sinceEra0 = toNtpTimestamp(at) + (at < Date.UTC(2036, 1, 7, 6, 28, 16) * 1_000 ? 0n : 1n << 64n);
         expect(Number((sinceEra0 * 1_000_000n + (1n << 31n)) >> 32n) - 2_208_988_800e6).toBe(at);
@@ -153,12 +153,12 @@ describe('a reply', () => {
     ...[0, 1, 2, 4, 5, 6, 7].map((mode) => [`mode ${mode}`, requestBytes({ 0: 0x20 | mode })] as const),
   ])('is not sent for %s', (_, bytes) => expect(answer(bytes)).toBeUndefined());
 
-  it('is never longer than the request, and is never sent for another reply', () => {
+  it('is never longer than the request, and is never sent for another reply', async () => {
     const frame = fc
       .tuple(fc.oneof(fc.constantFrom(0x1b, 0x23), fc.nat(255)), fc.uint8Array({ maxLength: 100, size: 'max' }))
       .map(([first, rest]) => Uint8Array.of(first, ...rest));
     let answered = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(frame, (bytes) => {
         const reply = answer(bytes);
         if (reply === undefined) return;

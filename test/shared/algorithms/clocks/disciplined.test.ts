@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   applyAdjustment,
@@ -141,8 +141,8 @@ describe('any sequence of corrections', () => {
     { maxLength: 30 },
   );
 
-  it('never sets the clock back, if all are slews', () => {
-    fc.assert(
+  it('never sets the clock back, if all are slews', async () => {
+    await fc.assert(
       fc.property(corrections, (all) => {
         let [d, raw, last] = [noCorrection, at(0), readDisciplined(noCorrection, at(0))];
         for (const { after, by, rate, reads } of all) {
@@ -160,8 +160,8 @@ describe('any sequence of corrections', () => {
     );
   });
 
-  it('ends at the sum of all corrections', () => {
-    fc.assert(
+  it('ends at the sum of all corrections', async () => {
+    await fc.assert(
       fc.property(corrections, (all) => {
         let [d, raw, sum] = [noCorrection, at(0), 0];
         for (const { after, by, rate, steps } of all) {

@@ -2,7 +2,7 @@
  * Any clocks of a group jump, and all end at the time that chapter 2 predicts. The prediction uses no code of
  * the algorithm. `SEEDS=2000` runs more cases.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { runClocks } from '../../../helpers/sim/run-clocks.ts';
@@ -65,11 +65,11 @@ function allowedTimes(jumpsMs: readonly number[], leaderMs: number): readonly nu
   return [...(excess > -10 ? [sorted[middle - 1]] : []), ...(excess < 10 ? [sorted[middle]] : [])];
 }
 
-const draw = <T>(arbitrary: fc.Arbitrary<T>, seed: number): T =>
-  fc.sample(fc.noBias(arbitrary), { seed: Math.imul(seed, 0x9e3779b1), numRuns: 1 })[0];
+const draw = async <T>(arbitrary: fc.Arbitrary<T>, seed: number): Promise<T> =>
+  (await fc.sample(fc.noBias(arbitrary), { seed: Math.imul(seed, 0x9e3779b1), numRuns: 1 }))[0];
 
-it.each(seeds)('the clocks meet within 35 s, with seed %d', (seed) => {
-  const { delayMs, jumpsMs, atMs, discipline, event, eventAfterMs } = draw(cases, seed);
+it.each(seeds)('the clocks meet within 35 s, with seed %d', async (seed) => {
+  const { delayMs, jumpsMs, atMs, discipline, event, eventAfterMs } = await draw(cases, seed);
   const steps = jumpsMs.flatMap((ms, i) => (ms === 0 ? [] : [`${atMs}ms step p${i + 1} ${ms}ms`]));
   const events = event === null ? [] : [`${atMs + eventAfterMs}ms ${event.replace('LEADER', `p${jumpsMs.length}`)}`];
   const file = {
@@ -118,8 +118,11 @@ const rareSeeds = [113, 118, 153, 177, 194, 376, 468, 1559];
 
 it.each([...new Set([...seeds, ...rareSeeds])])(
   "every clock moves to the table's time after jumps of up to an hour, with seed %d",
-  (seed) => {
-    const { kind, clock, discipline, election, common, minority, atMs, laterMs, ...drawn } = draw(largeCases, seed);
+  async (seed) => {
+    const { kind, clock, discipline, election, common, minority, atMs, laterMs, ...drawn } = await draw(
+      largeCases,
+      seed,
+    );
     const nodes = drawn.jumpsMs.map((_, i) => `p${i + 1}`);
     const few = minority.map((i) => nodes[i]);
     const jumpsMs = kind === 'partition' ? nodes.map((name) => (few.includes(name) ? common : 0)) : drawn.jumpsMs;

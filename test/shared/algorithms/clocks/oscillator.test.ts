@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   advanceOscillator,
@@ -137,8 +137,8 @@ describe('a faulty oscillator', () => {
 });
 
 describe('the time at which an oscillator reaches a reading', () => {
-  it('is the first instant with that reading', () => {
-    fc.assert(
+  it('is the first instant with that reading', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -1e6, max: 1e6 }),
         fc.double({ min: -5e4, max: 5e4, noNaN: true }),

@@ -1,5 +1,5 @@
 /** The state of a lock stays bounded if a faulty peer repeats its messages without end. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
 import { maxDeferred } from '../../../../shared/algorithms/locks/deferred-inputs.ts';
@@ -36,11 +36,11 @@ const size = (state: unknown): number =>
         1,
       );
 
-it.each(lockNames)('%s stores a bounded number of repeated messages', (name) => {
+it.each(lockNames)('%s stores a bounded number of repeated messages', async (name) => {
   const lock = locks[name].lock(mutexDefaults);
   const times = 2 * maxDeferred;
   for (const kind of Object.keys(locks[name].purposes) as (keyof typeof messages)[]) {
-    const samples = fc.sample(arbitrary(messages[kind], named), { numRuns: 40, seed: 1 }) as LockMessage[];
+    const samples = (await fc.sample(arbitrary(messages[kind], named), { numRuns: 40, seed: 1 })) as LockMessage[];
     // The receiver is the coordinator, is behind the message's epoch, or has no leader.
     for (const [leader, number] of [
       [{ id: self, term }, 1],

@@ -1,7 +1,7 @@
 /**
  * The hybrid logical clock: every case of the paper's figure 5, and its theorems 1 to 3 and corollary 1 on random runs.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   compare,
@@ -107,8 +107,8 @@ function run(
 describe('on every run', () => {
   const runs = fc.tuple(fc.array(turn, { maxLength: 60 }), skews);
 
-  it('a cause has an earlier timestamp than its effect', () => {
-    fc.assert(
+  it('a cause has an earlier timestamp than its effect', async () => {
+    await fc.assert(
       fc.property(runs, ([turns, skew]) => {
         const events = run(turns, skew);
         for (const { hybrid, after } of events)
@@ -117,8 +117,8 @@ describe('on every run', () => {
     );
   });
 
-  it('an event is never earlier than its own clock, and ahead of it by at most the largest difference between two clocks', () => {
-    fc.assert(
+  it('an event is never earlier than its own clock, and ahead of it by at most the largest difference between two clocks', async () => {
+    await fc.assert(
       fc.property(runs, ([turns, skew]) => {
         const largest = Math.max(...skew) - Math.min(...skew);
         for (const { physical, hybrid } of run(turns, skew)) {
@@ -129,8 +129,8 @@ describe('on every run', () => {
     );
   });
 
-  it('the time of an event is a physical time from its causal past, and its counter is at most the number of past events with that time', () => {
-    fc.assert(
+  it('the time of an event is a physical time from its causal past, and its counter is at most the number of past events with that time', async () => {
+    await fc.assert(
       fc.property(runs, ([turns, skew]) => {
         const events = run(turns, skew);
         const pasts: Set<number>[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as lamport from '../../../../shared/algorithms/logical-clocks/lamport.ts';
 import * as vector from '../../../../shared/algorithms/logical-clocks/vector.ts';
@@ -69,8 +69,8 @@ function pasts(events: readonly RunEvent[]): readonly ReadonlySet<number>[] {
 }
 
 describe('on every run', () => {
-  it('vector order equals happened-before, which implies a smaller Lamport time', () => {
-    fc.assert(
+  it('vector order equals happened-before, which implies a smaller Lamport time', async () => {
+    await fc.assert(
       fc.property(fc.array(turn, { maxLength: 40 }), (turns) => {
         const events = run(turns);
         const past = pasts(events);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TrueTime } from '../../../../shared/core/time.ts';
 import { TaskQueue } from '../../../../shared/runtime/driver/task-queue.ts';
@@ -6,8 +6,8 @@ import { TaskQueue } from '../../../../shared/runtime/driver/task-queue.ts';
 describe('the task queue', () => {
   const task = fc.record({ at: fc.integer({ min: 0, max: 5 }), kind: fc.constantFrom('timer', 'message', 'first') });
 
-  it('runs timers and messages by time, then priority, then in the order in which they were added', () => {
-    fc.assert(
+  it('runs timers and messages by time, then priority, then in the order in which they were added', async () => {
+    await fc.assert(
       fc.property(fc.array(task, { maxLength: 40 }), fc.integer({ min: 0, max: 5 }), (tasks, until) => {
         const queue = new TaskQueue();
         const ran: number[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createOscillator, wander } from '../../../../shared/algorithms/clocks/oscillator.ts';
 import { initialSyncState } from '../../../../shared/algorithms/clocks/sync-state.ts';
@@ -113,44 +113,47 @@ function applyOperation(clock: VirtualClock, now: TrueTime, { what }: Operation)
 }
 
 describe('the clock segment for the oracle', () => {
-  it.each([0, 3])('agrees with the clock at every instant until the next breakpoint (wander %d ppm)', (deviation) => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: -500, max: 500 }),
-        fc.double({ min: -200, max: 200, noNaN: true }),
-        operations,
-        (offset, rate, all) => {
-          const variation = deviation === 0 ? undefined : wander(ppm(deviation), stream(offset), seconds(1));
-          const clock = new VirtualClock(createOscillator(at(0), milliseconds(offset), ppm(rate), variation));
-          let now = at(0);
-          for (const operation of all) {
-            applyOperation(clock, now, operation);
-            let segment: ClockSegment = clock.segment(now, initialSyncState);
-            for (const ahead of operation.reads) {
-              const until = at(now + ahead);
-              for (
-                let breakpoint = clock.nextBreakpoint();
-                breakpoint !== undefined && breakpoint <= until;
-                breakpoint = clock.nextBreakpoint()
-              ) {
-                expect(
-                  Math.abs(errorAt(segment, breakpoint) - (readingAt(clock, breakpoint).clock - breakpoint)),
-                ).toBeLessThanOrEqual(2);
-                clock.advanceTo(breakpoint);
-                segment = clock.segment(breakpoint, initialSyncState);
+  it.each([0, 3])(
+    'agrees with the clock at every instant until the next breakpoint (wander %d ppm)',
+    async (deviation) => {
+      await fc.assert(
+        fc.property(
+          fc.integer({ min: -500, max: 500 }),
+          fc.double({ min: -200, max: 200, noNaN: true }),
+          operations,
+          (offset, rate, all) => {
+            const variation = deviation === 0 ? undefined : wander(ppm(deviation), stream(offset), seconds(1));
+            const clock = new VirtualClock(createOscillator(at(0), milliseconds(offset), ppm(rate), variation));
+            let now = at(0);
+            for (const operation of all) {
+              applyOperation(clock, now, operation);
+              let segment: ClockSegment = clock.segment(now, initialSyncState);
+              for (const ahead of operation.reads) {
+                const until = at(now + ahead);
+                for (
+                  let breakpoint = clock.nextBreakpoint();
+                  breakpoint !== undefined && breakpoint <= until;
+                  breakpoint = clock.nextBreakpoint()
+                ) {
+                  expect(
+                    Math.abs(errorAt(segment, breakpoint) - (readingAt(clock, breakpoint).clock - breakpoint)),
+                  ).toBeLessThanOrEqual(2);
+                  clock.advanceTo(breakpoint);
+                  segment = clock.segment(breakpoint, initialSyncState);
+                }
+                clock.advanceTo(until);
+                expect(Math.abs(errorAt(segment, until) - (readingAt(clock, until).clock - until))).toBeLessThanOrEqual(
+                  2,
+                );
+                now = until;
               }
-              clock.advanceTo(until);
-              expect(Math.abs(errorAt(segment, until) - (readingAt(clock, until).clock - until))).toBeLessThanOrEqual(
-                2,
-              );
-              now = until;
             }
-          }
-        },
-      ),
-      { numRuns: 300 },
-    );
-  });
+          },
+        ),
+        { numRuns: 300 },
+      );
+    },
+  );
 
   it('continues the previous segment, unless the clock was stepped or the oscillator jumped', () => {
     const clock = new VirtualClock(createOscillator(at(0), milliseconds(5), ppm(150)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stream } from '../../../../shared/core/random.ts';
 import { microseconds, milliseconds } from '../../../../shared/core/time.ts';
@@ -71,10 +71,10 @@ describe('a sampled delay', () => {
     expect(Math.abs(drawn.deviation - deviation)).toBeLessThan(0.015 * Math.max(deviation, 0.001));
   });
 
-  it('is a whole number of microseconds and never negative, even from a normal distribution', () => {
+  it('is a whole number of microseconds and never negative, even from a normal distribution', async () => {
     const random = stream(2, 'delay');
     const texts = ['constant:3us', 'uniform:0us:9us', 'normal:1ms:5ms', 'exponential:1ms'];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...texts), (text) => {
         const drawn = sampleDelay(parseDelay(text) as Delay, random);
         expect(Number.isSafeInteger(drawn)).toBe(true);

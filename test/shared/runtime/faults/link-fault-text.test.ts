@@ -1,5 +1,5 @@
 /** Link faults: how they are parsed and described, what they do, and when they end. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { type Duration, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
@@ -98,7 +98,7 @@ describe('a link fault', () => {
     ]);
   });
 
-  it('is unchanged after formatting and parsing', () => {
+  it('is unchanged after formatting and parsing', async () => {
     const side = fc.shuffledSubarray(names, { minLength: 1, maxLength: 2 });
     const sides = fc.tuple(side, side).filter(([a, b]) => !a.some((name) => b.includes(name)));
     const duration = fc
@@ -127,7 +127,7 @@ describe('a link fault', () => {
         .record({ links, duration })
         .map(({ duration: time, ...rest }) => ({ verb: 'lose' as const, ...rest, probability: 0.25, ...time })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(any, (one) => {
         expect(parseLinkFaultArguments(one.verb, formatLinkFaultArguments(one), known)).toEqual({
           ok: true,

@@ -4,7 +4,7 @@
  * itself, which `test/services/node/hostile.integration.test.ts` checks.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../shared/algorithms/clocks/cristian/cristian.ts';
@@ -106,8 +106,8 @@ it('ignores a leader of an older term before the clock algorithm sees its messag
 });
 
 describe('no message makes a node throw', () => {
-  it.each(lockNames)('with the lock %s', (mutex) => {
-    fc.assert(
+  it.each(lockNames)('with the lock %s', async (mutex) => {
+    await fc.assert(
       fc.property(inputSequences, (inputs) => runInputs(config('member', { mutex }), inputs)),
       { numRuns: 150 },
     );
@@ -116,14 +116,14 @@ describe('no message makes a node throw', () => {
     { mode: 'safe' },
     ...electionNames.filter((name) => name !== 'bully').map((election) => ({ election })),
     { clock: 'cristian' },
-  ])('if a member runs %o', (choice) => {
-    fc.assert(
+  ])('if a member runs %o', async (choice) => {
+    await fc.assert(
       fc.property(inputSequences, (inputs) => runInputs(config('member', choice), inputs)),
       { numRuns: 150 },
     );
   });
-  it.each<Role>(['device', 'ledger'])('if the node is a %s', (role) => {
-    fc.assert(
+  it.each<Role>(['device', 'ledger'])('if the node is a %s', async (role) => {
+    await fc.assert(
       fc.property(inputSequences, (inputs) => runInputs(config(role), inputs)),
       { numRuns: 150 },
     );
@@ -131,10 +131,10 @@ describe('no message makes a node throw', () => {
 });
 
 describe('a message of another lock', () => {
-  it.each(['mutex.locate', 'raymond.token', 'maekawa.inquire'] as const)('%s is ignored', (kind) => {
+  it.each(['mutex.locate', 'raymond.token', 'maekawa.inquire'] as const)('%s is ignored', async (kind) => {
     const protocol = node(config('member'));
     const { state } = protocol.start(member(self, members), reading(0));
-    const [sample] = fc.sample(arbitrary(messages[kind]), { numRuns: 1, seed: 1 }) as Node['message'][];
+    const [sample] = (await fc.sample(arbitrary(messages[kind]), { numRuns: 1, seed: 1 })) as Node['message'][];
     const message = { ...(sample as Node['message']), setup: 0 };
     const { effects } = protocol.step(
       state,

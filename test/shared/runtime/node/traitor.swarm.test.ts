@@ -17,7 +17,7 @@ import { createScenarioSimulator } from '../../../../shared/simulation/simulator
 import type { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
 import { Traitor } from '../../../helpers/fuzz/traitor.ts';
 import { algorithms } from '../../../helpers/sim/election-cluster.ts';
-import { swarm } from '../../../helpers/swarm/swarm.ts';
+import { asyncSwarm } from '../../../helpers/swarm/swarm.ts';
 
 type MemberState = Extract<Node['state'], { readonly role: 'member' }>;
 
@@ -47,11 +47,11 @@ function randomScenario(seed: number): Scenario {
 }
 
 /** Sends every other node a message every few milliseconds, unless the transport would reject it. */
-function sendArbitraryMessages(sim: Simulator, { nodes }: Scenario, seed: number): void {
+async function sendArbitraryMessages(sim: Simulator, { nodes }: Scenario, seed: number): Promise<void> {
   sim.process(traitor).crash();
   const roles = new Map(nodes.map(({ id, role }) => [id as number, role]));
   const from = { id: traitor, incarnation: sim.process(traitor).incarnation + 1 };
-  const generator = new Traitor({ cluster: roles, from }, seed, wallUs, 0);
+  const generator = await Traitor.create({ cluster: roles, from }, seed, wallUs, 0);
   for (let turn = 0; turn < 1_000; turn += 1) {
     for (const { id } of nodes) {
       const message = generator.message() as Node['message'];
@@ -76,7 +76,7 @@ function sendArbitraryMessages(sim: Simulator, { nodes }: Scenario, seed: number
     sim.process(traitor).start();
   }
 }
-function expectRecovery(seed: number): void {
+async function expectRecovery(seed: number): Promise<void> {
   const scenario = randomScenario(seed);
   let written = 0;
   const sim = createScenarioSimulator(scenario, {
@@ -91,7 +91,7 @@ function expectRecovery(seed: number): void {
     return [...new Set(led)];
   };
   sim.run(seconds(4));
-  sendArbitraryMessages(sim, scenario, seed);
+  await sendArbitraryMessages(sim, scenario, seed);
   sim.run(seconds(30));
   // The traitor may have switched the cluster to an election that the highest node does not win.
   expect(leaders(), 'the leaders that the members follow').toEqual([expect.any(Number)]);
@@ -107,6 +107,6 @@ function expectRecovery(seed: number): void {
   expect(written, 'critical sections that were written to the register').toBeGreaterThan(before);
 }
 
-it('a cluster recovers after a member stops sending arbitrary messages', () => {
-  swarm(3, expectRecovery);
+it('a cluster recovers after a member stops sending arbitrary messages', async () => {
+  await asyncSwarm(3, expectRecovery);
 });

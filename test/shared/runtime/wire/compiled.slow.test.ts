@@ -2,7 +2,7 @@
  * The compiled schemas accept and reject the same values as their sources, for every kind and with a wrong value in
  * every field.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { cacheByKind } from '../../../../shared/runtime/wire/compiled.ts';
@@ -21,8 +21,8 @@ const wrongValues = [undefined, null, -1, 0.5, '1', { extra: 1 }];
  * A valid value, and copies of it in which one field is wrong, missing or added. Only the first element of an array is
  * changed.
  */
-function variantsOf(schema: z.ZodType): readonly unknown[] {
-  const [sample] = fc.sample(arbitrary(schema, context) as fc.Arbitrary<object>, { numRuns: 1, seed: 1 });
+async function variantsOf(schema: z.ZodType): Promise<readonly unknown[]> {
+  const [sample] = await fc.sample(arbitrary(schema, context) as fc.Arbitrary<object>, { numRuns: 1, seed: 1 });
   // A sampled vector clock may be implausibly large.
   const valid = 'vector' in sample ? { ...sample, vector: { 1: 1 } } : sample;
   const paths = places(schema, valid).flatMap(({ path }) =>
@@ -47,8 +47,9 @@ describe('a compiled schema', () => {
     oracle: { sentUs: 5 },
   };
 
-  it('gives the frame or the error that its source gives', () => {
-    for (const message of messageKinds.flatMap((kind) => variantsOf(messages[kind]))) {
+  it('gives the frame or the error that its source gives', async () => {
+    const variants = await Array.fromAsync(messageKinds, (kind) => variantsOf(messages[kind]));
+    for (const message of variants.flat()) {
       const text = JSON.stringify({ ...header, message });
       const [source, decoded] = [frame.safeParse(JSON.parse(text)), decode(text)];
       if (source.success) expect(decoded).toEqual({ ok: true, frame: source.data });
@@ -71,9 +72,11 @@ describe('a compiled schema', () => {
       expect(quickVector.safeParse(value).success, JSON.stringify(value)).toBe(vector.safeParse(value).success);
   });
 
-  it('gives the event or the error that its source gives', () => {
+  it('gives the event or the error that its source gives', async () => {
     for (const [kind, schema] of Object.entries<z.ZodType>(events)) {
-      for (const value of variantsOf(schema).filter((variant) => (variant as { kind: unknown }).kind === kind)) {
+      for (const value of (await variantsOf(schema)).filter(
+        (variant) => (variant as { kind: unknown }).kind === kind,
+      )) {
         const [source, read] = [schema.safeParse(value), readEvent(value, { node: 1, cluster, wallUs: 0 })];
         if (source.success) expect(read).toEqual({ ok: true, event: source.data });
         else expect(read).toEqual({ ok: false, kind, why: describeFirstIssue(source.error) });

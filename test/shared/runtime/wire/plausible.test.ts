@@ -1,5 +1,5 @@
 /** Implausibly large numbers and unknown nodes, tried in every field of every message kind. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyNodeId, id, senderIncarnation } from '../../../../shared/core/schema.ts';
 import { messages } from '../../../../shared/runtime/wire/messages.ts';
@@ -47,12 +47,12 @@ function checkFrame(frame: Frame, wallUs = today, from = 2): string {
 const senderOf = (kind: string): number => (/^ledger\.(?:accepted|refused)$/.test(kind) ? 103 : 2);
 
 /** A message of this kind with all lists and optional fields filled, and the positions of its values. */
-function fullMessageOf(kind: (typeof messageKinds)[number]): {
+async function fullMessageOf(kind: (typeof messageKinds)[number]): Promise<{
   readonly message: object;
   readonly at: readonly Place[];
-} {
+}> {
   const schema = messages[kind];
-  const samples = fc.sample(arbitrary(schema, { cluster, from: { id: senderOf(kind), incarnation: start } }), {
+  const samples = await fc.sample(arbitrary(schema, { cluster, from: { id: senderOf(kind), incarnation: start } }), {
     numRuns: 40,
     seed: 1,
   });
@@ -69,8 +69,8 @@ function fullMessageOf(kind: (typeof messageKinds)[number]): {
   return { message: small, at: places(schema, small) };
 }
 
-describe.each(messageKinds)('%s', (kind) => {
-  const { message, at } = fullMessageOf(kind);
+describe.each(messageKinds)('%s', async (kind) => {
+  const { message, at } = await fullMessageOf(kind);
   const isAccepted = (changed: unknown) => checkFrame(frameWith(changed), today, senderOf(kind)) === 'valid';
   const numbers = at.filter(({ value }) => typeof value === 'number');
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { count, integer } from '../../../../shared/core/schema.ts';
@@ -28,16 +28,16 @@ const decodeResult = (text: string) => {
 };
 
 describe('a frame', () => {
-  it.each(messageKinds)('with a message of kind %s is unchanged after encoding and decoding', (kind) => {
-    fc.assert(
+  it.each(messageKinds)('with a message of kind %s is unchanged after encoding and decoding', async (kind) => {
+    await fc.assert(
       fc.property(frameWith(arbitrary(messages[kind])), (frame) => {
         expect(decode(encode(frame as Frame))).toEqual({ ok: true, frame });
       }),
     );
   });
 
-  it('with a clock segment is unchanged after encoding and decoding', () => {
-    fc.assert(
+  it('with a clock segment is unchanged after encoding and decoding', async () => {
+    await fc.assert(
       fc.property(line, (l) => {
         const frame = { type: 'line', line: l } as Frame;
         expect(decode(encode(frame))).toEqual({ ok: true, frame });
@@ -141,9 +141,9 @@ describe('an invalid frame', () => {
     expect(decoded.ok && JSON.stringify(decoded.frame)).toBe(text.replace('"attempt":1', '"attempt":0'));
   });
 
-  it('never makes the decoder throw, whatever its text', () => {
-    fc.assert(fc.property(fc.string(), (s) => void decode(s)));
-    fc.assert(fc.property(fc.json({ maxDepth: 8 }), (s) => void decode(s)));
+  it('never makes the decoder throw, whatever its text', async () => {
+    await fc.assert(fc.property(fc.string(), (s) => void decode(s)));
+    await fc.assert(fc.property(fc.json({ maxDepth: 8, depthSize: 'xlarge' }), (s) => void decode(s)));
     const piece = fc.constantFrom(
       '{',
       '}',
@@ -163,11 +163,11 @@ describe('an invalid frame', () => {
       '\u0000',
       '\\u',
     );
-    fc.assert(fc.property(fc.array(piece, { maxLength: 60 }), (pieces) => void decode(pieces.join(''))));
+    await fc.assert(fc.property(fc.array(piece, { maxLength: 60 }), (pieces) => void decode(pieces.join(''))));
   });
 
-  it('with one changed character is either rejected or decodes to a valid frame', () => {
-    fc.assert(
+  it('with one changed character is either rejected or decodes to a valid frame', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(text.length - 1),
         fc.string({ minLength: 1, maxLength: 1, unit: 'binary' }),

@@ -1,5 +1,5 @@
 /** The layout that keeps the order of every node's events, and its drawing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawStepDiagram } from '../../../../shared/simulation/diagram/draw.ts';
 import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
@@ -8,11 +8,11 @@ const lanes = [1, 2, 3].map((id) => ({ id, label: `n${id}` }));
 const arrow = (from, to, sentUs, endUs, label = 'PING') => ({ from, to, sentUs, endUs, label, outcome: 'received' });
 const diagramOf = (arrows, marks = []) => ({ lanes, arrows, marks, bars: [] });
 
-it('draws every arrow forwards, and keeps the order of the events on each lane', () => {
+it('draws every arrow forwards, and keeps the order of the events on each lane', async () => {
   const arrows = fc
     .tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 2 }), fc.nat(30), fc.nat(10))
     .map(([from, step, sentUs, delayUs]) => arrow(from, ((from + step - 1) % 3) + 1, sentUs, sentUs + delayUs));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(arrows, { maxLength: 12 }), (all) => {
       const placed = layOutInOrder(diagramOf(all), 600, 12).arrows;
       for (const { fromX, toX } of placed) expect(toX).toBeGreaterThan(fromX);

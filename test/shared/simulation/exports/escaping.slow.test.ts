@@ -2,7 +2,7 @@
  * A name or a title from a file or a URL stays text in everything that Lockstep writes: it adds no markup, formula,
  * line or host.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { printable } from '../../../../shared/core/text/printable.ts';
 import { exportFormats } from '../../../../shared/simulation/exports/formats.ts';
@@ -81,10 +81,10 @@ it('CSV preserves each name apart from its control characters, and no field is a
     }
   }));
 
-it('SVG has the same elements for any names, and each name as the text of one', () => {
+it('SVG has the same elements for any names, and each name as the text of one', async () => {
   const elementsOf = (svg) => svg.match(/<[^\s>]*/g);
   const elements = elementsOf(write('svg', plainNames));
-  forAllNames((names) => {
+  await forAllNames((names) => {
     const svg = write('svg', names);
     expect(elementsOf(svg)).toEqual(elements);
     expect(svg).not.toMatch(/&(?!#\d+;)/);
@@ -101,11 +101,11 @@ it('SVG has the same elements for any names, and each name as the text of one', 
   });
 });
 
-it('Mermaid has the same arrows for any names, and labels without syntax', () => {
+it('Mermaid has the same arrows for any names, and labels without syntax', async () => {
   const arrows = write('mermaid', plainNames)
     .split('\n')
     .slice(count + 1);
-  forAllNames((names) => {
+  await forAllNames((names) => {
     const lines = write('mermaid', names).split('\n');
     expect(lines.slice(count + 1)).toEqual(arrows);
     for (const { id, name } of renamed(names).nodes) {
@@ -119,7 +119,7 @@ it('Mermaid has the same arrows for any names, and labels without syntax', () =>
   });
 });
 
-it.each(['shiviz', 'tsviz'])('%s has the same hosts and vectors for any names', (format) => {
+it.each(['shiviz', 'tsviz'])('%s has the same hosts and vectors for any names', async (format) => {
   /** Parses the log with the expression in its first line, and numbers the hosts. */
   function vectorsIn(log) {
     const [expression, , ...lines] = log.split('\n');
@@ -133,10 +133,10 @@ it.each(['shiviz', 'tsviz'])('%s has the same hosts and vectors for any names', 
     ]);
   }
   const vectors = vectorsIn(write(format, plainNames));
-  forAllNames((names) => void expect(vectorsIn(write(format, names))).toEqual(vectors));
+  await forAllNames((names) => void expect(vectorsIn(write(format, names))).toEqual(vectors));
 });
 
-it('the report has the same number of lines for any names and titles, and no control character', () => {
+it('the report has the same number of lines for any names and titles, and no control character', async () => {
   const reportOf = (names) => {
     const { events: history, nodes } = renamed(names);
     const scenario = { ...run.scenario, nodes, name: names[0], title: names[1], labSheet: undefined };
@@ -144,7 +144,7 @@ it('the report has the same number of lines for any names and titles, and no con
     return formatRunReport({ ...run, scenario, history }, { ...checkResult, verdicts }, { withTranscript: true });
   };
   const { length } = reportOf(plainNames);
-  forAllNames((names) => {
+  await forAllNames((names) => {
     const lines = reportOf(names);
     expect([lines.length, lines.filter(hasControlCharacter)]).toEqual([length, []]);
   });

@@ -1,5 +1,5 @@
 /** Compares the results, sentences and tables on drift, rings and quorums with calculations that use no code of Lockstep. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drift } from '../../../../shared/teaching/exercises/drift.ts';
 import { remarksOf, solve } from '../../../helpers/unit/solve.ts';

@@ -1,5 +1,5 @@
 /** A label that the student has typed is used, or the question is refused, or a remark says how it was read. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { calculations, exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { readInput, remarksOf, solve } from '../../../helpers/unit/solve.ts';
@@ -8,7 +8,7 @@ const prepare = (name, input) => readInput(() => exercises[name].prepare(input, 
 const table = (roundTrips, times) => ({ 'round-trip': roundTrips, 'server-time': times });
 const oneExchange = table('20', '500');
 
-it('matches the columns of Cristian by their labels, in any order', () => {
+it('matches the columns of Cristian by their labels, in any order', async () => {
   const order = fc.shuffledSubarray([0, 1, 2, 3], { minLength: 4 });
   const style = fc.constantFrom(
     (i) => 'KAXB'[i],
@@ -18,7 +18,7 @@ it('matches the columns of Cristian by their labels, in any order', () => {
     (i, quantity) => `${quantity}${i + 1}`,
     (i, quantity) => `${quantity} ${'KAXB'[i]}`,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(order, order, style, (first, second, labelOf) => {
       const input = table(
         first.map((i) => `${labelOf(i, 'RTT')}=${[30, 20, 50, 40][i]}`).join(', '),

@@ -2,7 +2,7 @@
  * A random question has the same result in every accepted notation. With decimal commas or separators of thousands, it
  * has that result or is refused for them. The command and the URL of its input give the question again.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { calculations, exercises, formatCommand } from '../../../../shared/teaching/exercises/index.ts';
 import { formatExerciseUrl, parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
@@ -219,7 +219,7 @@ function attempt(name, input) {
 
 it.each(Object.entries(questions))(
   'never gives another answer to %s with separators in its numbers',
-  (title, write) => {
+  async (title, write) => {
     const [name] = title.split(' ');
     let refusals = 0;
     const numbers = fc.tuple(
@@ -227,7 +227,7 @@ it.each(Object.entries(questions))(
       list(integer(1, 300), 4),
       fc.constantFrom(1, 10, 100),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(numbers, fc.constantFrom('', 'ms'), ([first, steps, scale], typedUnit) => {
         const unit = name === 'drift' ? '' : typedUnit;
         const values = steps.map(

@@ -1,6 +1,6 @@
 /** Tests where a message is drawn between its send and its arrival. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { flightAt } from '../../../../../services/web/components/network-graph/flight.ts';
 import { pointAlong } from '../../../../../services/web/components/network-graph/layout.ts';
@@ -22,10 +22,10 @@ const message: Message = {
 };
 
 describe('a message in slow motion', () => {
-  it('is within a pixel of its true position, at any instant and speed', () => {
+  it('is within a pixel of its true position, at any instant and speed', async () => {
     const from = { x: 40, y: 300 };
     const to = { x: 800, y: 60 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 601, max: 50_000 }),
         fc.double({ min: 0, max: 1, noNaN: true }),

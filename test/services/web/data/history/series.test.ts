@@ -1,5 +1,5 @@
 /** Tests that the web UI's packed history returns exactly the data that was stored. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { packed } from '../../../../../services/web/data/history/packed.ts';
 import { Series } from '../../../../../services/web/data/history/series.ts';
@@ -31,19 +31,20 @@ it('unpacks any value after any other', () => {
     for (const value of values) expect(packed([before, value, before])()).toEqual([before, value, before]);
 });
 
-it('unpacks records that resemble each other', () => {
+it('unpacks records that resemble each other', async () => {
   const record = fc.anything({
+    depthSize: 'xlarge',
     key: fc.constantFrom('a', 'b', '0'),
     values: [fc.constantFrom(...awkward), fc.maxSafeInteger(), fc.string()],
   });
-  fc.assert(fc.property(fc.array(record), (records) => void expect(packed(records)()).toEqual(records)));
+  await fc.assert(fc.property(fc.array(record), (records) => void expect(packed(records)()).toEqual(records)));
 });
 
-it('behaves like a sorted list under any sequence of insertions and removals', () => {
+it('behaves like a sorted list under any sequence of insertions and removals', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('insert', 'insert', 'insert', 'remove', 'forget'), fc.nat(20)), {
     minLength: 40,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       let list: { readonly atUs: number; readonly id: number }[] = [];
       const series = new Series<(typeof list)[number]>(({ atUs }) => atUs, 2);

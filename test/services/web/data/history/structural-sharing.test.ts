@@ -1,11 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareStructure } from '../../../../../services/web/data/history/structural-sharing.ts';
 
 describe('structural sharing', () => {
-  it('preserves the new value', () => {
-    fc.assert(
-      fc.property(fc.jsonValue(), fc.jsonValue(), (before, now) => {
+  it('preserves the new value', async () => {
+    const value = fc.jsonValue({ depthSize: 'xlarge' });
+    await fc.assert(
+      fc.property(value, value, (before, now) => {
         expect(shareStructure(before, structuredClone(now))).toEqual(now);
       }),
     );

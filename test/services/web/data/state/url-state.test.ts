@@ -1,15 +1,15 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatUrlState, parseUrlState, views } from '../../../../../services/web/data/state/url-state.ts';
 
-it('round-trips the view state through a URL', () => {
+it('round-trips the view state through a URL', async () => {
   const states = fc.record({
     view: fc.constantFrom(...views.filter((view) => view !== 'exercises')),
     node: fc.option(fc.constantFrom('kmc', 'a & b=c', 'größe#1'), { nil: undefined }),
     atUs: fc.option(fc.integer({ min: 1, max: 2 ** 48 }), { nil: undefined }),
     speed: fc.option(fc.constantFrom(0.001, 0.05, 10), { nil: undefined }),
   });
-  fc.assert(fc.property(states, (state) => void expect(parseUrlState(formatUrlState(state))).toEqual(state)));
+  await fc.assert(fc.property(states, (state) => void expect(parseUrlState(formatUrlState(state))).toEqual(state)));
 });
 
 it('opens the Overview if the fragment is empty or invalid', () => {

@@ -1,7 +1,7 @@
 /** Random work is saved, graded and opened, with the stores of a browser in memory. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { arrangeCopy } from '../../../../../services/lab/grade/arrange.ts';
@@ -71,7 +71,7 @@ function doWork({ programs, tasks }, owner, local = storageOf()) {
 const read = (bytes) => readWorkZip(new Blob([bytes]));
 const textsIn = ({ drafts }, key) => [drafts.read(key), ...drafts.otherTextsOf(key).map(({ text }) => text)];
 const textsOf = ({ text, others }) => [text ?? [], others].flat();
-const check = (numRuns, ...args) => fc.assert(fc.asyncProperty(...args), { numRuns });
+const check = (numRuns, ...args) => fc.assert(fc.property(...args), { numRuns });
 
 it('each program is a file, which grade finds', () =>
   check(20, anyWork, async (work) => {

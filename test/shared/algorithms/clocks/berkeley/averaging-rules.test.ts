@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Average,
@@ -130,8 +130,8 @@ describe('every averaging function', () => {
   const offsets = fc.array(fc.integer({ min: -1e9, max: 1e9 }).map(microseconds), { minLength: 3, maxLength: 12 });
   const rule = fc.constantFrom<Average>('mean', 'gamma', 'median', 'trimmed');
 
-  it('returns whole microseconds within the range of the clocks', () => {
-    fc.assert(
+  it('returns whole microseconds within the range of the clocks', async () => {
+    await fc.assert(
       fc.property(rule, offsets, (by, all) => {
         const a = averageOffsets(by, all, gamma);
         if (a.kind === 'refused') return;
@@ -142,8 +142,8 @@ describe('every averaging function', () => {
     );
   });
 
-  it('shifts with the clocks, so the offset of the coordinator is not special', () => {
-    fc.assert(
+  it('shifts with the clocks, so the offset of the coordinator is not special', async () => {
+    await fc.assert(
       fc.property(rule, offsets, fc.integer({ min: -1e6, max: 1e6 }), (by, all, shift) => {
         const [here, there] = [
           averageOffsets(by, all, gamma),
@@ -160,10 +160,10 @@ describe('every averaging function', () => {
     );
   });
 
-  it('except the mean stays within the correct clocks, whatever one faulty clock shows', () => {
+  it('except the mean stays within the correct clocks, whatever one faulty clock shows', async () => {
     const correct = fc.array(fc.integer({ min: -5_000, max: 5_000 }).map(microseconds), { minLength: 3, maxLength: 8 });
     const faulty = fc.integer({ min: 100_000, max: 1e9 }).map(microseconds);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom<Average>('gamma', 'median', 'trimmed'),
         correct,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Assumptions,
@@ -139,8 +139,8 @@ describe('every estimator', () => {
     return Math.abs(readClock(server, at) - asOf - correction);
   };
 
-  it.each(['single', 'min-rtt', 'intersection'] as const)('contains the true offset: %s', (rule) => {
-    fc.assert(
+  it.each(['single', 'min-rtt', 'intersection'] as const)('contains the true offset: %s', async (rule) => {
+    await fc.assert(
       fc.property(scene, (s) => {
         const e = estimate(rule, samplesOf(s), assuming(rho, s.leastDelay));
         if (e === undefined) throw new Error('correct samples contradict each other');
@@ -151,8 +151,8 @@ describe('every estimator', () => {
     );
   });
 
-  it('is as tight as a weaker one: the bound of the intersection is within that of the smallest round trip', () => {
-    fc.assert(
+  it('is as tight as a weaker one: the bound of the intersection is within that of the smallest round trip', async () => {
+    await fc.assert(
       fc.property(scene, (s) => {
         const samples = samplesOf(s);
         const smallest = estimateMinRtt(samples, assuming(rho, s.leastDelay));

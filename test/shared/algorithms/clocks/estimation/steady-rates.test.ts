@@ -2,7 +2,7 @@
  * The narrower offset bounds that assume steady oscillators. They hold while the rates are steady, and are withdrawn
  * otherwise.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Exchange } from '../../../../../shared/algorithms/clocks/estimation/exchange.ts';
 import { ageBounds } from '../../../../../shared/algorithms/clocks/estimation/offset-bounds.ts';
@@ -47,8 +47,8 @@ describe('the offset bounds for steady oscillators', () => {
     .map(([rate, moved]) => moved.map((by) => rate + by));
   const delay = fc.integer({ min: 50, max: 20_000 });
 
-  it('contain the true offset for a minute, and lie within the guaranteed bounds', () => {
-    fc.assert(
+  it('contain the true offset for a minute, and lie within the guaranteed bounds', async () => {
+    await fc.assert(
       fc.property(
         oscillator,
         oscillator,

@@ -2,7 +2,7 @@
  * The offset bounds of a remote clock. They contain the true offset for any drift within rho, and a contradiction
  * resets them.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ageBounds } from '../../../../../shared/algorithms/clocks/estimation/offset-bounds.ts';
 import { addExchange, emptyTrack, type Track } from '../../../../../shared/algorithms/clocks/estimation/track.ts';
@@ -55,8 +55,8 @@ describe('the offset bounds', () => {
     },
   );
 
-  it('contain the true offset for any delays and any drift within rho', () => {
-    fc.assert(
+  it('contain the true offset for any delays and any drift within rho', async () => {
+    await fc.assert(
       fc.property(rates, rates, fc.integer({ min: -1e6, max: 1e6 }), exchanges, (ours, theirs, ahead, all) => {
         const [own, other] = [new DriftingClock(ours), new DriftingClock(theirs)];
         let now = 0;

@@ -1,5 +1,5 @@
 /** Marzullo's selection of the smallest interval that most sources share, with the examples from the literature. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { selectInterval } from '../../../../../shared/algorithms/clocks/marzullo/selection.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
@@ -59,12 +59,12 @@ describe('the selection', () => {
     expect(select(3, [0, 10], [5, 6])).toMatchObject({ low: 5, high: 6, guaranteed: { low: 0, high: 10 } });
   });
 
-  it('guarantees a range that contains the true value, whatever a minority reports', () => {
+  it('guarantees a range that contains the true value, whatever a minority reports', async () => {
     const honest = fc.tuple(fc.nat(100), fc.nat(100)).map(([below, above]) => [-below, above] as const);
     const any = fc
       .tuple(fc.integer({ min: -120, max: 120 }), fc.nat(100))
       .map(([low, width]) => [low, low + width] as const);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 7 }),
         fc.array(honest, { minLength: 7, maxLength: 7 }),

@@ -1,5 +1,5 @@
 /** The widest-strip discipline: its shortcuts match the direct computation, and it recovers known clocks. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   findMaximum,
@@ -41,8 +41,8 @@ const uniform = (random: Random): number => 5_000 + 10_000 * random();
 
 describe('the convex hull of a set of points', () => {
   const point = fc.record({ age: fc.integer({ min: 0, max: 64 }), value: fc.integer({ min: -20_000, max: 20_000 }) });
-  it('has the same edge as the points for any slope', () => {
-    fc.assert(
+  it('has the same edge as the points for any slope', async () => {
+    await fc.assert(
       fc.property(
         fc.array(point, { minLength: 1, maxLength: 60 }),
         fc.integer({ min: -1_000, max: 1_000 }),
