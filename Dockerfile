@@ -32,7 +32,10 @@ USER root
 ARG LANGUAGES=""
 RUN test -z "$LANGUAGES" || (apt-get update && apt-get install --yes --no-install-recommends $LANGUAGES && rm -rf /var/lib/apt/lists/*)
 RUN find / -xdev -type f -perm /6000 -exec chmod a-s {} + && chmod 700 /root
+# Node needs libatomic, which slim images lack.
 COPY --from=tools /usr/local/bin/node /usr/local/bin/node
+COPY --from=tools /usr/lib/*/libatomic.so.1.* /usr/local/lib/
+RUN ldconfig
 WORKDIR /root/lockstep
 COPY package.json ./
 COPY --from=programs /app/dist ./dist

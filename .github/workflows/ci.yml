@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - name: Allow unshare -rn, for the tests of lockstep sockets
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -34,15 +34,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {os: windows-2025, node: 24}
-          - {os: windows-2025, node: 26}
-          - {os: macos-26, node: 26}
-          # On an older Node, Lockstep installs its own, which is a different package for each system.
-          # On 22.11, npm would also leave out the native packages of the build tools.
-          - {os: windows-2025, node: 20}
-          - {os: macos-26, node: '22.11'}
-          - {os: macos-15-intel, node: 20}
+        os: [windows-2025, macos-26, macos-15-intel]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -51,7 +43,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           package-manager-cache: false
       - run: npm test
       - run: npx --no lockstep demo
@@ -81,7 +73,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: npm ci
       - name: Open every dashboard in a browser

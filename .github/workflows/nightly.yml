@@ -29,7 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
       - id: list
         env:
           PARTS: ${{ inputs.parts }}
@@ -56,8 +56,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          # On Windows, the tests also check that Lockstep installs its own Node.
-          node-version: ${{ contains(matrix.needs, 'windows') && 20 || 24 }}
+          node-version: 26
           cache: npm
       - name: Install chrony
         if: contains(matrix.needs, 'chrony')

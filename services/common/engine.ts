@@ -14,7 +14,7 @@ export const heapLimits: readonly string[] = ['--max-old-space-size=128', '--max
 /** Call this only after the imports, because the compile cache is valid only for the flags with which it was filled. */
 function setFlags(flags: readonly string[]): void {
   // V8 prints an error for a flag that it does not know, and other versions may have other flags.
-  if (process.versions.node.startsWith('24.')) for (const flag of flags) setFlagsFromString(flag);
+  if (process.versions.node.startsWith('26.')) for (const flag of flags) setFlagsFromString(flag);
 }
 
 /**
@@ -22,7 +22,7 @@ function setFlags(flags: readonly string[]): void {
  * With this, V8 optimises only those that are called most.
  */
 export function optimiseSparingly(): void {
-  setFlags(['--invocation-count-for-turbofan=15000']);
+  setFlags(['--invocation-count-for-turbofan=60000']);
 }
 
 /** V8 applies `heap-growing-percent` only after a full collection. A quick command is not worth one. */

@@ -67,7 +67,7 @@ for (const [name, patterns] of Object.entries(bundles)) {
     ssr: { noExternal: true },
     build: {
       ssr: true,
-      target: 'node24',
+      target: 'node26',
       outDir,
       emptyOutDir: false,
       // Only services/common/stack-trace.ts reads the maps.

@@ -1,14 +1,13 @@
 /**
  * Makes node_modules match the lockfile, so that npm's scripts work in a fresh clone, after `git pull`, and after a broken
- * download. If the user's Node is not suitable, it first gets another.
+ * download.
  *
  * - `--build-only`, as in `npm start` and the Dockerfile, does not add the tools for development.
- * - `--prepare` ends a user's own `npm ci`. It adds only Node, and the native packages that npm has left out.
+ * - `--prepare` ends a user's own `npm ci`. It adds only the native packages that npm has left out.
  *   It removes nothing that is installed, because `npm pack` runs it too.
  *
- * A shell remembers where it first found `node`. So a script runs this file in parentheses, and then finds the new Node.
- *
- * This file and those in install/ run before anything is installed, so they use no package and no recent syntax.
+ * This file and those in install/ run before anything is installed, so they use no package. They use no recent syntax
+ * either, so that an old Node gets as far as its refusal.
  */
 'use strict';
 const fs = require('node:fs');
@@ -16,10 +15,9 @@ const path = require('node:path');
 const { findProblem, findUnsupportedTools, listMissingNatives, readProject } = require('./install/inspect.cjs');
 const { removeAbandonedClaims, withLock } = require('./install/lock.cjs');
 const { describeSystem, nameOf } = require('./install/native-packages.cjs');
-const { findReadyNode, prepareNode, removeFailedDownloads, removeOldPrograms } = require('./install/own-node.cjs');
 const { addNativePackage, installPackages } = require('./install/packages.cjs');
 const { selectBuildPackages } = require('./install/select-packages.cjs');
-const { findFolderProblem } = require('./requirements.cjs');
+const { findFolderProblem, findNodeProblem } = require('./requirements.cjs');
 
 const cannotStart = 78;
 
@@ -50,24 +48,17 @@ function planInstallation({ all, build }, system) {
   return { project: isBuildOnly && !hasTools ? build : all, reason };
 }
 
-function isComplete(projects, node) {
-  const system = describeSystem(node.cpu);
-  if (planInstallation(projects, system) !== undefined) return false;
-  return listMissingNatives(root, projects.used.lockfile, system).length === 0;
-}
+const isComplete = (projects, system) =>
+  planInstallation(projects, system) === undefined &&
+  listMissingNatives(root, projects.used.lockfile, system).length === 0;
 
-/** Another installation may have done the work while this one waited, so this looks again. Returns the Node. */
-function install(projects, staging) {
-  const node = prepareNode(isPrepare);
-  if (isPrepare && node.isNew)
-    console.error(`You can ignore any warning EBADENGINE: Lockstep has installed Node ${node.version}.`);
-  const system = describeSystem(node.cpu);
-  const target = { root, staging, node, system };
+/** Another installation may have done the work while this one waited, so this looks again. */
+function install(projects, system, staging) {
+  const target = { root, staging, system };
   const plan = planInstallation(projects, system);
   if (plan !== undefined) installPackages(plan, target, claims);
   const { lockfile } = projects.used;
   for (const folder of listMissingNatives(root, lockfile, system)) addNativePackage(lockfile, folder, target);
-  return node;
 }
 
 /** A cluster runs without the build tools, and says itself why it has no web UI. */
@@ -91,24 +82,22 @@ const describeError = ({ code, message }) =>
   code === undefined ? message : `The installation failed: ${message}. See also docs/troubleshooting.md.`;
 
 function main() {
+  const nodeProblem = findNodeProblem(true);
+  if (nodeProblem !== undefined) throw new Error(nodeProblem);
   checkFolder();
-  removeFailedDownloads();
   removeAbandonedClaims(claims);
+  const system = describeSystem();
   const all = readProject(root);
   const build = selectBuildPackages(all);
   const projects = { all, build, used: isBuildOnly ? build : all };
-  let node = findReadyNode(isPrepare);
-  if (node === undefined || !isComplete(projects, node)) {
-    try {
-      node = withLock(claims, (staging) => install(projects, staging));
-    } catch (error) {
-      // A failed repair must not stop a cluster that has all that it needs to run.
-      if (node === undefined || planInstallation(projects, describeSystem(node.cpu)) !== undefined) throw error;
-      console.error(describeError(error));
-    }
+  try {
+    if (!isComplete(projects, system)) withLock(claims, (staging) => install(projects, system, staging));
+  } catch (error) {
+    // A failed repair must not stop a cluster that has all that it needs to run.
+    if (planInstallation(projects, system) !== undefined) throw error;
+    console.error(describeError(error));
   }
-  removeOldPrograms();
-  checkNativePackages(projects, describeSystem(node.cpu));
+  checkNativePackages(projects, system);
 }
 
 try {

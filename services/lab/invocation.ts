@@ -63,6 +63,6 @@ const otherWays: ReadonlyMap<string, string> = new Map([
 /** The lines that follow an error that the container has caused. Only that service sets LOCKSTEP_CONSOLE. */
 export function adviseInContainer({ lacks }: Failure, command: string, env: NodeJS.ProcessEnv): string {
   if (!env.LOCKSTEP_CONSOLE || lacks === undefined) return '';
-  const way = otherWays.get(command.toLowerCase()) ?? 'Run this command outside Docker, with Node 20 or newer.';
+  const way = otherWays.get(command.toLowerCase()) ?? 'Run this command outside Docker, with Node 26 or newer.';
   return `\nThis container has no Python, and cannot read or write your files.\n${way}`;
 }

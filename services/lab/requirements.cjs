@@ -3,26 +3,22 @@
  * versions of Node.
  */
 'use strict';
+var path = require('path');
 
 /**
- * Returns why this Node cannot run Lockstep, or `undefined`. A clone runs TypeScript files, and Debian builds its Node
- * without that feature.
+ * Returns why this Node cannot run Lockstep and what to do, or `undefined`. A clone runs TypeScript files, and Debian
+ * builds its Node without that feature.
  */
-function findNodeProblem(version, lacksTypeScript) {
-  if (!(parseInt(version, 10) >= 24)) return 'Lockstep runs on Node 24 or newer, not on ' + version + '.';
-  return lacksTypeScript ? 'Your Node ' + version + ' cannot run TypeScript files, which Lockstep needs.' : undefined;
-}
-
-/**
- * Returns why another Node is better, although this one runs Lockstep, or `undefined`. On Windows, `rmSync` deletes
- * nothing under a path with an accent before 24.13.1 and 25.4, and a process of 24.15 can die while it connects.
- */
-function findNodeBug(version, platform) {
-  var parts = version.split('.');
-  var firstGoodMinor = { 24: 16, 25: 4 }[parts[0]];
-  return platform === 'win32' && Number(parts[1]) < firstGoodMinor
-    ? 'Node ' + version + ' has known bugs on Windows.'
-    : undefined;
+function findNodeProblem(needsTypeScript) {
+  var version = process.versions.node;
+  var advice = 'Install Node from nodejs.org, or use Docker.';
+  // npm and npx prefer a Node in node_modules to the user's.
+  if (process.execPath.indexOf(path.sep + 'node_modules' + path.sep + '.bin') !== -1)
+    advice = 'This Node is ' + process.execPath + '. Delete that node_modules folder, and run npm start.';
+  if (parseInt(version, 10) < 26) return 'Lockstep needs Node 26 or newer, not ' + version + '. ' + advice;
+  if (needsTypeScript && !process.features.typescript)
+    return 'Your Node ' + version + ' cannot run TypeScript files, which Lockstep needs. ' + advice;
+  return undefined;
 }
 
 /**
@@ -30,7 +26,6 @@ function findNodeBug(version, platform) {
  * path as a URL. npm finds its tools through the PATH, whose entries cannot contain their separator.
  */
 function findFolderProblem(folder, isForTests) {
-  var path = require('path');
   var match = new RegExp('[#?' + (isForTests ? '%' + path.delimiter : '') + ']').exec(folder);
   if (match === null) return undefined;
   var tools = isForTests ? 'test' : 'build';
@@ -38,4 +33,4 @@ function findFolderProblem(folder, isForTests) {
   return cause + ': rename that folder, or move Lockstep out of it';
 }
 
-module.exports = { findFolderProblem: findFolderProblem, findNodeBug: findNodeBug, findNodeProblem: findNodeProblem };
+module.exports = { findFolderProblem: findFolderProblem, findNodeProblem: findNodeProblem };

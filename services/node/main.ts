@@ -25,9 +25,6 @@ function exitWithErrors(lines: readonly string[]): never {
   process.exit(configErrorCode);
 }
 
-if (Number(process.versions.node.split('.')[0]) < 24)
-  exitWithErrors([`this is Node ${process.versions.node}: Node 24 or newer is needed`]);
-
 process.on('uncaughtExceptionMonitor', restoreSourcePositions);
 
 const result = readConfig(process.env);

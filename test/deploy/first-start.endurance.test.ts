@@ -1,4 +1,4 @@
-/** The first start in a clone, on the oldest and the newest Node, and with broken downloads. */
+/** The first start in a clone, also on a Node that is too old, and with broken downloads. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readProject } from '../../services/lab/install/inspect.cjs';
 import { describeSystem, listNativeTools, nameOf } from '../../services/lab/install/native-packages.cjs';
 import { selectBuildPackages } from '../../services/lab/install/select-packages.cjs';
-import { checkout, cloneOn, newestNode, oldestNode, scratch } from '../helpers/endurance/clone.ts';
+import { checkout, cloneOn, scratch, supportedNode } from '../helpers/endurance/clone.ts';
 import { startWeakRegistry } from '../helpers/endurance/weak-registry.ts';
 
 vi.setConfig({ testTimeout: 1_200_000, hookTimeout: 600_000 });
@@ -45,7 +45,7 @@ async function expectWebUi(clone) {
   return output;
 }
 
-const installing = /Installing|Downloading/;
+const installing = /Installing/;
 /** Node itself loads a golden test, and Vite loads the other. */
 const testSample = ({ run }) => run('npm', 'test', '--', 'test/project/lockfile.test.ts', 'logical-time.golden');
 
@@ -62,14 +62,18 @@ function writeSettings(): string {
   return path;
 }
 
-/** The tests of one Node share a clone, and run in order. */
-describe.each([
-  [oldestNode, /^v24\./],
-  [newestNode, /^v26\./],
-])('on Node %s, for a user whose settings have allow-scripts', (version, usedNode) => {
+it('on Node 20, npm start says which Node it needs, and installs nothing', async () => {
+  const clone = await cloneOn('20');
+  const output = expect.stringContaining('Lockstep needs Node 26 or newer');
+  expect(await start(clone)).toEqual({ hasCluster: false, hasWebUi: false, output });
+  expect(existsSync(join(clone.cwd, 'node_modules'))).toBe(false);
+});
+
+/** These tests share a clone, and run in order. */
+describe('for a user whose settings have allow-scripts', () => {
   let clone;
   beforeAll(async () => {
-    clone = await cloneOn(version, { npm_config_userconfig: writeSettings() });
+    clone = await cloneOn(supportedNode, { npm_config_userconfig: writeSettings() });
   });
 
   it('npm start serves the web UI with at most 4,500 files, and installs only once', async () => {
@@ -89,8 +93,6 @@ describe.each([
 
   it("the user's own npm ci leaves nothing to install", async () => {
     await clone.run('npm', 'ci');
-    expect(existsSync(join(clone.cwd, 'node_modules/.bin/node'))).toBe(version === oldestNode);
-    expect((await clone.run('npx', '-c', 'node --version')).stdout).toMatch(usedNode);
     expect(await expectWebUi(clone)).not.toMatch(installing);
     expect((await testSample(clone)).stderr).not.toMatch(installing);
   });
@@ -101,7 +103,7 @@ describe('with a registry that resets a download', () => {
   const [name] = listNativeTools(lockfile, describeSystem()).flatMap((tool) => tool.natives.map(nameOf));
   const cache = join(scratch, 'whole-cache');
   beforeAll(async () => {
-    const { run } = await cloneOn(newestNode, { npm_config_cache: cache });
+    const { run } = await cloneOn(supportedNode, { npm_config_cache: cache });
     await run('npm', 'start', '--', '--help');
   });
 
@@ -109,7 +111,7 @@ describe('with a registry that resets a download', () => {
     const { url, state, close } = await startWeakRegistry(lockfile, cache);
     onTestFinished(close);
     Object.assign(state, { name, resetsLeft });
-    const clone = await cloneOn(newestNode, {
+    const clone = await cloneOn(supportedNode, {
       npm_config_registry: url,
       npm_config_noproxy: '127.0.0.1',
       npm_config_cache: mkdtempSync(join(scratch, 'cache-')),

@@ -6,34 +6,32 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { nodePackage, pins } from '../../services/lab/download-node.cjs';
 import { openPage, startChromium } from '../helpers/browser/chromium.ts';
 import { doLabSheet } from '../helpers/browser/exercises.ts';
-import { checkout, cloneOn, newestNode, oldestNode, shellOn } from '../helpers/endurance/clone.ts';
+import { checkout, cloneOn, shellOn, supportedNode } from '../helpers/endurance/clone.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
 async function packTarball(): Promise<string> {
-  const { cwd, run } = await cloneOn(newestNode);
+  const { cwd, run } = await cloneOn(supportedNode);
   await run('node', 'services/lab/install.cjs', '--build-only');
   await run('npm', 'pack');
   const name = readdirSync(cwd).find((file) => file.endsWith('.tgz'));
   return join(cwd, name);
 }
 
-async function installNow(source, node) {
+async function installNow(source) {
   const from = source === 'git' ? ['--allow-git=all', `git+${pathToFileURL(checkout)}`] : [await packTarball()];
-  const shell = await shellOn(node);
+  const shell = await shellOn(supportedNode);
   await shell.run('npm', 'install', '--no-audit', '--no-fund', ...from);
   return shell;
 }
 
-/** The tests share one installation of each source. Only that from git builds the package on the user's Node. */
-const nodeOf = { tarball: newestNode, git: oldestNode };
+/** The tests share one installation of each source. Only that from git builds the package on the user's computer. */
 const installations = {};
-const install = (source) => (installations[source] ??= installNow(source, nodeOf[source]));
+const install = (source) => (installations[source] ??= installNow(source));
 
-describe.each(Object.entries(nodeOf))('from the %s source, on Node %s', (source, node) => {
+describe.each(['tarball', 'git'])('from the %s source', (source) => {
   it('runs the demo, and prints a Compose file with a complete build context', async () => {
     const { cwd, run } = await install(source);
     expect(existsSync(join(cwd, 'node_modules/lockstep/dist/page/index.html'))).toBe(true);
@@ -46,10 +44,7 @@ describe.each(Object.entries(nodeOf))('from the %s source, on Node %s', (source,
       leader: 'sols',
       bugs: [],
     });
-    const { stdout, stderr } = await run('npx', '--no', 'lockstep', 'compose');
-    expect(stderr).not.toContain('Downloading');
-    const ownNode = join(cwd, 'node_modules/lockstep/node_modules/.cache/lockstep', nodePackage);
-    expect(existsSync(ownNode)).toBe(node === oldestNode);
+    const { stdout } = await run('npx', '--no', 'lockstep', 'compose');
     const context = JSON.parse(/\{context: ("[^"]+")/.exec(stdout)?.[1] ?? '');
     for (const file of [
       'Dockerfile',
@@ -124,13 +119,4 @@ it('runs the cluster in containers, built by the classic builder, and its comman
   await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ world: 'docker', leader: 'master' });
   await lockstep('kill', 'master');
   await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ leader: 'sols' });
-});
-
-it('pins the checksum that the registry has for the Node of Windows, and of both kinds of Linux and Mac', async () => {
-  const { run } = await shellOn(newestNode);
-  expect(Object.keys(pins)).toHaveLength(5);
-  for (const [name, { version, checksum }] of Object.entries(pins)) {
-    const { stdout } = await run('npm', 'view', `${name}@${version}`, 'dist.integrity');
-    expect(stdout.trim(), name).toBe(checksum);
-  }
 });

@@ -17,7 +17,7 @@ const expand = (path: string): readonly string[] => (statSync(path).isDirectory(
 
 /** What the package's build copies, beside what it compiles from the same folders. npm adds the README. */
 const inPackage = [
-  ...(/const dockerFiles = \[(.*?)\n\];/s.exec(read('services/lab/build-package.mjs'))?.[1] ?? '').matchAll(/'(.+?)'/g),
+  ...(/const dockerFiles = \[(.*?)\n\];/s.exec(read('services/lab/build-package.ts'))?.[1] ?? '').matchAll(/'(.+?)'/g),
 ].map(([, path]) => path);
 const [ignored, ...inContext] = read('.dockerignore').match(/^\*$|(?<=^!).+/gm);
 const shipped = [...new Set(['README.md', ...inPackage, ...inContext])]
@@ -54,8 +54,6 @@ it('recognises every solution of the repository', () => {
 it('builds the package and the image without test/, and without docs/ as it is', () => {
   expect(JSON.parse(read('package.json')).files).toEqual([
     'services/lab/lockstep.cjs',
-    'services/lab/download-node.cjs',
-    'services/lab/held-files.cjs',
     'services/lab/requirements.cjs',
     ...['page', 'program', 'docker'].map((folder) => `dist/${folder}`),
   ]);

@@ -5,7 +5,6 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { pins } from '../../services/lab/download-node.cjs';
 import { isNative, listNativeTools } from '../../services/lab/install/native-packages.cjs';
 import { resolvePackage } from '../../services/lab/install/select-packages.cjs';
 
@@ -37,9 +36,10 @@ describe('the lockfile', () => {
     expect(wanted.filter(({ path, name }) => resolvePackage(packages, path, name) === undefined)).toEqual([]);
   });
 
-  it('goes with the same major version of Node in every download and in the image', () => {
+  it('goes with the same major version of Node in package.json, its types and the image', () => {
     const [, major] = /NODE_IMAGE=node:(\d+)\.\d+\.\d+-/.exec(readFileSync('Dockerfile', 'utf8'));
-    expect(new Set(Object.values(pins).map(({ version }) => version.split('.')[0]))).toEqual(new Set([major]));
+    expect(JSON.parse(readFileSync('package.json', 'utf8')).engines.node).toBe(`>=${major}`);
+    expect(versionsOf('@types/node').map((version) => version.split('.')[0])).toEqual([major]);
   });
 
   it('has a checksum for every package', () => {

@@ -2,7 +2,7 @@
 'use strict';
 const fs = require('node:fs');
 const path = require('node:path');
-const { removePath, renamePath, renameUnlessHeld } = require('../held-files.cjs');
+const { renameUnlessHeld } = require('./held-files.cjs');
 
 /** Returns an empty object if the file is missing or incomplete. */
 function readJson(...names) {
@@ -14,17 +14,6 @@ function readJson(...names) {
 }
 
 const listFolder = (folder) => (fs.existsSync(folder) ? fs.readdirSync(folder) : []);
-
-function moveFile(from, to) {
-  try {
-    renamePath(from, to);
-  } catch (error) {
-    // node_modules may be on another drive or volume.
-    if (error.code !== 'EXDEV') throw error;
-    fs.copyFileSync(from, to);
-    removePath(from);
-  }
-}
 
 /**
  * Moves what `to` lacks. Windows cannot rename a folder while a virus scanner reads in it, but can copy its files.
@@ -43,4 +32,4 @@ function mergeFolder(from, to) {
   }
 }
 
-module.exports = { listFolder, mergeFolder, moveFile, readJson };
+module.exports = { listFolder, mergeFolder, readJson };

@@ -9,7 +9,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { Worker } = require('node:worker_threads');
-const { isOtherProcess, removeAbandoned, removeTemporary, removeUnlessHeld } = require('../held-files.cjs');
+const { isOtherProcess, removeAbandoned, removeTemporary, removeUnlessHeld } = require('./held-files.cjs');
 const { listFolder, readJson } = require('./files.cjs');
 
 const heartbeatMs = 1000;

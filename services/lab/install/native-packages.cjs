@@ -1,15 +1,14 @@
 /**
  * A native package has a tool's machine code for one system, such as `lightningcss-win32-x64-msvc`. The lockfile calls
- * it optional, so npm leaves it out without a word if its download breaks, or if npm runs on an older Node. But the tool
- * cannot run without it.
+ * it optional, so npm leaves it out without a word if its download breaks. But the tool cannot run without it.
  */
 'use strict';
 
 /** fsevents names no processor, and Vite runs without it. */
 const isNative = (entry) => entry !== undefined && Boolean(entry.optional && entry.os && entry.cpu);
 
-/** `cpu` is that of the Node that will load the packages. An Intel build of Node also runs on an Arm processor. */
-function describeSystem(cpu = process.arch) {
+function describeSystem() {
+  const cpu = process.arch;
   if (process.platform !== 'linux') return { os: process.platform, cpu };
   // Otherwise the report looks up the name of every open socket.
   process.report.excludeNetwork = true;

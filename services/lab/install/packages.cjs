@@ -2,53 +2,57 @@
  * Lets npm install into a staging folder, and moves the result into node_modules. npm can get a shorter lockfile there.
  * It also leaves the installed packages alone: a running cluster needs them, and so does the next start if the download fails.
  *
- * `target` has the clone's folder `root`, the folder `staging`, the `node` that will use the packages, and its `system`.
+ * `target` has the clone's folder `root`, the folder `staging`, and the `system` that will use the packages.
  */
 'use strict';
+const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const path = require('node:path');
-const { runNpm } = require('../download-node.cjs');
-const { removePath } = require('../held-files.cjs');
 const { listFolder, mergeFolder, readJson } = require('./files.cjs');
+const { removePath } = require('./held-files.cjs');
 const { findMissingPackage, record } = require('./inspect.cjs');
 const { nameOf, selectNativePackage, withoutOtherSystems } = require('./native-packages.cjs');
-const { listOwnFiles } = require('./own-node.cjs');
 
 /** The user's settings choose the registry and the proxy. These options override the settings that would change the result. */
 const listFixedOptions = (system) => [
   ...['--include=dev', '--include=optional', '--include=peer'],
-  ...['--install-strategy=hoisted', '--engine-strict=false', '--no-audit', '--no-fund'],
+  ...['--install-strategy=hoisted', '--engine-strict=false', '--ignore-scripts'],
+  ...['--no-audit', '--no-fund', '--loglevel=error'],
   ...Object.entries(system).map(([name, value]) => `--${name}=${value}`),
 ];
 
 /** npm would wait for 70 s before it gives up, and a cluster can start without the package. */
 const quickRetries = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=2000'];
 
+/**
+ * Runs the npm that started this script, or else the one on the PATH. npm passes its settings to scripts as variables.
+ * `global` and `dry-run` are meant only for the user's command, and some versions refuse `allow-scripts` as a variable.
+ */
+function runNpm(args, cwd) {
+  const isPassed = ([name]) => !/^npm_config_(allow[-_]scripts|dry[-_]run|global)$/i.test(name);
+  const env = Object.fromEntries(Object.entries(process.env).filter(isPassed));
+  // Standard output belongs to the command that follows, which may print JSON.
+  const settings = { cwd, env, stdio: ['ignore', 2, 2] };
+  const npm = process.env.npm_execpath || '';
+  if (npm.endsWith('npm-cli.js')) return spawnSync(process.execPath, [npm, ...args], settings);
+  // On Windows, only a shell can start npm.
+  return spawnSync(['npm', ...args].join(' '), { ...settings, shell: true });
+}
+
 /** Returns whether npm reports success. */
-function stage({ manifest, lockfile }, { root, staging, node, system }, options = []) {
+function stage({ manifest, lockfile }, { root, staging, system }, options = []) {
   removePath(staging);
   fs.mkdirSync(staging);
   fs.writeFileSync(path.join(staging, 'package.json'), JSON.stringify(manifest));
   fs.writeFileSync(path.join(staging, 'package-lock.json'), JSON.stringify(withoutOtherSystems(lockfile, system)));
   if (fs.existsSync(path.join(root, '.npmrc')))
     fs.copyFileSync(path.join(root, '.npmrc'), path.join(staging, '.npmrc'));
-  // Standard output belongs to the command that follows, which may print JSON.
-  const settings = { cwd: staging, stdio: ['ignore', 2, 2] };
-  return runNpm(['ci', ...listFixedOptions(system), ...options], settings, node.file).status === 0;
-}
-
-/** Empties the folder, except for these paths and the folders that lead to them. */
-function removeAllBut(folder, kept) {
-  for (const file of listFolder(folder).map((name) => path.join(folder, name))) {
-    if (kept.includes(file)) continue;
-    if (kept.some((other) => other.startsWith(file + path.sep))) removeAllBut(file, kept);
-    else removePath(file);
-  }
+  return runNpm(['ci', ...listFixedOptions(system), ...options], staging).status === 0;
 }
 
 /** With `isAddition`, the installed packages stay in place. `claims` is the folder in node_modules that contains `staging`. */
 function installPackages({ project, reason, isAddition }, target, claims) {
-  const { root, staging, node } = target;
+  const { root, staging } = target;
   console.error(`Installing the packages that Lockstep needs, because ${reason}. This can take a few minutes.`);
   if (!stage(project, target))
     throw new Error(
@@ -63,7 +67,8 @@ function installPackages({ project, reason, isAddition }, target, claims) {
   removePath(path.join(staging, record));
   removePath(path.join(root, record));
   const modules = path.join(root, 'node_modules');
-  if (!isAddition) removeAllBut(modules, [claims, ...listOwnFiles(node)]);
+  const old = isAddition ? [] : listFolder(modules).map((name) => path.join(modules, name));
+  for (const file of old) if (file !== claims) removePath(file);
   mergeFolder(path.join(staging, 'node_modules'), modules);
   fs.writeFileSync(path.join(root, record), JSON.stringify(newRecord));
 }

@@ -7,9 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, expect } from 'vitest';
 
-/** The oldest Node 20 of conda-forge. Lockstep gets Node 24 for it, and its npm leaves out native packages. */
-export const oldestNode = '20.1';
-export const newestNode = '26';
+export const supportedNode = '26';
 
 export const checkout = fileURLToPath(new URL('../../..', import.meta.url));
 export const scratch = mkdtempSync(join(tmpdir(), 'lockstep-install-'));

@@ -18,15 +18,12 @@ import { findWindowsRunner } from './runner.ts';
 
 export const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'lockstep on windows-')));
 
-/**
- * The variables of the npm and the vitest that run these tests are left out. NODE asks the runner for the oldest Node
- * that Lockstep supports.
- */
+/** The variables of the npm and the vitest that run these tests are left out. NODE asks the runner for that Node. */
 const env = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITEST|(?:INIT_CWD|MODE|NODE_ENV|TEST)$)/.test(name)),
   ),
-  NODE: '20',
+  NODE: '26',
   NO_COLOR: '1',
 };
 

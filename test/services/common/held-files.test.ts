@@ -2,7 +2,7 @@ import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSy
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
-import installer from '../../../services/lab/held-files.cjs';
+import installer from '../../../services/lab/install/held-files.cjs';
 import { removeStaleClusters } from '../../../services/lab/launcher/run-file-writer.ts';
 import { openOutput } from '../../../services/lab/output.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
@@ -20,7 +20,6 @@ describe.each([
   ['renamePath', (file) => renamePath(file, `${file}.moved`)],
   ['removePath', removePath],
   ['removeFile', removeFile],
-  ["the installer's renamePath", (file) => installer.renamePath(file, `${file}.moved`)],
   ["the installer's removePath", installer.removePath],
 ])('%s', (_, change) => {
   it.each(['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'])('outlasts %s for four seconds', (code) => {

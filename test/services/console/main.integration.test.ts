@@ -155,7 +155,7 @@ describe('the console', () => {
       'lockstep_rule_violations_total{rule="clock.bound",verdict="bug"} 0',
     ])
       await expect.poll(async () => (await sendRequest(metrics, '/metrics')).text).toContain(line);
-    expect(text).toMatch(/^lockstep_build_info\{version="[\d.]+",wire="\d+",node_version="24\.[\d.]+"\} 1$/m);
+    expect(text).toMatch(/^lockstep_build_info\{version="[\d.]+",wire="\d+",node_version="26\.[\d.]+"\} 1$/m);
     const unknown = await sendRequest(metrics, '/api/state');
     expect([unknown.status, JSON.parse(unknown.text)]).toEqual([404, { error: 'not found' }]);
   });

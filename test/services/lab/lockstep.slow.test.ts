@@ -1,12 +1,11 @@
 /** The entry script. Any version of Node must be able to run it, at least to report what is missing. */
 import { spawn, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { hasSignals } from '../../../services/common/platform.ts';
-import { hasSymbolicLinks } from '../../helpers/platform.ts';
 
 const sources = fileURLToPath(new URL('../../../services/lab', import.meta.url));
 
@@ -14,7 +13,7 @@ let checkout: string;
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'lockstep-entry-'));
   mkdirSync(join(checkout, 'services/lab'), { recursive: true });
-  for (const name of ['lockstep.cjs', 'download-node.cjs', 'held-files.cjs', 'requirements.cjs'])
+  for (const name of ['lockstep.cjs', 'requirements.cjs'])
     copyFileSync(join(sources, name), join(checkout, 'services/lab', name));
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs");');
 });
@@ -31,55 +30,40 @@ function commandOn(node: string, ...installed: readonly string[]): readonly stri
   return ['--require', other, join(checkout, 'services/lab/lockstep.cjs')];
 }
 
-const nodeName = basename(process.execPath);
-/** A hard link cannot lead to another drive, and Windows cannot delete one to a running program. */
-const linkNode = hasSymbolicLinks ? 'symlinkSync' : 'copyFileSync';
-
-function installNode(): void {
-  mkdirSync(join(checkout, 'node_modules/.bin'), { recursive: true });
-  ({ symlinkSync, copyFileSync })[linkNode](process.execPath, join(checkout, 'node_modules/.bin', nodeName));
-}
-
 function start(...on: Parameters<typeof commandOn>): { readonly status: number | null; readonly output: string } {
   const { status, stdout, stderr } = spawnSync(process.execPath, commandOn(...on), { encoding: 'utf8' });
   return { status, output: stdout + stderr };
 }
 
-it.each(['8.17.0', '20.20.2'])('on Node %s, says in one line how to get the newer Node if it is missing', (node) => {
-  const { status, output } = start(node, 'commander/x');
-  expect([status, output.trim().split('\n')]).toEqual([78, [expect.stringContaining('run npm start')]]);
-  expect(output).toContain(`Lockstep runs on Node 24 or newer, not on ${node}.`);
+it.each(['8.17.0', '24.24.0', '25.9.0'])('on Node %s, says in one line which Node it needs', (node) => {
+  const output = `Lockstep needs Node 26 or newer, not ${node}. Install Node from nodejs.org, or use Docker.\n`;
+  expect(start(node, 'commander/x')).toEqual({ status: 78, output });
 });
 
-it('hands over to the Node in node_modules', () => {
-  installNode();
-  expect(start('8.17.0', 'commander/x')).toEqual({ status: 0, output: 'runs' });
+it("names an older Node in node_modules, which hides the user's", () => {
+  const args = commandOn('24.24.0', 'commander/x');
+  const hidden = join(checkout, 'node_modules/.bin/node');
+  appendFileSync(args[1], `process.execPath = ${JSON.stringify(hidden)};`);
+  const { stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect(stderr).toContain(`This Node is ${hidden}. Delete that node_modules folder`);
 });
 
-it.runIf(hasSignals)('exits with code 130 if the Node in node_modules is interrupted', () => {
-  installNode();
-  writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.kill(process.pid, "SIGINT");');
-  expect(start('8.17.0', 'commander/x')).toEqual({ status: 130, output: '' });
-});
-
-it.each(['8.17.0', '24.16.0'])('reports missing packages on %s', (node) => {
-  expect(start(node)).toEqual({
-    status: 78,
-    output: expect.stringMatching(/^The dependencies .* are not installed: run npm start once in .*\n$/),
-  });
-  expect(start(node).output).toContain('With Docker alone: docker compose run --rm lockstep help');
+it('reports missing packages', () => {
+  const { status, output } = start('26.0.0');
+  expect(status).toBe(78);
+  expect(output).toMatch(/^The dependencies .* are not installed: run npm start once in .*\n$/);
+  expect(output).toContain('With Docker alone: docker compose run --rm lockstep help');
 });
 
 it('reports a package that was installed without being built', () => {
   rmSync(join(checkout, 'services/lab/main.ts'));
-  expect(start('24.16.0')).toEqual({
+  expect(start('26.0.0')).toEqual({
     status: 78,
     output: expect.stringContaining('install it again without --ignore-scripts'),
   });
 });
 
-it.runIf(hasSignals).each(['8.17.0', '24.16.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
-  installNode();
+it.runIf(hasSignals)('exits with the shell in which npm ran it', async () => {
   const trace = join(checkout, 'trace');
   const main = [
     `const record = (what) => require('node:fs').appendFileSync(${JSON.stringify(trace)}, what);`,
@@ -89,7 +73,7 @@ it.runIf(hasSignals).each(['8.17.0', '24.16.0'])('exits with the shell in which 
   ];
   writeFileSync(join(checkout, 'services/lab/main.ts'), main.join('\n'));
   const env = { ...process.env, npm_lifecycle_event: 'start' };
-  const shell = spawn('/bin/sh', ['-c', '"$@" & wait', 'sh', process.execPath, ...commandOn(node, 'commander/x')], {
+  const shell = spawn('/bin/sh', ['-c', '"$@" & wait', 'sh', process.execPath, ...commandOn('26.0.0', 'commander/x')], {
     env,
     stdio: 'ignore',
   });
@@ -101,31 +85,17 @@ it.runIf(hasSignals).each(['8.17.0', '24.16.0'])('exits with the shell in which 
 });
 
 it('runs if everything is installed', () =>
-  expect(start('24.16.0', 'commander/x')).toEqual({ status: 0, output: 'runs' }));
+  expect(start('26.0.0', 'commander/x')).toEqual({ status: 0, output: 'runs' }));
 
-it('hands over if Node cannot run TypeScript, which the packed package does not need', () => {
+it('refuses a Node that cannot run TypeScript, which the packed package does not need', () => {
   const run = () =>
-    spawnSync(process.execPath, ['--no-experimental-strip-types', ...commandOn('24.21.0', 'commander/x')], {
+    spawnSync(process.execPath, ['--no-strip-types', ...commandOn('26.0.0', 'commander/x')], {
       encoding: 'utf8',
     });
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs" as string);');
-  expect(run()).toMatchObject({ status: 78, stderr: expect.stringMatching(/cannot run TypeScript.*npm start/) });
-  installNode();
-  expect(run()).toMatchObject({ status: 0, stdout: 'runs' });
+  expect(run()).toMatchObject({ status: 78, stderr: expect.stringMatching(/cannot run TypeScript.*nodejs.org/) });
   rmSync(join(checkout, 'services/lab/main.ts'));
-  rmSync(join(checkout, 'services/lab/download-node.cjs'));
   mkdirSync(join(checkout, 'dist/program/services/lab'), { recursive: true });
   writeFileSync(join(checkout, 'dist/program/services/lab/main.js'), 'process.stdout.write("packed");');
   expect(run()).toMatchObject({ status: 0, stdout: 'packed' });
-});
-
-it('warns of a Node with known bugs, and runs on it if there is no other', () => {
-  const windows = join(checkout, 'windows.cjs');
-  writeFileSync(windows, "Object.defineProperty(process, 'platform', { value: 'win32' });");
-  const args = ['--require', windows, ...commandOn('24.11.0', 'commander/x')];
-  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
-    status: 0,
-    stdout: 'runs',
-    stderr: expect.stringMatching(/24.11.0 has known bugs.*nodejs.org/),
-  });
 });

@@ -45,10 +45,10 @@ describe.each(languages)('in %s', (language) => {
   });
 });
 
-it('compiles a TypeScript solution for Node 20, and refuses a message with a wrong field', async () => {
+it('has types that accept a TypeScript solution, and refuse a message with a wrong field', async () => {
   const folder = temporaryFolder();
   await lockstep('new', 'ricart-agrawala', folder, '--language', 'typescript');
-  const args = /tsc (.*)/.exec(readFileSync(join(folder, 'TASK.md'), 'utf8'))[1].split(' ');
+  const args = ['--strict', '--module', 'nodenext', '--noEmit', 'ricart-agrawala.mts'];
   const solution = readFileSync('test/programs/solutions/ricart-agrawala.mts', 'utf8').replace(
     /'\S+\/lockstep\.mjs'/,
     "'./lockstep.mjs'",
@@ -61,5 +61,5 @@ it('compiles a TypeScript solution for Node 20, and refuses a message with a wro
     'error TS',
   );
   expect(compile(solution)).toMatchObject({ status: 0, stdout: '' });
-  expect(playFirstTrial('ricart-agrawala', [process.execPath, 'ricart-agrawala.mjs'], folder)).toBeUndefined();
+  expect(playFirstTrial('ricart-agrawala', [process.execPath, 'ricart-agrawala.mts'], folder)).toBeUndefined();
 });

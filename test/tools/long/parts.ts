@@ -208,7 +208,7 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'package',
-    description: 'the first start in a clone, and the package from its tarball and its git URL, on Node 20 and 26',
+    description: 'the first start in a clone, and the package from its tarball and its git URL',
     load: 'alone',
     needs: ['git-history', 'micromamba'],
     commands: [

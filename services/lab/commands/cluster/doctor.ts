@@ -10,7 +10,7 @@ import { findBuildToolProblem } from '../../install/inspect.cjs';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
 import { webBuildState } from '../../launcher/web-build.ts';
-import { findFolderProblem, findNodeBug } from '../../requirements.cjs';
+import { findFolderProblem } from '../../requirements.cjs';
 import { coloured, outputColumns, wrapLine } from '../../terminal/text.ts';
 
 const examples = `
@@ -38,7 +38,7 @@ async function runChecks(): Promise<readonly DoctorCheck[]> {
   const isInContainer = Boolean(process.env.LOCKSTEP_CONSOLE);
   const skip = (name: string): DoctorCheck => check(name, 'warning', 'cannot be checked from inside a container');
   return [
-    checkNode(),
+    check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`),
     ...(isInContainer ? ['npm', 'ports'].map(skip) : [checkNpm(), ...(await checkPorts(process.env))]),
     checkMemory(process.availableMemory()),
     checkWebUi(),
@@ -56,13 +56,6 @@ function formatCheck({ what, is, says, error }: DoctorCheck): readonly string[] 
     ...(error === undefined ? [] : `Docker says: ${error}`.split('\n').map((line) => indent + line)),
   ];
   return process.stdout.isTTY ? lines.flatMap((line) => wrapLine(line, outputColumns(), indent)) : lines;
-}
-
-function checkNode(): DoctorCheck {
-  const bug = findNodeBug(process.versions.node, process.platform);
-  return bug === undefined
-    ? check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`)
-    : check('Node', 'warning', `${bug} Install a newer Node from nodejs.org.`);
 }
 
 function checkNpm(): DoctorCheck {

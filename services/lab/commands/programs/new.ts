@@ -10,7 +10,7 @@ import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
 import { mainFileName } from '../../../../shared/teaching/assignments/folder/fields.ts';
 import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
-import { formatCommand, quoteArgument } from '../../../common/program/command.ts';
+import { formatCommand } from '../../../common/program/command.ts';
 import { libraryOf, programOf, taskOf } from '../../../starter/kit.ts';
 import { type Language, languages } from '../../../starter/languages.ts';
 import { type OpenedAssignment, openAssignment, readStarterFile } from '../../check/assignment.ts';
@@ -138,9 +138,6 @@ function writeStarterFiles(
     '',
     `Read ${join(folder, taskName)}, and edit ${program}. Then check your program:`,
     `  ${checkCommand(argumentIn('.'), language, program, '.')}`,
-    ...(language === 'typescript'
-      ? ['This needs Node 22.18 or newer. The instructions say what to do with an older Node.']
-      : []),
   ];
 }
 
@@ -163,15 +160,9 @@ function describeChecking(assignment: string, language: Language, program: strin
     'Run this in the folder of your program:',
     shell(checkCommand(assignment, language, program, folder)),
     'A failure names the violated property, and shows a short run with your messages. The skeleton fails the first stage.',
+    ...(language === 'typescript' ? ['Node runs TypeScript without checking the types. Your editor checks them.'] : []),
   ];
-  const withoutTypeStripping = [
-    'Node 22.18 and newer run TypeScript directly. They do not check the types; your editor does. With Node 20, compile the program after each change:',
-    shell(
-      `npx --package typescript@5 tsc --strict --module nodenext ${quoteArgument(program)}`,
-      checkCommand(assignment, language, program.replace(/\.mts$/, '.mjs'), folder),
-    ),
-  ];
-  return `${[...paragraphs, ...(language === 'typescript' ? withoutTypeStripping : [])].join('\n\n')}\n`;
+  return `${paragraphs.join('\n\n')}\n`;
 }
 
 /** Whether the path exists and its first `lines` lines differ from those of `text`. */

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { mergeFolder, moveFile } from '../../../../services/lab/install/files.cjs';
+import { mergeFolder } from '../../../../services/lab/install/files.cjs';
 import { clone, createClone, removeClone, write } from '../../../helpers/unit/mock-clone.ts';
 
 beforeEach(createClone);
@@ -15,17 +15,6 @@ const refuse = (operation, code) =>
   vi.spyOn(fs, operation).mockImplementation(() => {
     throw Object.assign(new Error(code), { code });
   });
-
-it('moves a file to another drive, and reports a refusal that lasts', () => {
-  const wait = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-  write('a', 'text');
-  refuse('renameSync', 'EXDEV');
-  moveFile(at('a'), at('b'));
-  expect([fs.existsSync(at('a')), fs.readFileSync(at('b'), 'utf8')]).toEqual([false, 'text']);
-  refuse('renameSync', 'EPERM');
-  expect(() => moveFile(at('b'), at('a'))).toThrow('EPERM');
-  expect(wait).toHaveBeenCalled();
-});
 
 it('copies package.json last, and replaces no file of a running cluster', () => {
   for (const path of ['from/package.json', 'from/z/code', 'from/in-use', 'to/in-use']) write(path, path);

@@ -1,5 +1,4 @@
 /** npm leaves out a native package without a word. test/deploy/first-start.endurance.test.ts has these cases with the real npm. */
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { findBuildToolProblem } from '../../../../services/lab/install/inspect.cjs';
 import { describeSystem, fitsSystem } from '../../../../services/lab/install/native-packages.cjs';
@@ -10,9 +9,6 @@ import {
   has,
   install,
   lastNpmCall,
-  ownNode,
-  pinned,
-  readOwnNode,
   remove,
   removeClone,
   write,
@@ -95,13 +91,12 @@ it('tells a system that has no package, and installs nothing', () => {
   expect(install({ script: '', args: ['--build-only'] })).toMatchObject(printed(78, RegExp(`^.*${message}.*\n$`)));
 });
 
-it("runs npm on the Node that will use the packages, with the folder's registry, and for this system", () => {
+it("runs npm with the folder's registry, and for this system", () => {
   write('.npmrc', 'registry=http://127.0.0.1:1/');
   remove('node_modules/a');
   install();
   const options = Object.entries(describeSystem()).map(([name, value]) => `--${name}=${value}`);
   expect(lastNpmCall()).toEqual({
-    node: join(clone, ownNode),
     npmrc: 'registry=http://127.0.0.1:1/',
     args: expect.arrayContaining([
       ...options,
@@ -118,11 +113,6 @@ it('keeps the installed packages if npm reports success, but has installed nothi
   write('npm-cli.js', '');
   expect(install({ script: 'test' })).toMatchObject(printed(78, /npm reported no error.*npm config list/));
   expect(has('a/package.json')).toBe(true);
-});
-
-it('leaves its own Node in place when npm pack runs on a newer one', () => {
-  install({ node: '24.16.0', script: 'prepare', args: ['--prepare'] });
-  expect([has('a-here'), readOwnNode()]).toEqual([true, pinned]);
 });
 
 it('removes what a killed installation has downloaded', () => {

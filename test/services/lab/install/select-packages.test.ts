@@ -62,5 +62,5 @@ it('is completed by every script that uses a tool for development', () => {
   const usesTool = /\b(?:vitest|tsc|biome|knip|node (?:test|grafana)\/)/;
   const scripts = Object.values<string>(manifest.scripts).filter((script) => usesTool.test(script));
   expect(scripts).toContain(manifest.scripts.lint);
-  expect(scripts.filter((script) => !script.startsWith('(node services/lab/install.cjs) && '))).toEqual([]);
+  expect(scripts.filter((script) => !script.startsWith('node services/lab/install.cjs && '))).toEqual([]);
 });

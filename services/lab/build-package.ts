@@ -1,6 +1,5 @@
 /**
  * Builds the contents of the npm package: the web UI, the bundled programs, and the build context of the Docker image.
- * This file is JavaScript because npm may run it on Node 20.
  *
  * npm runs only the script `prepare` when it installs from a git URL, but it also runs that script on every `npm ci` in
  * a checkout. With `--if-dependency`, nothing is built in the second case.
@@ -8,10 +7,9 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { removePath } from './held-files.cjs';
+import { removePath } from '../common/held-files.ts';
 
-const root = realpathSync(fileURLToPath(new URL('../..', import.meta.url)));
+const root = realpathSync(join(import.meta.dirname, '../..'));
 
 /** npm leaves package-lock.json out of a package unless it is in a subfolder. */
 const dockerFiles = [
@@ -19,7 +17,7 @@ const dockerFiles = [
   ...['LICENSE', 'package.json', 'package-lock.json', 'tsconfig.json', 'shared', 'services', 'grafana'],
 ];
 
-function run(command) {
+function run(command: string): void {
   const { status } = spawnSync(command, { cwd: root, shell: true, stdio: ['ignore', 2, 2] });
   if (status !== 0) process.exit(status ?? 1);
 }

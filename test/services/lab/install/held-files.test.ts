@@ -2,10 +2,14 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { removeAbandonedDownloads } from '../../../services/lab/download-node.cjs';
-import { removePath, removeTemporary, removeUnlessHeld, renameNewProgram } from '../../../services/lab/held-files.cjs';
-import { hasJunctions } from '../../helpers/platform.ts';
-import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
+import {
+  removeAbandoned,
+  removePath,
+  removeTemporary,
+  removeUnlessHeld,
+} from '../../../../services/lab/install/held-files.cjs';
+import { hasJunctions } from '../../../helpers/platform.ts';
+import { controlDisk } from '../../../helpers/unit/controlled-disk.ts';
 
 function holdFiles(refusesUntilMs: number, names: readonly string[]) {
   const disk = Object.assign(controlDisk(), { refusesUntilMs });
@@ -14,11 +18,11 @@ function holdFiles(refusesUntilMs: number, names: readonly string[]) {
   return { disk, at, list: () => fs.readdirSync(disk.folder).toSorted() };
 }
 
-it('waits for each file of a folder in turn', () => {
+it('waits for each file of a folder in turn, and then for the folder', () => {
   const { disk } = holdFiles(0, ['a', 'b', 'c']);
   vi.spyOn(disk, 'refusesUntilMs', 'get').mockImplementation(() => 4_000 * (disk.calls.length + 1));
   removePath(disk.folder);
-  expect([fs.existsSync(disk.folder), disk.waitedMs]).toEqual([false, 12_000]);
+  expect([fs.existsSync(disk.folder), disk.waitedMs]).toEqual([false, 16_000]);
 });
 
 it('gives a folder up at the first file that stays held', () => {
@@ -43,18 +47,9 @@ it('never fails in a clean-up, and waits only for a temporary file', () => {
   expect(list()).toEqual([]);
 });
 
-it('waits for a long scan of a new program, unless another command has installed one', () => {
-  const { disk, at, list } = holdFiles(50_000, ['draft', 'running']);
-  renameNewProgram(at('draft'), at('running'));
-  expect(disk.waitedMs).toBe(0);
-  renameNewProgram(at('draft'), at('node'));
-  expect(list()).toEqual(['node', 'running']);
-});
-
-it('removes the downloads of ended processes, and nothing else', () => {
-  const kept = [`new-${process.ppid}-node`, 'new-99999996-tool', 'node'];
-  const abandoned = ['node', 'node.exe', 'archive-a1B2c3'].map((name) => `new-99999996-${name}`);
-  const { at, list } = holdFiles(0, [...kept, ...abandoned]);
-  removeAbandonedDownloads(at('node'));
+it('removes the files of ended processes, and nothing else', () => {
+  const kept = [`${process.ppid}-a`, 'other'];
+  const { disk, list } = holdFiles(0, [...kept, '99999996-a']);
+  removeAbandoned(disk.folder, /^(\d+)-/);
   expect(list()).toEqual(kept);
 });
