@@ -50,6 +50,18 @@ describe('by default', { timeout }, () => {
     return Object.fromEntries(JSON.parse(out).submissions.map((each) => [each.submission, each]));
   }
 
+  test('--image works with a slim image, which lacks a library that Node needs', async () => {
+    const [, base] = /NODE_IMAGE=(\S+)/.exec(readFileSync('Dockerfile', 'utf8'));
+    const image = `lockstep/slim:${process.pid}`;
+    const input = `FROM ${base}\nRUN rm /usr/local/bin/node /usr/lib/*/libatomic.so.1*`;
+    execFileSync('docker', ['build', '--quiet', '--tag', image, '-'], { input });
+    onTestFinished(() => void spawnSync('docker', ['rmi', image]));
+    const workspace = createWorkspace({ 'lab.yaml': twoStages });
+    writeFiles(join(workspace.folder, 'class'), { 'amal/ring.mjs': programOf(2, 'ring.mjs', 'own') });
+    const { amal } = await gradeClass(workspace, '--image', image, '--', 'node', 'ring.mjs');
+    expect(amal.score).toBe(6);
+  });
+
   test('a submission gets none of the things that it gets with --trust', async () => {
     let connections = 0;
     const server = createServer((socket) => {
