@@ -18,11 +18,11 @@ function setFlags(flags: readonly string[]): void {
 }
 
 /**
- * A simulation spreads its time over hundreds of functions, so optimising them takes almost a third of its CPU time.
+ * A simulation spreads its time over hundreds of functions, so optimising them all costs more than it saves.
  * With this, V8 optimises only those that are called most.
  */
 export function optimiseSparingly(): void {
-  setFlags(['--invocation-count-for-turbofan=60000']);
+  setFlags(['--invocation-count-for-turbofan=120000']);
 }
 
 /** V8 applies `heap-growing-percent` only after a full collection. A quick command is not worth one. */
@@ -39,7 +39,7 @@ function collectGarbage(): void {
  * between two collections. A long run would then use much more memory than a short one.
  */
 export async function withSmallHeap<T>(work: () => Promise<T>): Promise<T> {
-  setFlags(['--semi-space-growth-factor=1', '--heap-growing-percent=50']);
+  setFlags(['--semi-space-growth-factor=1', '--heap-growing-percent=150']);
   const timer = setTimeout(collectGarbage, firstCollectionMs).unref();
   try {
     return await work();

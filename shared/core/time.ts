@@ -46,7 +46,11 @@ export const elapsed = <S extends Timescale>(earlier: Instant<S>, later: NoInfer
   (later - earlier) as Duration;
 export const later = <S extends Timescale>(at: Instant<S>, by: Duration): Instant<S> => (at + by) as Instant<S>;
 
-export const sum = (...ds: readonly Duration[]): Duration => ds.reduce((a, d) => a + d, 0) as Duration;
+export function sum(...ds: readonly Duration[]): Duration {
+  let total = 0;
+  for (let i = 0; i < ds.length; i += 1) total += ds[i] as Duration;
+  return total as Duration;
+}
 export const minus = (a: Duration, b: Duration): Duration => (a - b) as Duration;
 export const negated = (d: Duration): Duration => (0 - d) as Duration;
 /** The mean, rounded to the nearest microsecond. */

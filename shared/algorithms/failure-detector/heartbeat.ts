@@ -351,9 +351,11 @@ function updatePeer(
   { member, peers: all, leader, term, persisted, lastRunning, catchingUp }: DetectorState,
   record: PeerRecord,
 ): DetectorState {
+  const peers = all.slice();
+  for (let i = 0; i < peers.length; i += 1) if (peers[i]?.peer === record.peer) peers[i] = record;
   return {
     member,
-    peers: all.map((other) => (other.peer === record.peer ? record : other)),
+    peers,
     leader,
     term,
     persisted,

@@ -35,10 +35,13 @@ interface TrueProbe {
 interface TrueRound {
   readonly round: number;
   /** The polls that have arrived, by peer and probe number. */
-  readonly polls: Map<string, Omit<TrueProbe, 'back'>>;
+  readonly polls: Map<number, Omit<TrueProbe, 'back'>>;
   /** The probes whose reports have arrived, by peer. */
   readonly probes: Map<NodeId, TrueProbe[]>;
 }
+
+/** A round has at most 10,000 probes. */
+const pollKey = (peer: NodeId, probe: number): number => peer * 16_384 + probe;
 
 const failures = {
   panic: beyondPanicLimit,
@@ -89,10 +92,10 @@ export function trackRefusals(
     if (message.kind === 'berkeley.poll') {
       const current = rounds.get(from);
       if (current?.round === message.round)
-        current.polls.set(`${node} ${message.probe}`, { offset: trueOffset(node, from, at), forth: delayUs });
+        current.polls.set(pollKey(node, message.probe), { offset: trueOffset(node, from, at), forth: delayUs });
     } else if (message.kind === 'berkeley.report') {
       const current = rounds.get(node);
-      const poll = current?.round === message.round ? current.polls.get(`${from} ${message.probe}`) : undefined;
+      const poll = current?.round === message.round ? current.polls.get(pollKey(from, message.probe)) : undefined;
       if (poll !== undefined)
         current?.probes.set(from, [...(current.probes.get(from) ?? []), { ...poll, back: delayUs }]);
     }

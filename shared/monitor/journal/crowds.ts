@@ -63,6 +63,7 @@ export class CrowdCutter implements Cutter {
   }
 
   #begin(): Draft<Crowd> | undefined {
+    if (this.#toldUs.size < 2) return undefined;
     const { atUs, members } = this.#peak;
     const { setup } = this.#past;
     const told = members.filter((id) => Math.abs((this.#toldUs.get(id) ?? never) - atUs) < askingUs);

@@ -146,11 +146,10 @@ export class Bars {
 
   addEvent(event: BarEvent): void {
     const { node, kind, trueUs } = event;
-    if (!isNote(kind)) this.#noteEvent(node, trueUs);
-    if (
-      (!isNote(kind) && kind !== 'node.started' && kind !== 'node.stopped' && !this.#canBeInSilence(event)) ||
-      kind === 'node.heard'
-    )
+    const isOwn = !isNote(kind);
+    if (isOwn) this.#noteEvent(node, trueUs);
+    const isSignOfLife = isOwn ? kind !== 'node.started' && kind !== 'node.stopped' : kind === 'node.heard';
+    if (isSignOfLife && !this.isUp(node) && !(isOwn && this.#canBeInSilence(event)))
       this.markUp(node, event.incarnation, trueUs);
     switch (kind) {
       case 'node.started':
@@ -209,7 +208,7 @@ export class Bars {
 
   #noteEvent(node: number, atUs: number): void {
     const silences = this.#silences.get(node) ?? [];
-    const fromUs = this.#lastEventUs(node);
+    const fromUs = silences.at(-1)?.toUs ?? 0;
     if (atUs <= fromUs) return;
     const silence = { fromUs, toUs: atUs };
     while (silences.length > 0 && lengthOf(silences.at(-1) as Span) <= lengthOf(silence)) silences.pop();
