@@ -16,6 +16,7 @@ const nodeProcess =
 const writersOfOwnFiles = [
   'bench/',
   'build-docs.ts',
+  'build-package.ts',
   'build-prometheus-config.ts',
   'client/undo-files.ts',
   'grade/arrange.ts',
