@@ -27,7 +27,7 @@ function doctor({ docker = {}, envFile, env = {}, preload = '' }) {
   };
   const { stdout, stderr } = spawnSync(
     process.execPath,
-    ['-r', './preload.cjs', resolve('services/lab/lockstep.cjs'), 'doctor'],
+    ['-r', join(cwd, 'preload.cjs'), resolve('services/lab/lockstep.cjs'), 'doctor'],
     {
       cwd,
       encoding: 'utf8',
