@@ -1,0 +1,129 @@
+/** The static site's shared URLs, recorded histories, comparisons and model checker. */
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { decodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
+import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { open, opened, shortLab, site } from '../../helpers/browser/site-pages.ts';
+
+it('writes a change to the URL before the simulation has finished', async () => {
+  const page = await open('#view=lab');
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  // No worker answers from now on.
+  await page.evaluate(`Worker.prototype.postMessage = () => {}`);
+  await page.keyboard.press('k');
+  await page
+    .getByRole('region', { name: 'Your changes' })
+    .getByText(/kill master/)
+    .waitFor();
+  const edits = async () =>
+    (await decodeSharedRun(parseUrlState(new URL(page.url()).hash).run ?? '')).shared?.edits.join();
+  await expect.poll(edits, { timeout: 30_000 }).toMatch(/^\d+us kill master$/);
+  await page.reload();
+  await page
+    .getByRole('region', { name: 'Your changes' })
+    .getByText(/kill master/)
+    .waitFor();
+  await page.close();
+});
+
+it('shares a whole run in its URL, and the other page computes the same run', async () => {
+  const page = await open('#view=lab');
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  const digestOf = async (shown: Page) =>
+    (await decodeSharedRun(parseUrlState(new URL(shown.url()).hash).run ?? '')).shared?.recorded?.digest;
+  await expect.poll(() => digestOf(page), { timeout: 30_000 }).toBeDefined();
+  const untouched = await digestOf(page);
+  await page.keyboard.press('k');
+  await page.getByText(/kill master/).waitFor();
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  await page.locator('.transport .play').click();
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: /Copy the URL/ }).click();
+  await page.getByText('URL copied').waitFor();
+  const other = await open(new URL(await page.evaluate<string>('navigator.clipboard.readText()')).hash);
+  await other.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  expect(await other.locator('.share span').count(), 'a remark that the runs differ').toBe(0);
+  await other.getByText(/kill master/).waitFor();
+  expect(await other.locator('.instant time').textContent()).toBe(await page.locator('.instant time').textContent());
+  await other.close();
+  await expect.poll(() => digestOf(page), { timeout: 30_000 }).not.toBe(untouched);
+  await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Remove last' }).click();
+  await expect.poll(() => digestOf(page), { timeout: 30_000 }).toBe(untouched);
+  await page.close();
+});
+
+it('opens a recorded history, and rejects a file that is not one', async () => {
+  const page = await open(`${shortLab}&at=9000000`);
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  const file = page.locator('input[type="file"]');
+  const notes = { name: 'notes.jsonl', mimeType: 'text/plain', buffer: Buffer.from('hello') };
+  await file.setInputFiles(notes);
+  await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
+  // The playhead has not moved.
+  expect(await page.locator('.instant time').textContent()).toBe('00:00:09.000');
+  const { history } = runScenario(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
+  const text = history.map((event) => JSON.stringify(event)).join('\n');
+  await file.setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await page.getByRole('heading', { name: /^run\.jsonl/ }).waitFor();
+  await page.locator('.running', { hasText: 'election: Bully' }).waitFor();
+  await page.getByText('This is a recording').waitFor();
+  expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
+  expect(await page.locator('.instant').textContent()).not.toContain('live');
+  await page
+    .getByText(/are leaders at the same time/)
+    .first()
+    .waitFor();
+  await file.setInputFiles(notes);
+  await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
+  await page.getByText('This is a recording').waitFor();
+  await page.close();
+});
+
+it('compares two runs side by side', async () => {
+  const page = await open(shortLab);
+  await page.getByText('Compare a broken algorithm with a correct one').click();
+  await page.getByRole('button', { name: /^A network partition/ }).click();
+  const row = (name: RegExp) => page.getByRole('row', { name }).getByRole('cell').allTextContents();
+  await page.getByRole('row', { name: /^election.one-leader/ }).waitFor();
+  // Safe mode guarantees a single lease instead of a single leader, and that invariant holds.
+  expect(await Promise.all([row(/^election.one-leader/), row(/^election.one-lease/)])).toEqual([
+    ['violated, as expected', '-'],
+    ['-', 'holds'],
+  ]);
+  await expect.poll(() => page.url(), { timeout: 30_000 }).toContain('compare=split-safe');
+  await page.close();
+});
+
+it('applies a change to both compared runs', async () => {
+  const page = await open('#view=lab');
+  await page.getByLabel('Compare with').selectOption('a ring election');
+  await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
+  await page.keyboard.press('k');
+  await page
+    .frameLocator('iframe')
+    .getByText(/master is down/)
+    .first()
+    .waitFor();
+  await page.close();
+});
+
+it('finds two leaders by model checking, and plays the counterexample', async () => {
+  const page = await open(shortLab);
+  await page.getByText('Model checking').click();
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByText(/is violated after \d+ steps/).waitFor();
+  await page.getByRole('button', { name: 'Play the counterexample' }).click();
+  await page
+    .getByText(/p3 is down\. p1 is the leader/)
+    .first()
+    .waitFor();
+  await page.close();
+});
+
+it('requests only its own files, and logs no errors', () => {
+  expect(opened.flatMap(({ errors }) => errors)).toEqual([]);
+  expect(site.requests.filter((path) => !path.startsWith('/lockstep/'))).toEqual([]);
+});
