@@ -58,7 +58,8 @@ it('keeps its story for a viewer without the token, while the cluster holds anot
   expect(await story.textContent()).toBe(shown);
   await page.keyboard.press('Escape');
   await story.waitFor({ state: 'detached' });
-  expect(await page.evaluate('document.activeElement.textContent')).toBe('Step through');
+  // The dialog's close event, which moves the focus, comes after it is hidden.
+  await expect.poll(() => page.evaluate('document.activeElement.textContent')).toBe('Step through');
   await page.locator('.line.live').waitFor();
 });
 
