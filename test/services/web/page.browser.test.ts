@@ -107,7 +107,9 @@ describe('the web UI', () => {
 
   it('draws a curve for every clock, a round, an exchange, and the error bound of the selected clock', async () => {
     expect(await page.locator('.picture-clocks .curve').count()).toBe(clocks.length);
-    expect((await page.locator('.picture-clocks .drawing svg').boundingBox())?.height).toBeGreaterThan(150);
+    // The chart is redrawn all the time, and an element that has just been replaced has no box.
+    const chart = page.locator('.picture-clocks .drawing svg');
+    await expect.poll(async () => (await chart.boundingBox())?.height).toBeGreaterThan(150);
     await page.getByRole('heading', { name: /^Round \d+: master adjusted/ }).waitFor();
     await page.locator('.arithmetic', { hasText: /kmc: .* − .* = / }).waitFor();
     await page.getByRole('button', { name: 'Show Cristian' }).click();
