@@ -208,7 +208,7 @@ export class Bars {
 
   #noteEvent(node: number, atUs: number): void {
     const silences = this.#silences.get(node) ?? [];
-    const fromUs = silences.at(-1)?.toUs ?? 0;
+    const fromUs = this.#lastEventUs(node);
     if (atUs <= fromUs) return;
     const silence = { fromUs, toUs: atUs };
     while (silences.length > 0 && lengthOf(silences.at(-1) as Span) <= lengthOf(silence)) silences.pop();

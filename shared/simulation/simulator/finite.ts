@@ -45,11 +45,7 @@ function hasOnlyFinite(effect: Effect<Node>): boolean {
 function isFiniteValue(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return typeof value !== 'number' || Number.isFinite(value);
   if (Array.isArray(value)) return value.every(isFiniteValue);
-  for (const key in value) {
-    const field: unknown = value[key as keyof object];
-    if (typeof field === 'number' ? !Number.isFinite(field) : typeof field === 'object' && !isFiniteValue(field))
-      return false;
-  }
+  for (const key in value) if (!isFiniteValue(value[key as keyof object])) return false;
   return true;
 }
 

@@ -13,8 +13,7 @@ export function lowerEdge(points: readonly Point[], slope: number): number {
   let min = Number.POSITIVE_INFINITY;
   for (let i = 0; i < points.length; i += 1) {
     const { age, value } = points[i] as Point;
-    const height = value + slope * age;
-    if (height < min) min = height;
+    min = Math.min(min, value + slope * age);
   }
   return min;
 }
