@@ -2,7 +2,7 @@
 
 import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
-import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
@@ -56,7 +56,6 @@ export class EventLines {
   }
 
   observe(event: HistoryEvent): void {
-    if (isMessageEvent(event.kind)) return;
     const { node, trueUs } = event;
     const explained = this.#reclaims.explain(event);
     switch (event.kind) {
@@ -87,8 +86,8 @@ export class EventLines {
         break;
       case 'mutex.exited': {
         const write = this.#inside.get(node);
-        const text = write ? `${this.#say(write)}, and left` : sentenceOf(event, this.#style)?.text;
-        if (this.#inside.delete(node)) this.#add('entries', event, text);
+        if (!this.#inside.delete(node)) break;
+        this.#add('entries', event, write ? `${this.#say(write)}, and left` : sentenceOf(event, this.#style)?.text);
         break;
       }
       case 'mutex.reclaimed':

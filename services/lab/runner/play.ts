@@ -53,6 +53,12 @@ function showTime(task: LongTask, { name, span }: Scenario, done: Duration): voi
   task.show(`Running ${name}: ${describeAge(done)} of ${describeDuration(span)}`, done / span);
 }
 
+/**
+ * A simulation passes its events on in batches of this size. The simulator and the checkers then each run for a while
+ * with their code in the processor's cache, which saves about a tenth of the time.
+ */
+const batchSize = 500;
+
 async function simulate(
   scenario: Scenario,
   { seed, program, vectors, onPrinted }: PlayOptions,
@@ -64,13 +70,17 @@ async function simulate(
     programError = message;
   };
   const declinedSwitches: DeclinedSwitch[] = [];
+  const batch: HistoryEvent[] = [];
+  const flush = (): void => {
+    for (const event of batch.splice(0)) observe(event);
+  };
   const setup = {
     seed,
     vectors,
     observe(event: HistoryEvent): void {
       if (event.kind === 'node.unswitched')
         declinedSwitches.push({ at: elapsed(0 as TrueTime, event.trueUs), why: event.why });
-      observe(event);
+      if (batch.push(event) === batchSize) flush();
     },
     onUnrecorded: (declined: DeclinedSwitch) => declinedSwitches.push(declined),
   };
@@ -92,6 +102,8 @@ async function simulate(
   } catch (error) {
     if (error instanceof EndlessRunError) return { declinedSwitches, endless: error };
     throw error;
+  } finally {
+    flush();
   }
   return { declinedSwitches, programError };
 }

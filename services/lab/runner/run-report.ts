@@ -42,10 +42,6 @@ const routineClockKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
   'berkeley.adjusted',
 ]);
 
-/** Most events are heartbeats, and only the checkers read them. */
-const isHeartbeat = (event: HistoryEvent): boolean =>
-  (event.kind === 'message.sent' || event.kind === 'message.received') && event.message.kind === 'heartbeat.beat';
-
 export class RunReport {
   readonly #checker: ScenarioChecker;
   readonly #transcript: { readonly format: (event: HistoryEvent) => string; readonly spool: Spool } | undefined;
@@ -74,12 +70,14 @@ export class RunReport {
   observe(event: HistoryEvent): void {
     this.#lastUs = event.trueUs;
     this.#transcript?.spool.write(`${this.#transcript.format(event)}\n`);
-    if (isHeartbeat(event)) this.#checker.observe(event);
-    else if (this.#isChecked(event)) this.#checkAndTell(event);
+    if (isElectionActivity(event)) this.#lastElectionActivity = event;
+    if (isMessageEvent(event.kind)) {
+      this.#journal.observeWithoutPicture(event);
+      this.#checker.observe(event);
+    } else if (this.#isChecked(event)) this.#checkAndTell(event);
   }
 
   #checkAndTell(event: HistoryEvent): void {
-    if (isElectionActivity(event)) this.#lastElectionActivity = event;
     if (this.#isInHeadlines(event.kind)) this.#journal.observe(event);
     else this.#journal.observeWithoutPicture(event);
     this.#checker.observe(event);
@@ -116,9 +114,9 @@ export class RunReport {
     return reportLines(run, result, { transcript: this.#transcript.spool.lines(), clocks, labSheet, declinedSwitches });
   }
 
-  /** Messages and routine clock events are most of a history, and the summary draws no picture of them. */
+  /** Routine clock events are frequent, and the summary draws no picture of them. */
   #isInHeadlines(kind: string): boolean {
-    return kind === 'clock.line' ? this.#isAboutClocks : !isMessageEvent(kind) && !routineClockKinds.has(kind);
+    return kind === 'clock.line' ? this.#isAboutClocks : !routineClockKinds.has(kind);
   }
 
   close(): void {
