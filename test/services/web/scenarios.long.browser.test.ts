@@ -1,4 +1,4 @@
-/** The static site's shared URLs, recorded histories, comparisons and model checker. */
+/** The static site's Scenarios view: its controls, shared URLs, recorded histories, comparisons and model checker. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { decodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
@@ -120,6 +120,73 @@ it('finds two leaders by model checking, and plays the counterexample', async ()
     .getByText(/p3 is down\. p1 is the leader/)
     .first()
     .waitFor();
+  await page.close();
+});
+
+it('keeps the playback controls in one row while the playhead is behind', async () => {
+  const page = await open(`${shortLab}&at=12000000`);
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  await page.keyboard.press('z');
+  const [play, toLive] = [
+    await page.locator('.transport .play').boundingBox(),
+    await page.locator('.to-live').boundingBox(),
+  ];
+  expect(toLive?.y).toBeLessThan((play?.y ?? 0) + (play?.height ?? 0));
+  await page.close();
+});
+
+it('shows the settings beside the topology on a wide screen', async () => {
+  const page = await open(shortLab);
+  const stage = await page.locator('.stage').boundingBox();
+  const choices = await page.locator('.lab aside').boundingBox();
+  expect(choices?.x).toBeGreaterThan((stage?.x ?? 0) + (stage?.width ?? 0));
+  await page.close();
+});
+
+it('moves the focus to the next control if the pressed button disappears', async () => {
+  const page = await open(shortLab);
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  const expectFocusOn = (text: string) =>
+    expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe(text);
+  const expectFocusOnSelect = () =>
+    expect.poll(() => page.evaluate(`document.activeElement.tagName`), { timeout: 30_000 }).toBe('SELECT');
+  await page.getByLabel('Compare with').focus();
+  await page.keyboard.press('a');
+  await expectFocusOn('Back to one run');
+  // Leaving removes the frame of the second run, which would abort its request if it were still loading.
+  await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
+  await page.keyboard.press('Enter');
+  await expectFocusOnSelect();
+  await page.close();
+});
+
+it('drops a message that is clicked in the diagram, and removes that change', async () => {
+  const page = await open(`${shortLab}&at=12000000`);
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+  // Clock messages are frequent, so the search below soon finds one.
+  await page.getByRole('button', { name: 'clock messages' }).click();
+  const { x, y, width } = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0 };
+  /** The tooltip at a horizontal position of the diagram. */
+  const tooltipAt = async (px: number): Promise<string> => {
+    await page.mouse.move(x, y - 100);
+    await page.mouse.move(px, y + 60);
+    return (await page.locator('.tip').allTextContents()).join();
+  };
+  let place = x + width / 4;
+  while (!(await tooltipAt(place)).endsWith('ms')) place += 3;
+  const arrived = await tooltipAt(place);
+  const [, kind, from, to] = /^(\S+) (\S+) → (\S+),/.exec(arrived) ?? [];
+  await page.mouse.click(place, y + 60);
+  await page.getByRole('button', { name: 'Drop it' }).press('Enter');
+  await page
+    .getByRole('region', { name: 'Your changes' })
+    .getByText(new RegExp(`drop [\\w-]+\\.${kind?.toLowerCase()} ${from}:${to}`))
+    .waitFor();
+  // The focus moves to the next useful button.
+  await expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe('Remove last');
+  await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(`${kind} ${from} → ${to}, lost`);
+  await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Remove last' }).click();
+  await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(arrived);
   await page.close();
 });
 
