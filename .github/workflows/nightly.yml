@@ -48,7 +48,7 @@ jobs:
         include: ${{ fromJSON(needs.list.outputs.parts) }}
     runs-on: ${{ contains(matrix.needs, 'windows') && 'windows-2025' || 'ubuntu-26.04' }}
     # At least three times the longest part in docs/contributing/testing.md.
-    timeout-minutes: 65
+    timeout-minutes: 70
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
