@@ -66,8 +66,16 @@ export class EventMerger {
     if (up.size === 0) return false;
     this.#firstSnapshotAt ??= at;
     const needed = streams.filter(({ node }) => node.role !== 'device');
-    if (!needed.every(({ node }) => up.has(node.id)) && at - this.#firstSnapshotAt < startTimeoutUs) return false;
+    const missing = needed.map(({ node }) => node.id).filter((id) => !up.has(id));
+    const isRecent = (us: number): boolean => at - us < startTimeoutUs;
+    if (missing.length > 0 && isRecent(this.#firstSnapshotAt)) return false;
     const signs = needed.flatMap(({ waiting }) => waiting.flatMap((event) => signOfLifeIn(event) ?? []));
+    // A node that starts late can reach its peers before the console reaches it. Without it, the start would be lost.
+    const hasJustStarted = (id: NodeId): boolean => {
+      const own = signs.filter(({ node }) => node === id);
+      return own.length > 0 && own.every(({ atUs }) => isRecent(atUs));
+    };
+    if (missing.some(hasJustStarted)) return false;
     const completeFrom = ({ node, waiting, completeFromUs }: NodeStream): number => {
       const firstUs = waiting[0]?.trueUs ?? at;
       const hasRunBefore = signs.some((sign) => sign.node === node.id && sign.atUs < firstUs);

@@ -16,6 +16,7 @@ import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 import { isUnexplainedViolation } from '../../helpers/verdicts.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
@@ -139,6 +140,30 @@ it('draws the last election if it has all its events', () => {
   const election = connectMonitor('central', retained, endUs).journal.lastAt('election');
   expect(election.results.map(({ leader }) => leader)).toEqual([5, 5, 5, 5, 5]);
   expect(election.absences).toMatchObject([{ node: 5, fromUs: null, toUs: 5e6 }]);
+});
+
+it.each([1, 1.3, 1.75, 2.6, 3])('has the whole start of a cluster whose members start %d s apart', (apart) => {
+  const timeline = names.flatMap((name, i) => [`0s kill ${name}`, `${100 + i * apart * 1_000}ms restart ${name}`]);
+  const scenario = { ...scenarioOf({ nodes: names, election: 'bully', span: '20s', timeline }), nodes: cluster };
+  const { history } = runScenario(scenario);
+  const monitor = newMonitor('central');
+  const sources = cluster.map(({ id, name }) => {
+    const own = history.filter(({ node }) => node === id);
+    const start = own.findLastIndex(({ kind }) => kind === 'node.started');
+    const events = own.slice(start).map((event, i) => ({ ...event, seq: i + 1 }));
+    // A node reaches its peers before the console reaches it.
+    return { ...reporterOf(monitor, name), events, connectsUs: events[0].trueUs + 900_000 };
+  });
+  for (let at = 100_000; at <= 20e6; at += 100_000) {
+    for (const { report, upto, events } of sources.filter(({ connectsUs }) => connectsUs <= at)) {
+      const due = events.splice(0, events.findLastIndex(({ trueUs }) => trueUs <= at) + 1);
+      if (due.length > 0) report(due);
+      upto(at);
+    }
+    monitor.tick(at);
+  }
+  expect(monitor.journal.changes.map(({ kind, nodes }) => `${kind} ${nodes}`)).toEqual(['started 103,1,2,3,4,5']);
+  expect(bugsOf(monitor)).toEqual([]);
 });
 
 describe.each(lockNames)('a running cluster with the lock %s', (algorithm) => {
