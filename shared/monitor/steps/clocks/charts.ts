@@ -10,22 +10,25 @@ import { formatOffset } from './draw-chart.ts';
 
 export const offsetTitle = 'offset from true time';
 
-/** One line for each clock that has a value. Its label has the first. */
-export const linesOf = (
+/** One line for each clock that has a value. Only a clock that runs from the beginning gets its first value as a label. */
+export function linesOf(
   samples: readonly ClockSample[],
   starts: readonly ClockStart[],
   positionOf: (atUs: number) => number,
   { nodes }: Cast,
-): readonly ChartLine[] =>
-  nodes.flatMap(({ id, name, hue, role }, column) => {
+): readonly ChartLine[] {
+  const beginning = samples.find(({ errorsUs }) => errorsUs.some((us) => us !== null));
+  return nodes.flatMap(({ id, name, hue, role }, column) => {
     const sampled = samples.map(({ atUs, errorsUs }) => ({ position: positionOf(atUs), us: errorsUs[column] ?? null }));
     const start = starts.find(({ node }) => node === id);
     const first = start && { position: positionOf(start.atUs), us: start.errorUs };
     const points = first ? [first, ...sampled.filter(({ position }) => position > first.position)] : sampled;
-    const firstUs = points.find(({ us }) => us !== null)?.us;
-    if (firstUs == null) return [];
-    return { name, label: `${name} was ${formatOffset(firstUs)}`, hue, isDevice: role === 'device', points };
+    if (points.every(({ us }) => us === null)) return [];
+    const firstUs = start?.errorUs ?? beginning?.errorsUs[column];
+    const label = firstUs == null ? name : `${name} was ${formatOffset(firstUs)}`;
+    return { name, label, hue, isDevice: role === 'device', points };
   });
+}
 
 /** A chart whose time axis is to scale, and counts from `fromUs`, which is called `origin`. `samples` must not be empty. */
 export function chartOf(

@@ -78,6 +78,12 @@ describe('the clocks', () => {
     }
   });
 
+  it('give no offset at a jump for a clock that was down then', () => {
+    const run = storeAfter(40, ['8s kill master', '10s step sols 500ms', '30s restart master']);
+    const labels = curvesAt(run, 40e6).lines.map(({ name, label = name }) => label);
+    expect(labels.slice(3, 5)).toEqual([expect.stringMatching(/^sols was \+\d{3}\sms$/), 'master']);
+  });
+
   it('stay those of the start when the leader crashes and returns', () => {
     expect(
       storeAfter(20, ['10s kill master', '14s restart master']).store.journal.lastAt('convergence', 20e6).origin,
