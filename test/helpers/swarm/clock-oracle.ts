@@ -427,8 +427,13 @@ export function expectTrueConvergence(run, convergence) {
   expectTrueHeadline(chart.text);
   for (const { name, label } of chart.picture.lines) {
     const column = cast.nodes.findIndex((node) => node.name === name);
+    const { id } = cast.nodes[column];
+    if (!errorsAt(run, firstUs).has(id) && !convergence.starts.some(({ node }) => node === id)) {
+      expect(label, `a clock that was down at ${where}`).toBe(name);
+      continue;
+    }
     const { atUs } = samples.find(({ errorsUs }) => errorsUs[column] !== null);
-    const us = errorAt(lineAt(run, cast.nodes[column].id, atUs), atUs);
+    const us = errorAt(lineAt(run, id, atUs), atUs);
     expect(isNear(plain(label).replace(`${name} was `, ''), us, 500 + Math.abs(us) / 200), `${label} of ${where}`).toBe(
       true,
     );
