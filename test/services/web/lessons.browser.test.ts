@@ -25,6 +25,12 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 const verdict = () => page.locator('.lesson .verdict');
 const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
 
+/** A simulation loads code in advance. Leaving the page sooner would abort those requests, which counts as an error. */
+async function leavePage() {
+  await page.waitForLoadState('networkidle');
+  await page.goto('about:blank');
+}
+
 it('opens the URL of a story for a viewer without the token on a simulated cluster, and then returns', async () => {
   await page.goto(`${lab.url.replace(/#.*/, '')}#view=room&story=worst`);
   await button('13 to 24').click();
@@ -36,13 +42,13 @@ it('opens the URL of a story for a viewer without the token on a simulated clust
 });
 
 it('says if a lesson is unknown', async () => {
-  await page.goto('about:blank');
+  await leavePage();
   await page.goto(`${lab.url}&lesson=cellar`);
   await said('There is no lesson named “cellar”');
 });
 
 it('leaves an operator’s cluster alone and returns to it, and shows the answer only after the prediction', async () => {
-  await page.goto('about:blank');
+  await leavePage();
   await page.goto(lab.url);
   await page.locator('.line.live').waitFor();
   await page.keyboard.press('q');
@@ -82,7 +88,7 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
     instead: { election: 'chang-roberts' },
     edits: [],
   });
-  await page.goto('about:blank');
+  await leavePage();
   await page.goto(`${lab.url.replace(/#.*/, '')}#run=${run}&view=room&story=worst`);
   await said('the worst case for Chang and Roberts');
   await button('13 to 24').focus();
