@@ -328,13 +328,6 @@ describe('the console, without access to the engine', () => {
     );
   });
 
-  test('tells the truth through three rounds of Kill the leader and Restart', async () => {
-    const owner = await Owner.of({ here, observed });
-    onTestFinished(() => owner.close());
-    for (let round = 0; round < 3; round += 1) await owner.killAndRestartLeader();
-    await owner.expectRecovery();
-  });
-
   test('partitions the network: each side has a leader, the verdict names the cut, and healing leaves one leader', async () => {
     const followed = ({ nodes }: ReturnType<Watch['latest']>): string =>
       nodes.flatMap(({ role, leader }) => (role === 'member' ? [leader] : [])).join();

@@ -1,7 +1,4 @@
-/**
- * A seeded random sequence of what an owner does to the cluster in containers. The variables STEPS and OWNER_SEED
- * change it.
- */
+/** What an owner does to the cluster in containers. The variables STEPS and OWNER_SEED change the random sequence. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stream } from '../../shared/core/random.ts';
 import { report, start } from '../helpers/e2e/cluster.ts';
@@ -60,6 +57,12 @@ async function expectFreeMemory() {
   report(`memory in % of the limit: ${used.map(({ service, percent }) => `${service} ${percent}`).join(', ')}`);
   expect(used.filter(({ percent }) => percent > 200 / 3)).toEqual([]);
 }
+
+test('tells the truth through three rounds of Kill the leader and Restart', async () => {
+  await owner.expectRecovery();
+  for (let round = 0; round < 3; round += 1) await owner.killAndRestartLeader();
+  await owner.expectRecovery();
+});
 
 test('a console that restarts keeps its token, and finds the partition', async () => {
   await owner.expectRecovery();

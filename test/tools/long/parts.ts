@@ -55,9 +55,11 @@ const releases = enduranceTests(/^released-/);
 const simulations = enduranceTests(
   /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|sheet-programs|statements|thousand)$/,
 );
-const commandLine = enduranceTests(/^(?:bundle|check|doubt|hints|long-commands|long-runs|own-exercise)$/);
+const commandLine = enduranceTests(
+  /^(?:bundle|check|docker|doubt|hints|long-commands|long-runs|output-options|own-exercise)$/,
+);
 /** These files start small processes that mostly wait, so two can run at a time. */
-const light = enduranceTests(/^(?:cases|stop|ntp|up|interrupted-output|lie)$/);
+const light = enduranceTests(/^(?:cases|completion|stop|ntp|up|interrupted-output|lie)$/);
 /** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
 const compute = (...files: readonly string[]): Command => [
   'test:endurance',
@@ -138,7 +140,7 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'owner',
-    description: 'random sequences of Docker commands and buttons, on the cluster in containers',
+    description: 'fixed and random sequences of Docker commands and buttons, on the cluster in containers',
     load: 'waits',
     commands: [['test:e2e', owner]],
   },
