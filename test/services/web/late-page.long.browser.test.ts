@@ -105,7 +105,8 @@ it.each([
   });
   await page.goto(`${lab.url}&view=elections`);
   await page.getByRole('button', { name: 'Pause' }).waitFor();
-  lab.fastForward(5);
+  // The console skips the ticks of such a burst. After more than `maxIntervalUs`, the page would have a gap there.
+  lab.fastForward(3);
   await page.evaluate((hash) => location.assign(hash), `#view=elections&at=${Math.round(lab.nowUs()) - 2e6}`);
   await page.getByRole('button', { name: 'Resume' }).waitFor();
   await show(view);
