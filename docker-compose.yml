@@ -81,8 +81,6 @@ x-clock: &clock
   SETTLE_MS: "${SETTLE_MS:-3000}"
   # When the whole cluster starts, members wait up to 15 s for each other; `off` for no wait.
   WAIT_FOR_MEMBERS:
-  # The first correction also waits until this Prometheus has ten samples of every clock; `off` for no wait.
-  WAIT_FOR_PROMETHEUS: "${WAIT_FOR_PROMETHEUS:-http://prometheus:9090}"
   # For NTP clients inside the network `cluster`. Port 123 would need a privilege. The port is not published.
   NTP_PORT: "1123"
   # Passed on only if they are set. Otherwise the program's defaults apply.

@@ -24,7 +24,6 @@ import { validateProgramPart } from '../common/config/program.ts';
 import { protocolConfig } from '../common/config/protocol-config.ts';
 import { choice, variables as nodeVariables, settingOf } from '../common/config/variables.ts';
 import { readKey } from '../common/files.ts';
-import { maxPrometheusWait } from '../common/first-samples.ts';
 import type { TrueTimeSource } from '../common/host-clock.ts';
 import { type LogFormat, sanitise } from '../common/log.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
@@ -109,7 +108,6 @@ export const variables = {
   LINK_LOSS: nodeVariables.LINK_LOSS,
   CLOCK: nodeVariables.CLOCK,
   SETTLE_MS: nodeVariables.SETTLE_MS,
-  WAIT_FOR_PROMETHEUS: nodeVariables.WAIT_FOR_PROMETHEUS,
   SERVERS: nodeVariables.SERVERS,
   DISCIPLINE: nodeVariables.DISCIPLINE,
   CRISTIAN_SAMPLES: nodeVariables.CRISTIAN_SAMPLES,
@@ -175,7 +173,6 @@ function buildConfig(
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
   const member = protocolConfig(values, 'member', cluster);
   const election = electionConfig(values);
-  const prometheusWait = values.WAIT_FOR_PROMETHEUS ? maxPrometheusWait : undefined;
   const network = {
     nodes: cluster,
     delay: values.LINK_DELAY,
@@ -196,7 +193,7 @@ function buildConfig(
     orchestrator,
     isCompose,
     average: member.berkeley.average,
-    clocks: nodeClockAssumptionsOf(member, prometheusWait),
+    clocks: nodeClockAssumptionsOf(member),
     election,
     faults: {
       ...network,
@@ -211,7 +208,6 @@ function buildConfig(
     recorded: {
       ...clusterConfigOf(cluster, member, network.delay, network.loss),
       ...(links.length > 0 && { links: network.links.map(formatTimelineLine) }),
-      ...(prometheusWait !== undefined && { prometheusWait }),
     },
     access: {
       hosts: new Set([...loopbackHosts, hostname, ...names]),

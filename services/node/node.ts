@@ -16,7 +16,6 @@ import { wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
 import type { Config } from '../common/config/node-config.ts';
 import { eventLogger } from '../common/event-log/event-log.ts';
-import { FirstSamples } from '../common/first-samples.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import type { Logger } from '../common/log.ts';
 import { Ticker } from '../common/ticker.ts';
@@ -95,12 +94,9 @@ export function startNode(
   const node = createContext(config, version, log, restored, () => runtime);
   const history = new History();
   const logEvent = eventLogger(log, node.nameOf, config.node.berkeley.average, config.logFormat, isMissing);
-  const isAwaited = (id: NodeId): boolean => id === self.id || transport.isUp(id) || isWaiting();
-  const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log, isAwaited });
-  void program?.failed.then(() => firstSamples.stop());
 
   // The connections to peers and consoles, and the ports.
-  const handlers = createTransportHandlers(node, firstSamples, superseded.resolve);
+  const handlers = createTransportHandlers(node, superseded.resolve);
   const transport = new Transport(
     self,
     node.peers,
@@ -122,7 +118,7 @@ export function startNode(
   server.once('listening', start);
 
   function start(): void {
-    const protocol = firstSamples.hold(program?.protocol ?? nodeProtocol(nodeConfig));
+    const protocol = program?.protocol ?? nodeProtocol(nodeConfig);
     try {
       runtime = new NodeRuntime({
         self,
@@ -158,7 +154,6 @@ export function startNode(
 
   async function stop(how: 'left' | 'crashed' = 'left'): Promise<void> {
     ticker.stop();
-    firstSamples.stop();
     ntp?.close();
     stopPersisting();
     if (isStarted) runtime.stop(how);

@@ -86,32 +86,6 @@ describe('Prometheus', () => {
       await expect.poll(async () => nodesOf(await query(series)), { message: series }).toEqual([...NODES].sort());
     await expect.poll(async () => nodesOf(await query('lockstep_clock_spread_seconds'))).toEqual(['console']);
   });
-
-  test("holds at least ten samples of every node's error from before its first correction", async () => {
-    interface Matrix {
-      readonly data: {
-        readonly result: readonly {
-          readonly metric: { readonly node: string };
-          readonly values: readonly [number, string][];
-        }[];
-      };
-    }
-    const history = (series: string) =>
-      json<Matrix>(`${here.prometheus}/api/v1/query?query=${encodeURIComponent(`${series}[1h]`)}`);
-    const samplesOf = ({ data }: Matrix, node: string) =>
-      data.result.find(({ metric }) => metric.node === node)?.values ?? [];
-    // A clock is `unknown` until its first correction. Both series come from one scrape, so their timestamps are equal.
-    const states = await history('lockstep_clock_state{state="unknown"}');
-    const errors = await history('lockstep_clock_error_seconds');
-    const firstErrors = NODES.flatMap((node) => {
-      const uncorrected = new Set(samplesOf(states, node).flatMap(([at, value]) => (value === '1' ? [at] : [])));
-      const before = samplesOf(errors, node).flatMap(([at, value]) => (uncorrected.has(at) ? [Number(value)] : []));
-      report(`${node}: ${before.length} samples before its first correction`);
-      expect(before.length, node).toBeGreaterThanOrEqual(10);
-      return before.slice(0, 5);
-    });
-    expect(Math.max(...firstErrors) - Math.min(...firstErrors)).toBeGreaterThan(0.95);
-  });
 });
 
 test('no container has logged an error since the first start', async () =>

@@ -20,7 +20,7 @@ let terminal = '';
 let showsRepeats: boolean;
 
 beforeAll(async () => {
-  here = await cluster({ LOG_FORMAT: '', WAIT_FOR_PROMETHEUS: 'off', SETTLE_MS: '500' });
+  here = await cluster({ LOG_FORMAT: '', SETTLE_MS: '500' });
   const version = (await here.compose('version', '--short')).trim();
   showsRepeats = version.localeCompare('2.39.0', 'en', { numeric: true }) < 0;
   if (showsRepeats && process.env.CI)

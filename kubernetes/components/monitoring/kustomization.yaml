@@ -10,8 +10,6 @@ configMapGenerator:
       # The URLs at which a browser reaches the forwarded ports.
       - GRAFANA_URL=http://127.0.0.1:3000
       - PROMETHEUS_URL=http://127.0.0.1:9090
-      # The first clock correction waits for Prometheus, so that the dashboards show the initial offsets.
-      - WAIT_FOR_PROMETHEUS=http://prometheus:9090
 # The base sets its namespace and its image before this component is added, so both are taken from the nodes.
 replacements:
   - source: {kind: StatefulSet, name: node, fieldPath: metadata.namespace}

@@ -40,11 +40,6 @@ export interface Config {
   /** The UDP port for NTP clients; `null` disables NTP. */
   readonly ntpPort: number | null;
   readonly trueTime: TrueTimeSource;
-  /**
-   * The URL of Prometheus. The first clock correction waits until Prometheus has recorded the initial offsets. With
-   * `null`, it does not wait.
-   */
-  readonly waitForPrometheus: string | null;
   readonly logLevel: string;
   readonly logFormat: LogFormat;
 }
@@ -121,7 +116,6 @@ export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
     pingMs: valid.PING_MS,
     ntpPort: valid.NTP_PORT,
     trueTime: valid.TRUE_TIME,
-    waitForPrometheus: values.WAIT_FOR_PROMETHEUS ?? null,
     logLevel: valid.LOG_LEVEL,
     logFormat: valid.LOG_FORMAT,
   };

@@ -129,10 +129,6 @@ export const variables = {
   BERKELEY_GAMMA_MS: { type: duration(0, 3_600_000).optional(), allowed: 'milliseconds, 0 to 3600000' },
   SETTLE_MS: { type: duration(0, 60_000).optional(), allowed: 'milliseconds, 0 to 60000' },
   WAIT_FOR_MEMBERS: { type: onOrOff.prefault('on'), allowed: 'on or off' },
-  WAIT_FOR_PROMETHEUS: {
-    type: z.union([choice(['off']).transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
-    allowed: 'off, or the http URL of Prometheus, such as http://prometheus:9090',
-  },
   SERVERS: { type: choice(['leader', 'all']).optional(), allowed: 'leader or all' },
   AVERAGE: {
     type: choice(['mean', 'gamma', 'median', 'trimmed', 'historical']).optional(),

@@ -45,7 +45,7 @@ interface Assignment {
 
 export interface Settings {
   readonly values: Readonly<Record<string, string>>;
-  /** Names the lines of the file that have no effect on local processes. The file may also serve Compose. */
+  /** Names the settings that have no effect on local processes. The file may also serve Compose. */
   readonly notices: readonly string[];
 }
 
@@ -66,6 +66,7 @@ export function readSettings(file: string | undefined, options: readonly string[
     const variable = variables.get(name ?? '');
     if (name === undefined)
       errors.push(`${source}: expected NAME=value, such as CLOCK=cristian, but got ${show(text)}`);
+    else if (name === 'WAIT_FOR_PROMETHEUS') notices.push(`${source}: ${name} has no effect, so you can remove it`);
     else if (unused !== undefined) (isInFile ? notices : errors).push(`${source}: ${name} has no effect, ${unused}`);
     else if (variable === undefined)
       errors.push(`${source}: there is no setting ${show(name)}${didYouMean(name, [...variables.keys()])}`);

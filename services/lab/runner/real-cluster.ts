@@ -56,7 +56,7 @@ export async function startContainers({
   const withToken = { ...services, console: { ...services.console, OPERATOR_TOKEN: token } };
   const entries = Object.entries(withToken).map(([name, environment]) => [name, { environment }]);
   writeFileSync(override, JSON.stringify({ services: Object.fromEntries(entries) }));
-  const variables = { CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '', WAIT_FOR_PROMETHEUS: 'off' };
+  const variables = { CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '' };
   const programFile = program?.PROGRAM_COMMAND ? ['-f', 'docker-compose.program.yml'] : [];
   const { compose, remove } = createTemporaryProject({
     name: project,

@@ -1,15 +1,10 @@
 /** Passes what happens on a node's connections to its runtime, its log and its metrics. */
-import type { FirstSamples } from '../../common/first-samples.ts';
 import { createLogThrottle, routineLevel, sanitise } from '../../common/log.ts';
 import type { NodeContext } from '../context.ts';
 import { createHandshakeReporter } from '../log/warnings.ts';
 import type { TransportHandlers } from './transport.ts';
 
-export function createTransportHandlers(
-  node: NodeContext,
-  firstSamples: FirstSamples,
-  onSuperseded: (reason: string) => void,
-): TransportHandlers {
+export function createTransportHandlers(node: NodeContext, onSuperseded: (reason: string) => void): TransportHandlers {
   const { config, log, metrics, runtime } = node;
   const { meters } = metrics;
   const connectionLevel = routineLevel(config.logFormat, 'info');
@@ -18,7 +13,6 @@ export function createTransportHandlers(
   return {
     onFrame(from, frame, arrived) {
       if (frame.type !== 'line') return runtime().receive(from, frame, arrived);
-      firstSamples.observePeer(from, frame.line);
       runtime().setPeerSegment(from, frame.line);
     },
     onConnected(peer, isReconnect) {

@@ -24,7 +24,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'clock.progress': {
     statement:
-      'Liveness of synchronisation: every running follower is corrected at least once in five synchronisation periods (the time between two rounds or readings). The first correction may come later, because a new cluster waits for Prometheus.',
+      'Liveness of synchronisation: every running follower is corrected at least once in five synchronisation periods (the time between two rounds or readings). The first correction may come later, because a new cluster waits for its members.',
     source: 'after Cristian 1989',
   },
   'clock.convergence': {

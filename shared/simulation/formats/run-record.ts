@@ -37,8 +37,8 @@ export interface ClusterConfig {
   /** The link faults that the environment variable LINKS sets on a live cluster, as lines of a scenario file. */
   readonly links?: readonly string[];
   /**
-   * How long after its start a node may delay its first clock reading. A live cluster waits for Prometheus, and a scenario
-   * on real nodes for their start.
+   * How long after its start a node may delay its first clock reading. A scenario on real nodes waits for their
+   * start. In histories up to 0.15.0, a live cluster also waited for Prometheus, which gave the field its name.
    */
   readonly prometheusWait?: Duration;
 }

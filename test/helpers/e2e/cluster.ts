@@ -208,8 +208,7 @@ export async function start(
   settings: Readonly<Record<string, string>> = {},
   ...services: readonly string[]
 ): Promise<Running> {
-  const hasPrometheus = services.length === 0 || services.includes('prometheus');
-  const here = await cluster(hasPrometheus ? settings : { WAIT_FOR_PROMETHEUS: 'off', ...settings });
+  const here = await cluster(settings);
   const built = performance.now();
   await here.compose('build', '--quiet');
   report(`image built in ${since(built)}`);

@@ -140,19 +140,22 @@ function replayed({ recorded }) {
   ).run.scenario;
 }
 
-it.each([
-  ['off', 0],
-  ['http://prometheus:9090', 60e6],
-])(
-  'records the real SETTLE_MS with WAIT_FOR_PROMETHEUS=%s, and lets the first correction be held for %i us',
-  (WAIT_FOR_PROMETHEUS, heldFor) => {
-    const config = configWith({ SETTLE_MS: '3000', WAIT_FOR_PROMETHEUS });
-    expect(config.recorded).toMatchObject({ berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } });
-    const setup = { heldFor, berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } };
-    expect(config.clocks.setup).toMatchObject(setup);
-    expect(clockAssumptionsOf(replayed(config)).setup).toMatchObject(setup);
-  },
-);
+it('records the real SETTLE_MS, and allows the first correction no further delay', () => {
+  const config = configWith({ SETTLE_MS: '3000' });
+  expect(config.recorded).toMatchObject({ berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } });
+  const setup = { heldFor: 0, berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } };
+  expect(config.clocks.setup).toMatchObject(setup);
+  expect(clockAssumptionsOf(replayed(config)).setup).toMatchObject(setup);
+});
+
+it('allows for the wait for Prometheus that a history of 0.15.0 records', () => {
+  const config = configWith({});
+  const old = { ...config, recorded: { ...config.recorded, prometheusWait: 60e6 } };
+  expect(clockAssumptionsOf(replayed(old)).setup.heldFor).toBe(60e6);
+});
+
+it('ignores WAIT_FOR_PROMETHEUS of 0.15.0', () =>
+  expect(configWith({ WAIT_FOR_PROMETHEUS: 'http://prometheus:9090' }).recorded).toEqual(configWith({}).recorded));
 
 it.each([
   [{}, []],

@@ -107,7 +107,7 @@ describe('clock.progress', () => {
     expect(play({ nodes: 3, election: 'bully', span: '20s' }, stops, { jitter: 1 }).progress.verdict).toBe('bug');
   });
 
-  it('allows for the wait for Prometheus, and so does clock.convergence', () => {
+  it('allows for a recorded wait at the start, and so does clock.convergence', () => {
     const scenario = scenarioOf(device);
     const late = { ...scenario, span: seconds(70), tuning: { berkeley: { settle: seconds(59) } } };
     const judged = { ...scenario, span: late.span, prometheusWait: seconds(60) };

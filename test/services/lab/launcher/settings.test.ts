@@ -55,6 +55,12 @@ it('refuses a file that is too large', () => expect(() => readFile('#'.repeat(1e
 it('knows the old name of RUNTIME', () =>
   expect(readFile('WORLD=docker').notices).toEqual([expect.stringContaining('WORLD has no effect')]));
 
+it('accepts WAIT_FOR_PROMETHEUS of 0.15.0 in a file and in --set', () =>
+  expect(readFile('WAIT_FOR_PROMETHEUS=off', 'WAIT_FOR_PROMETHEUS=off')).toEqual({
+    values: {},
+    notices: Array(2).fill(expect.stringContaining('WAIT_FOR_PROMETHEUS has no effect')),
+  }));
+
 it('reads the file that 0.3.0 accepted', () => {
   expect(readSettings(releasedPath('9d941c63/lab.env'), [])).toEqual({
     values: {
