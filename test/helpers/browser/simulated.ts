@@ -27,8 +27,15 @@ export interface SimulatedLab extends SimulatedConsole {
   stop(): Promise<void>;
 }
 
-/** Simulates `past` seconds before the first page opens. After that the simulation runs in real time. */
-export async function startSimulated(overrides: ClusterOverrides = {}, pastS = 10): Promise<SimulatedLab> {
+/**
+ * Simulates `past` seconds before the first page opens. After that the simulation runs in real time. With `isInDocker`,
+ * the page takes the nodes for containers without an agent, and a kill in the timeline for `docker compose kill`.
+ */
+export async function startSimulated(
+  overrides: ClusterOverrides = {},
+  pastS = 10,
+  { isInDocker = false } = {},
+): Promise<SimulatedLab> {
   const simulated = createSimulatedConsole(overrides);
   const { monitor: room, router: operates, hello, nowUs, advance } = simulated;
   advance(pastS);
@@ -46,8 +53,8 @@ export async function startSimulated(overrides: ClusterOverrides = {}, pastS = 1
     monitor: room,
     pingMs: 1_000,
     wallUs: () => wallUs,
-    hello,
-    can: operates.executors,
+    hello: isInDocker ? { ...hello, world: 'docker' } : hello,
+    can: isInDocker ? () => ({ ...operates.executors(), restart: 'inside' }) : operates.executors,
   });
   routeWebSockets(port.server, access, { '/live': live });
   port.server.listen(0, '127.0.0.1');

@@ -60,7 +60,8 @@ export const recordCanvasTexts = (page: Page): Promise<unknown> =>
   });
 
 /**
- * Lists each text that covers another text or a node, or is cut off. Text that the user can scroll to is not cut off.
+ * Lists each text that covers another text or a node, lies under a drop-down list, or is cut off. Text that the user
+ * can scroll to is not cut off.
  * While a modal dialog is open, only that is measured. It first waits for a resized picture to be drawn again.
  */
 export const findTextFaults = (page: Page, demands: Demands = {}): Promise<readonly string[]> =>
@@ -192,6 +193,10 @@ async function measure({ minFontPx = 0 }: Demands): Promise<readonly string[]> {
     .map((element) => ({ element, box: element.getBoundingClientRect(), layer: layerOf(element) }))
     .map((node) => ({ ...node, seen: clip(node.box, node.element) }));
 
+  const lists = [...root.querySelectorAll('select')]
+    .filter((element) => element.checkVisibility())
+    .map((element) => ({ element, seen: clip(element.getBoundingClientRect(), element), layer: layerOf(element) }));
+
   // A picture may scroll along its time axis, but must show all its nodes.
   for (const element of root.querySelectorAll('.step-diagram > div, .members'))
     if (isShown(element) && element.scrollHeight > element.clientHeight + tolerance)
@@ -205,6 +210,9 @@ async function measure({ minFontPx = 0 }: Demands): Promise<readonly string[]> {
       if (overlaps(one, other) && one.layer === other.layer && !isRepeat)
         faults.add(`${describe(one)} covers ${describe(other)}`);
     }
+    for (const { element, seen, layer } of lists)
+      if (one.layer === layer && overlaps(one, seen))
+        faults.add(`${describe(one)} is under the list ${describe({ text: element.value, element })}`);
     for (const { element, box, seen, layer } of nodes) {
       if (one.layer !== layer || !overlaps(one, seen) || !touchesDisc(one, box)) continue;
       const owner = element.closest('.ring-node, .node') ?? element;

@@ -11,6 +11,7 @@ import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { hueOf, nameOf, store } from '../../data/state/model.ts';
 import { usePlayhead } from '../../data/state/use-playhead.ts';
+import { HostHints } from '../part-view/host-hints.tsx';
 import { useChosenMember } from './chosen-member.ts';
 import { describeLeaders, sidesOf, sortSide } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant, useIsWatching } from './picture.tsx';
@@ -26,8 +27,14 @@ export const revive = ({ name, state }: NodeView): OperatorCommand =>
   state === 'paused' ? resumeCommand(name) : restartCommand(name);
 
 /** The command that the user must type to bring a member back, if no button can. */
-export const hostRestartOf = (state: StateView, node: NodeView): string | undefined =>
+const hostRestartOf = (state: StateView, node: NodeView): string | undefined =>
   findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart);
+
+/** The members that do not run, and that a button can bring back. */
+export const revivableMembersOf = (state: StateView): readonly NodeView[] =>
+  state.nodes.filter(
+    (node) => node.role === 'member' && !node.up && node.state !== 'starting' && !hostRestartOf(state, node),
+  );
 
 export const KillLeaderButton = ({ leader }: { readonly leader: string | null | undefined }) => (
   <CommandButton commands={leader ? [killCommand(leader)] : []} whyOff="There is no leader.">
@@ -104,8 +111,7 @@ function Members({ state, chosen, choose }: MembersProps) {
   )
     .split(',')
     .map(Number);
-  const onHost = members.find((node) => hostRestartOf(state, node) !== undefined);
-  const down = members.filter((node) => !node.up && node.state !== 'starting' && !hostRestartOf(state, node));
+  const down = revivableMembersOf(state);
   const isNamed = members.length <= maxNamed;
   const size = members.length <= maxFew ? 'few' : isNamed ? 'many' : 'crowd';
   const hasOwnButtons = down.length <= (size === 'few' ? maxRestartButtons : Number(isNamed));
@@ -176,12 +182,7 @@ function Members({ state, chosen, choose }: MembersProps) {
         ))}
       </div>
       {down.length > 0 && !hasOwnButtons && <CommandButton commands={down.map(revive)}>Restart all</CommandButton>}
-      {onHost !== undefined && (
-        <p>
-          {onHost.state === 'unreachable' ? 'If you paused' : 'To restart'} {onHost.name}:{' '}
-          <code>{hostRestartOf(state, onHost)}</code>
-        </p>
-      )}
+      <HostHints state={state} />
     </div>
   );
 }

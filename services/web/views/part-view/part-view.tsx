@@ -10,6 +10,7 @@ import type { EpisodeKind } from '../../../../shared/monitor/journal/episodes.ts
 import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { openView, store } from '../../data/state/model.ts';
 import { JournalList } from '../history/journal-list.tsx';
+import { HostHints } from './host-hints.tsx';
 import type { Part } from './part-status.ts';
 import { describeFaults, partStatusOf } from './part-status.ts';
 import './part-view.css';
@@ -74,6 +75,7 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
       <p>
         <StatusIcon tone={tone} /> <strong>{text}</strong>{' '}
         <span class={state.nodes.every(({ up }) => up) ? '' : 'has-absent'}>{describeFaults(state)}</span>
+        <HostHints state={state} />
       </p>
       {hasVerdicts && (
         <button type="button" class="link" onClick={() => openView('verdicts')}>
