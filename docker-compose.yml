@@ -240,7 +240,7 @@ services:
   prometheus:
     <<: *hardened
     hostname: prometheus
-    image: prom/prometheus:v3.13.5
+    image: prom/prometheus:v3.13.7
     user: "65534:65534"
     command:
       # from-file.yml is derived from grafana/prometheus/prometheus.yml. PROMETHEUS_CONFIG=NAME selects NAME.yml in that folder instead.
@@ -262,7 +262,7 @@ services:
 
   grafana:
     <<: *hardened
-    image: grafana/grafana:13.2.3-ubuntu
+    image: grafana/grafana:13.3.1-ubuntu
     user: "472:0"
     # Podman rejects the tmpfs options uid and gid, so the mode makes the folder writable.
     tmpfs: ["/var/lib/grafana:size=64m,mode=1777", "/var/log/grafana:size=16m,mode=1777", "/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]

@@ -115,7 +115,7 @@ services:
   # Gets its scrape targets from the console. It has no authentication, so it is not published.
   prometheus:
     <<: *hardened
-    image: prom/prometheus:v3.13.5
+    image: prom/prometheus:v3.13.7
     user: "65534:65534"
     command: ["--config.file=/etc/prometheus/lockstep.yml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=6h"]
     configs:

@@ -30,7 +30,7 @@ tag=${work##*-}
 a="lsa$tag" b="lsb$tag"
 own_image=lockstep/node:two-hosts-$tag
 image=${LOCKSTEP_IMAGE:-$own_image}
-prometheus=prom/prometheus:v3.13.5
+prometheus=prom/prometheus:v3.13.7
 export LOCKSTEP_IMAGE=$image OPERATOR_TOKEN=two-hosts-on-one-machine
 engines=()
 

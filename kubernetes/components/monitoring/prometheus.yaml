@@ -31,7 +31,7 @@ spec:
           volumeMounts: [{name: configuration, mountPath: /etc/lockstep}]
       containers:
         - name: prometheus
-          image: prom/prometheus:v3.13.5
+          image: prom/prometheus:v3.13.7
           args:
             - --config.file=/etc/lockstep/prometheus/from-file.yml
             - --storage.tsdb.path=/prometheus
