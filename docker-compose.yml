@@ -54,6 +54,8 @@ x-env: &env
   # The default of ELECTION_OK_MS, unless slow links need more. It leaves time for a busy laptop.
   ELECTION_OK_MIN_MS: "${ELECTION_OK_MIN_MS:-400}"
   LINK_DELAY: "${LINK_DELAY:-uniform:2ms:8ms}"
+  # `large` drifts are about 100 times a real quartz's, so that you can see every round. `real` is tuned for precision.
+  DRIFTS: "${DRIFTS:-large}"
   # The interval between clock readings or rounds. The console's checkers use it too.
   CLOCK_PERIOD_MS:
   # The mutual exclusion algorithm, and how often members request the lock. MUTEX=off disables it.
@@ -122,27 +124,27 @@ services:
     <<: [*hardened, *program, *peer]
     hostname: kmc
     volumes: ["cluster-key:/run/lockstep:ro", "kmc-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "1", NODE_NAME: kmc, OFFSET_MS: "480", DRIFT_PPM: "80"}
+    environment: {<<: [*env, *clock], NODE_ID: "1", NODE_NAME: kmc, OFFSET_MS: "480", DRIFT_PPM: "large:1000,real:80"}
   mit:
     <<: [*hardened, *program, *peer]
     hostname: mit
     volumes: ["cluster-key:/run/lockstep:ro", "mit-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "2", NODE_NAME: mit, OFFSET_MS: "-500", DRIFT_PPM: "-60"}
+    environment: {<<: [*env, *clock], NODE_ID: "2", NODE_NAME: mit, OFFSET_MS: "-500", DRIFT_PPM: "large:-6000,real:-60"}
   tapmi:
     <<: [*hardened, *program, *peer]
     hostname: tapmi
     volumes: ["cluster-key:/run/lockstep:ro", "tapmi-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "3", NODE_NAME: tapmi, OFFSET_MS: "210", DRIFT_PPM: "100"}
+    environment: {<<: [*env, *clock], NODE_ID: "3", NODE_NAME: tapmi, OFFSET_MS: "210", DRIFT_PPM: "large:9000,real:100"}
   sols:
     <<: [*hardened, *program, *peer]
     hostname: sols
     volumes: ["cluster-key:/run/lockstep:ro", "sols-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "4", NODE_NAME: sols, OFFSET_MS: "-240", DRIFT_PPM: "-95"}
+    environment: {<<: [*env, *clock], NODE_ID: "4", NODE_NAME: sols, OFFSET_MS: "-240", DRIFT_PPM: "large:-9000,real:-95"}
   master:
     <<: [*hardened, *program, *peer]
     hostname: master
     volumes: ["cluster-key:/run/lockstep:ro", "master-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "5", NODE_NAME: master, OFFSET_MS: "30", DRIFT_PPM: "15"}
+    environment: {<<: [*env, *clock], NODE_ID: "5", NODE_NAME: master, OFFSET_MS: "30", DRIFT_PPM: "large:5000,real:15"}
 
   # Five more members, for the lab sheet's elections. Each starts if .env lists it in COMPOSE_PROFILES and in CLUSTER.
   p6:
@@ -150,50 +152,50 @@ services:
     profiles: [ten, p6]
     hostname: p6
     volumes: ["cluster-key:/run/lockstep:ro", "p6-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "6", NODE_NAME: p6, OFFSET_MS: "232", DRIFT_PPM: "58"}
+    environment: {<<: [*env, *clock], NODE_ID: "6", NODE_NAME: p6, OFFSET_MS: "232", DRIFT_PPM: "large:5220,real:58"}
   p7:
     <<: [*hardened, *program, *peer]
     profiles: [ten, p7]
     hostname: p7
     volumes: ["cluster-key:/run/lockstep:ro", "p7-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "7", NODE_NAME: p7, OFFSET_MS: "-33", DRIFT_PPM: "90"}
+    environment: {<<: [*env, *clock], NODE_ID: "7", NODE_NAME: p7, OFFSET_MS: "-33", DRIFT_PPM: "large:8100,real:90"}
   p8:
     <<: [*hardened, *program, *peer]
     profiles: [ten, p8]
     hostname: p8
     volumes: ["cluster-key:/run/lockstep:ro", "p8-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "8", NODE_NAME: p8, OFFSET_MS: "-461", DRIFT_PPM: "-25"}
+    environment: {<<: [*env, *clock], NODE_ID: "8", NODE_NAME: p8, OFFSET_MS: "-461", DRIFT_PPM: "large:-2250,real:-25"}
   p9:
     <<: [*hardened, *program, *peer]
     profiles: [ten, p9]
     hostname: p9
     volumes: ["cluster-key:/run/lockstep:ro", "p9-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "9", NODE_NAME: p9, OFFSET_MS: "126", DRIFT_PPM: "72"}
+    environment: {<<: [*env, *clock], NODE_ID: "9", NODE_NAME: p9, OFFSET_MS: "126", DRIFT_PPM: "large:6480,real:72"}
   p10:
     <<: [*hardened, *program, *peer]
     profiles: [ten, p10]
     hostname: p10
     volumes: ["cluster-key:/run/lockstep:ro", "p10-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "10", NODE_NAME: p10, OFFSET_MS: "98", DRIFT_PPM: "39"}
+    environment: {<<: [*env, *clock], NODE_ID: "10", NODE_NAME: p10, OFFSET_MS: "98", DRIFT_PPM: "large:3510,real:39"}
 
   # Devices follow the leader and have no vote.
   mobile:
     <<: [*hardened, *program, *peer]
     hostname: mobile
     volumes: ["cluster-key:/run/lockstep:ro", "mobile-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "101", NODE_NAME: mobile, OFFSET_MS: "-350", DRIFT_PPM: "45"}
+    environment: {<<: [*env, *clock], NODE_ID: "101", NODE_NAME: mobile, OFFSET_MS: "-350", DRIFT_PPM: "large:3000,real:45"}
   laptop:
     <<: [*hardened, *program, *peer]
     hostname: laptop
     volumes: ["cluster-key:/run/lockstep:ro", "laptop-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "102", NODE_NAME: laptop, OFFSET_MS: "290", DRIFT_PPM: "-75"}
+    environment: {<<: [*env, *clock], NODE_ID: "102", NODE_NAME: laptop, OFFSET_MS: "290", DRIFT_PPM: "large:-4000,real:-75"}
 
   # The resource that critical sections write to. Its volume stores the register and the highest fencing token seen.
   ledger:
     <<: [*hardened, *program, *peer]
     hostname: ledger
     volumes: ["cluster-key:/run/lockstep:ro", "ledger-state:/var/lib/lockstep"]
-    environment: {<<: [*env, *clock], NODE_ID: "103", NODE_NAME: ledger, OFFSET_MS: "170", DRIFT_PPM: "-20"}
+    environment: {<<: [*env, *clock], NODE_ID: "103", NODE_NAME: ledger, OFFSET_MS: "170", DRIFT_PPM: "large:-2000,real:-20"}
 
   # The console. LOCKSTEP_BIND=0.0.0.0 makes it, and no other service, reachable from a classroom network.
   console:

@@ -38,6 +38,7 @@ x-env: &env
   # Hosts share no monotonic counter, so true time comes from their wall clocks.
   TRUE_TIME: hosts
   LOG_LEVEL: "${LOG_LEVEL:-info}"
+  DRIFTS: "${DRIFTS:-large}"
   CLOCK: "${CLOCK:-berkeley}"
   ELECTION: "${ELECTION:-bully}"
   MODE: "${MODE:-classic}"
@@ -49,46 +50,46 @@ x-env: &env
 services:
   kmc:
     <<: *node
-    environment: {<<: *env, NODE_ID: "1", NODE_NAME: kmc, OFFSET_MS: "480", DRIFT_PPM: "80"}
+    environment: {<<: *env, NODE_ID: "1", NODE_NAME: kmc, OFFSET_MS: "480", DRIFT_PPM: "large:1000,real:80"}
     volumes: [*tmp, {type: volume, source: kmc-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
   mit:
     <<: *node
-    environment: {<<: *env, NODE_ID: "2", NODE_NAME: mit, OFFSET_MS: "-500", DRIFT_PPM: "-60"}
+    environment: {<<: *env, NODE_ID: "2", NODE_NAME: mit, OFFSET_MS: "-500", DRIFT_PPM: "large:-6000,real:-60"}
     volumes: [*tmp, {type: volume, source: mit-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 2"]}}
   tapmi:
     <<: *node
-    environment: {<<: *env, NODE_ID: "3", NODE_NAME: tapmi, OFFSET_MS: "210", DRIFT_PPM: "100"}
+    environment: {<<: *env, NODE_ID: "3", NODE_NAME: tapmi, OFFSET_MS: "210", DRIFT_PPM: "large:9000,real:100"}
     volumes: [*tmp, {type: volume, source: tapmi-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
   sols:
     <<: *node
-    environment: {<<: *env, NODE_ID: "4", NODE_NAME: sols, OFFSET_MS: "-240", DRIFT_PPM: "-95"}
+    environment: {<<: *env, NODE_ID: "4", NODE_NAME: sols, OFFSET_MS: "-240", DRIFT_PPM: "large:-9000,real:-95"}
     volumes: [*tmp, {type: volume, source: sols-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 2"]}}
   master:
     <<: *node
-    environment: {<<: *env, NODE_ID: "5", NODE_NAME: master, OFFSET_MS: "30", DRIFT_PPM: "15"}
+    environment: {<<: *env, NODE_ID: "5", NODE_NAME: master, OFFSET_MS: "30", DRIFT_PPM: "large:5000,real:15"}
     volumes: [*tmp, {type: volume, source: master-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
 
   # Devices follow the leader and have no vote.
   mobile:
     <<: *node
-    environment: {<<: *env, NODE_ID: "101", NODE_NAME: mobile, OFFSET_MS: "-350", DRIFT_PPM: "45"}
+    environment: {<<: *env, NODE_ID: "101", NODE_NAME: mobile, OFFSET_MS: "-350", DRIFT_PPM: "large:3000,real:45"}
     volumes: [*tmp, {type: volume, source: mobile-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
   laptop:
     <<: *node
-    environment: {<<: *env, NODE_ID: "102", NODE_NAME: laptop, OFFSET_MS: "290", DRIFT_PPM: "-75"}
+    environment: {<<: *env, NODE_ID: "102", NODE_NAME: laptop, OFFSET_MS: "290", DRIFT_PPM: "large:-4000,real:-75"}
     volumes: [*tmp, {type: volume, source: laptop-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 2"]}}
 
   # The resource that critical sections write to.
   ledger:
     <<: *node
-    environment: {<<: *env, NODE_ID: "103", NODE_NAME: ledger, OFFSET_MS: "170", DRIFT_PPM: "-20"}
+    environment: {<<: *env, NODE_ID: "103", NODE_NAME: ledger, OFFSET_MS: "170", DRIFT_PPM: "large:-2000,real:-20"}
     volumes: [*tmp, {type: volume, source: ledger-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
 

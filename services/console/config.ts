@@ -85,6 +85,7 @@ export const variables = {
       .optional(),
     allowed: 'the name of a stack',
   },
+  DRIFTS: nodeVariables.DRIFTS,
   RHO_PPM: nodeVariables.RHO_PPM,
   CLOCK_PERIOD_MS: nodeVariables.CLOCK_PERIOD_MS,
   ELECTION: nodeVariables.ELECTION,

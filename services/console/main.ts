@@ -67,7 +67,7 @@ async function run(config: Config): Promise<void> {
   const ticker = new Ticker(tickOffsetMs);
   const wall = new WallAnchor();
   const readWall = (): WallClock => ({ wallUs: wall.now(), wallJumps: wall.jumps });
-  const relay = createLogRelay(config, wall);
+  const relay = createLogRelay(config, wall, () => monitor.snapshot.state.clockLimits);
   const collector = startCollector(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),

@@ -8,14 +8,19 @@ import type { NodeState } from '../../shared/core/node-state.ts';
 import { termNumberOf } from '../../shared/core/protocol.ts';
 import { describeDuration } from '../../shared/core/text/duration.ts';
 import { pluralise } from '../../shared/core/text/plural.ts';
+import type { Duration } from '../../shared/core/time.ts';
 import { describeCircumstances } from '../../shared/monitor/frames/caveats.ts';
 import { partNames } from '../../shared/monitor/frames/changes.ts';
 import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
+import type { Choice } from '../../shared/runtime/node/setup.ts';
+import { formatChoice } from '../../shared/runtime/node/switch-arguments.ts';
 import { describeInFull } from '../../shared/runtime/sentences/clock-agreement.ts';
 import { switchedParts } from '../../shared/runtime/sentences/events.ts';
 import type { Logger } from '../common/log.ts';
+
+type KnownSetup = Pick<StateView, 'clockLimits'> & { readonly setup: SetupView };
 
 const statusEveryMs = 10_000;
 /** The URL of the web UI is logged this often, so that it is always on the last screen of a quiet cluster's log. */
@@ -40,7 +45,7 @@ export function progressLogger(
   let rulesWithBug: readonly string[] = [];
   /** The last entry about the clocks. */
   let saidOfClocks = 'agree';
-  let knownSetup: SetupView | null = null;
+  let knownSetup: KnownSetup | null = null;
   let circumstances: readonly string[] = [];
   let killedNodes: readonly string[] = [];
 
@@ -71,12 +76,18 @@ export function progressLogger(
     killedNodes = killed;
   }
 
-  function logSwitch({ setup }: StateView): void {
+  function logSwitch({ setup, clockLimits }: StateView): void {
     const before = knownSetup;
-    knownSetup = setup ?? before;
+    knownSetup = setup === null ? before : { setup, clockLimits };
     if (setup === null || before === null) return;
-    for (const part of switchedParts.filter((each) => setup[each] !== before[each]))
-      log.info(`${partNames[part]} is now ${setup[part] ?? 'off'} (it was ${before[part] ?? 'off'})`);
+    const valuesOf = (one: KnownSetup): Choice => ({
+      period: one.clockLimits.periodUs as Duration,
+      sync: 'on',
+      ...one.setup,
+    });
+    const [is, was] = [valuesOf({ setup, clockLimits }), valuesOf(before)];
+    for (const part of switchedParts.filter((each) => is[each] !== was[each]))
+      log.info(`${partNames[part]} is now ${formatChoice(is[part])} (it was ${formatChoice(was[part])})`);
   }
 
   /** Some verdicts describe only the present moment, so the log is the only place that keeps their detail. */

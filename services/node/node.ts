@@ -9,6 +9,7 @@
 import type { Server } from 'node:http';
 import type { NodeId } from '../../shared/core/protocol.ts';
 import { stream } from '../../shared/core/random.ts';
+import { type ClockLimits, nodeClockLimitsOf } from '../../shared/runtime/clock-limits.ts';
 import type { HistoryEvent } from '../../shared/runtime/history.ts';
 import { isAbsent, isWaitingForMembers, node as nodeProtocol } from '../../shared/runtime/node/node.ts';
 import { ProgramError } from '../../shared/runtime/program/process.ts';
@@ -93,7 +94,8 @@ export function startNode(
   // The history, the log and the metrics.
   const node = createContext(config, version, log, restored, () => runtime);
   const history = new History();
-  const logEvent = eventLogger(log, node.nameOf, config.node.berkeley.average, config.logFormat, isMissing);
+  const limitsNow = (): ClockLimits => nodeClockLimitsOf(config.node, isStarted ? runtime.state : undefined);
+  const logEvent = eventLogger(log, node.nameOf, config.node.berkeley.average, config.logFormat, limitsNow, isMissing);
 
   // The connections to peers and consoles, and the ports.
   const handlers = createTransportHandlers(node, superseded.resolve);

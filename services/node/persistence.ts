@@ -17,8 +17,7 @@ const persistFrequencyEveryMs = 30_000;
 const stateFound: Readonly<Record<RestoredState['found'], string>> = {
   nothing: 'found no saved state',
   'the same oscillator': 'restored its saved state',
-  'another oscillator':
-    'restored its saved state, but starts a new clock because the host or the clock settings changed',
+  'another oscillator': 'restored its saved state, and starts its clock at the configured offset',
   'an unreadable file': 'found a damaged state file',
 };
 
@@ -35,7 +34,14 @@ function runOrExit<Result>(operation: () => Result, exit: Exit): Result {
 /** Calls `exit` if the state cannot be read. */
 export function restoreOrExit(config: Config, log: Logger, exit: Exit): RestoredState {
   const { self, seed } = config;
-  const startup = { bootId: bootId(), now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
+  const startup = {
+    bootId: bootId(),
+    now: trueNow(),
+    wallUs: wallNow(),
+    oscillator: config.oscillator,
+    seed,
+    clocks: config.node,
+  };
   const restored = runOrExit(() => restoreState(config.stateDir, startup), exit);
   log.info(
     { seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock },

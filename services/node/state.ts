@@ -4,18 +4,22 @@
  *
  * A hardware oscillator keeps running when a process dies, so a node that restarts on the same host must continue with
  * the same simulated oscillator. The file stores the oscillator's start time and the seed of its random rate changes.
- * From these, the node computes the oscillator's current value.
+ * From these, the node computes the oscillator's current value. With large drifts, that value would be minutes off after
+ * a few hours, so every start begins a new oscillator at the configured offset.
  *
  * Writes are atomic. A damaged file is renamed, and the node logs a warning and starts without its state. The node
  * exits, and leaves the file unchanged, if the file has a later version or the system refuses to read it: such a file
  * may hold a valid term and fencing token.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { ClockSettings } from '../../shared/algorithms/clocks/index.ts';
 import { createOscillator, wander } from '../../shared/algorithms/clocks/oscillator.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/core/protocol.ts';
 import { stream } from '../../shared/core/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/core/time.ts';
+import { maxFrequencyOf } from '../../shared/runtime/clock-settings.ts';
 import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
 import { describeFileError, isDiskFull } from '../common/files.ts';
@@ -30,6 +34,7 @@ export interface StartContext {
   readonly wallUs: number;
   readonly oscillator: OscillatorConfig;
   readonly seed: number;
+  readonly clocks: ClockSettings;
 }
 
 export interface RestoredState {
@@ -61,7 +66,8 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
   const file = join(directory, 'node.json');
   const saved = readState(file, start.wallUs);
   const previous = typeof saved === 'object' ? saved : undefined;
-  const isSame = previous !== undefined && isSameOscillator(previous.oscillator, start);
+  const keepsOscillator = start.clocks.drifts !== 'large';
+  const isSame = keepsOscillator && previous !== undefined && isSameOscillator(previous.oscillator, start);
   const next: NodeState = {
     incarnation: Math.max((previous?.incarnation ?? 0) + 1, start.wallUs),
     oscillator: isSame
@@ -98,7 +104,8 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
     persist: (stored) => update(pickProtocolFields(stored as ProtocolFields)),
     persistInBackground: (stored) => updateInBackground(pickProtocolFields(stored as ProtocolFields)),
     async persistFrequency(frequency) {
-      if (Math.abs(frequency - latest.frequency) > minFrequencyChange) await updateInBackground({ frequency });
+      if (keepsOscillator && Math.abs(frequency - latest.frequency) > minFrequencyChange)
+        await updateInBackground({ frequency });
     },
     retryWrite: () => writer.retry().catch((error) => throwStateError(file, error)),
     finishWrites: () => runFileOperation(file, () => writer.finish()),
@@ -128,10 +135,10 @@ const minFrequencyChange = 0.1;
 
 function restoreClock(
   { oscillator: { began, seed }, frequency }: NodeState,
-  { now, oscillator: { offset, drift, wander: deviation } }: StartContext,
+  { now, oscillator: { offset, drift, wander: deviation }, clocks }: StartContext,
 ): VirtualClock {
   const variation = deviation === 0 ? undefined : wander(deviation, stream(seed, 'wander'));
-  const clock = new VirtualClock(createOscillator(began as TrueTime, offset, drift, variation));
+  const clock = new VirtualClock(createOscillator(began as TrueTime, offset, drift, variation), maxFrequencyOf(clocks));
   clock.advanceTo(now);
   clock.adjust(now, { how: 'slew', by: none, rate: ppm(0), frequency: ppm(frequency) });
   return clock;

@@ -80,8 +80,8 @@ const isDescribedBy = (broken: BrokenAssumption, last: BrokenAssumption): boolea
   broken.fault === last.fault && sizeOf(broken) <= 2 * sizeOf(last);
 
 export class BrokenAssumptions {
-  /** How long after its end a broken assumption can still cause a violation. */
-  readonly #aftermath: Duration;
+  /** `aftermath` is how long after its end a broken assumption can still cause a violation. */
+  readonly #limits: { readonly aftermath: Duration };
   /** The records by assumption and by affected nodes, in time order. */
   readonly #records = new Map<Assumption, Map<string, readonly BrokenAssumption[]>>();
   /** No record of the assumption ends later than this. */
@@ -89,8 +89,8 @@ export class BrokenAssumptions {
 
   readonly #listeners: ((broken: BrokenAssumption) => void)[] = [];
 
-  constructor(aftermath: Duration) {
-    this.#aftermath = aftermath;
+  constructor(limits: { readonly aftermath: Duration }) {
+    this.#limits = limits;
   }
 
   /**
@@ -172,7 +172,8 @@ export class BrokenAssumptions {
     const found: BrokenAssumption[] = [];
     for (const assumption of assumptions) {
       const byNodes = this.#records.get(assumption);
-      if (byNodes === undefined || Number(this.#lastEnds.get(assumption)) + this.#aftermath < cause.since) continue;
+      if (byNodes === undefined || Number(this.#lastEnds.get(assumption)) + this.#limits.aftermath < cause.since)
+        continue;
       const latest = Array.from(byNodes.values(), (records) => records.findLast(matches));
       found.push(...latest.filter((broken) => broken !== undefined).sort((a, b) => closeness(b) - closeness(a)));
     }
@@ -196,7 +197,7 @@ export class BrokenAssumptions {
 
   #canExplain(broken: BrokenAssumption, { since, at, overBy, of, about, canDependOn }: Cause): boolean {
     if (overBy !== undefined && broken.until < overBy) return false;
-    if (broken.from > at || later(broken.until, this.#aftermath) < since) return false;
+    if (broken.from > at || later(broken.until, this.#limits.aftermath) < since) return false;
     const concernsNodes =
       broken.of.length === 0 ||
       ((of === undefined || broken.of.every((id) => of.includes(id))) &&

@@ -7,7 +7,9 @@ import type { Average } from '../algorithms/clocks/berkeley/averaging-rules.ts';
 import { defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/types.ts';
 import { isClockKind } from '../algorithms/clocks/index.ts';
 import { isElectionKind } from '../algorithms/elections/index.ts';
-import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } from '../core/time.ts';
+import type { NodeId } from '../core/protocol.ts';
+import { type Duration, longest, microseconds, none, type Ppm, seconds, type TrueTime } from '../core/time.ts';
+import { withPeriod } from '../runtime/clock-settings.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
 import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
 import { boundChecker } from './clock/bound.ts';
@@ -17,6 +19,7 @@ import { trackCountedClocks } from './clock/counted-clocks.ts';
 import { trackMinorityRounds } from './clock/minority.ts';
 import { monotonicChecker } from './clock/monotonic.ts';
 import { progressChecker } from './clock/progress.ts';
+import { RunningSettings } from './clock/running-settings.ts';
 import type { Tallies } from './clock/tally.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { Hosts } from './hosts.ts';
@@ -65,9 +68,14 @@ export class ClockChecker {
     dispatcher: Dispatcher = new Dispatcher(),
   ) {
     const { hosts } = this;
+    const running = new RunningSettings();
+    const gammaOf = (coordinator: NodeId): Duration =>
+      setup === undefined ? gamma : withPeriod(setup, running.periodOf(coordinator)).berkeley.gamma;
     const observer = new Observer(
       {
-        aftermath: microseconds(aftermathPeriods * period),
+        get aftermath(): Duration {
+          return microseconds(aftermathPeriods * longest(period, running.longestPeriod));
+        },
         part: 'clock',
         areFaultsLocal: true,
         isNeeded: (kind) => isClockKind(kind) || isElectionKind(kind) || kind === 'heartbeat.beat',
@@ -84,13 +92,13 @@ export class ClockChecker {
     this.bound = boundChecker(observer, hosts);
     const { segments } = this.bound;
     const monotonic = monotonicChecker(segments, observer);
-    const waits = setup && trackWaits(segments, observer, setup);
+    const waits = setup && trackWaits(segments, observer, setup, running);
     const liveness = waits
-      ? [progressChecker(observer, waits), ...convergenceCheckers(segments, hosts, observer, waits, gamma)]
+      ? [progressChecker(observer, waits), ...convergenceCheckers(segments, hosts, observer, waits, gammaOf)]
       : [];
-    const countedClocks = trackCountedClocks(observer, { configured: rule, gamma });
-    const minority = trackMinorityRounds(segments, observer, gamma, countedClocks);
-    const average = averageChecker(segments, hosts, observer, { configured: rule, gamma }, countedClocks, minority);
+    const countedClocks = trackCountedClocks(observer, { configured: rule, gammaOf });
+    const minority = trackMinorityRounds(segments, observer, gammaOf, countedClocks);
+    const average = averageChecker(segments, hosts, observer, { configured: rule, gammaOf }, countedClocks, minority);
     this.#invariants = combineCheckers([monotonic, ...liveness, average]);
     this.tallies = () => ({
       'clock.bound': this.bound.tallyOf('clock.bound'),
@@ -102,6 +110,7 @@ export class ClockChecker {
     dispatcher.subscribe({
       observer,
       route: routeTo([
+        running.on,
         ...observer.handlers,
         ...this.#invariants.handlers,
         ...(waits?.handlers ?? []),

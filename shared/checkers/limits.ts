@@ -1,5 +1,7 @@
 /** The tuned constants of the checkers, each with its reason. A limit that follows from a setting is not here. */
+
 import { milliseconds, seconds } from '../core/time.ts';
+import type { LimitSettings } from '../runtime/clock-limits.ts';
 
 /** Retransmission hides a loss of up to this share: nine losses in a row take ten seconds, with a probability of 1e-9. */
 export const toleratedShare = 0.1;
@@ -39,6 +41,11 @@ export const aftermathPeriods = 10;
  * them. A clock must gain at least half of what drift leaves of its rate.
  */
 export const promisedSlew = { follower: 50_000, leader: 500 };
+/** With large drifts, a leader slews at 2.5 rho. */
+export const promisedLeaderSlew = ({ drifts, berkeley }: LimitSettings): number =>
+  drifts === 'large'
+    ? Math.min(Math.max(2.5 * berkeley.rho, promisedSlew.leader), promisedSlew.follower)
+    : promisedSlew.leader;
 /** A real node also needs time to handle a message, which the message's delay does not include. */
 export const handlingTime = milliseconds(5);
 /** The lag may reach this many time limits of `clock.progress`: one to be corrected, and one for a refused correction. */

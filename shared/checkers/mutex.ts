@@ -65,11 +65,12 @@ export class MutexChecker {
     config: MutexCheckerConfig | undefined,
     heartbeat: Duration = detectorDefaults.every,
     dispatcher: Dispatcher = new Dispatcher(),
+    defaults: MutexConfig = mutexDefaults,
   ) {
     this.#dispatcher = dispatcher;
     const { fencing: isFenced = true, ...lock } = config ?? {};
     this.#heartbeat = heartbeat;
-    this.#config = { ...mutexDefaults, ...lock };
+    this.#config = { ...defaults, ...lock };
     const { generation, algorithm, leaseRho, leaseMargin, lease, yields, links } = this.#config;
     this.#activeLocks = trackActiveLocks(
       { generation, mutex: config === undefined ? null : algorithm },

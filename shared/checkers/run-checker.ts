@@ -5,8 +5,10 @@
 
 import { type ElectionConfig, fixedLeaderConfig } from '../algorithms/elections/config.ts';
 import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
+import { mutexDefaults } from '../algorithms/locks/config.ts';
 import { notedState } from '../core/node-state.ts';
 import { type Duration, none, type TrueTime } from '../core/time.ts';
+import { leaseDriftOf } from '../runtime/clock-settings.ts';
 import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import { type HistoryEvent, isNote } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
@@ -67,7 +69,9 @@ export class RunChecker {
     this.until = checkedUntil;
     this.clocks = clocks && new ClockChecker(clocks, dispatcher);
     this.elections = election && new ElectionChecker(election, tracking, dispatcher);
-    this.mutex = mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher);
+    const lockDefaults = { ...mutexDefaults, ...(clocks?.setup && leaseDriftOf(clocks.setup)) };
+    this.mutex =
+      mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher, lockDefaults);
     this.observers = [this.clocks, this.elections, this.mutex].flatMap((checker) => checker?.observer ?? []);
     this.silences = isFromConsole ? new Silences(this.observers, (node) => this.clocks?.bound.forget(node)) : undefined;
     const observer = (this.elections ?? this.clocks)?.observer;

@@ -3,12 +3,12 @@
 import type { NodeId } from '../core/protocol.ts';
 import { clause } from '../core/text/clause.ts';
 import type { Duration, TrueTime } from '../core/time.ts';
+import { isSameChoice } from '../runtime/node/setup.ts';
 import type { Violation } from './findings.ts';
 import type { InvariantChecker } from './invariant-checker.ts';
 import { minSwitchTime, switchHeartbeats } from './limits.ts';
 import type { Observer } from './observer.ts';
 
-const parts = ['election', 'mode', 'clock', 'discipline', 'mutex'] as const;
 const spreadsSwitch = (kind: string): boolean => kind === 'node.switch' || kind === 'heartbeat.beat';
 
 /** `heartbeatInterval` is 0 in a cluster without heartbeats. */
@@ -23,7 +23,7 @@ export function switchAgreement(observer: Observer, heartbeatInterval: Duration)
       if (latest === undefined) return [];
       const isBehind = (id: NodeId): boolean => {
         const own = cluster.switchOf(id);
-        return own === undefined || parts.some((part) => own[part] !== latest[part]);
+        return own === undefined || !isSameChoice(own, latest);
       };
       const behind = cluster.live.filter(isBehind);
       const summary =

@@ -6,6 +6,8 @@ export interface CorrectionPolicy {
   readonly follower: Ppm;
   /** The leader usually slews slowly, so that the error bounds of its followers grow slowly. */
   readonly leader: Ppm;
+  /** The largest rate correction, in either direction. */
+  readonly frequency: Ppm;
   readonly stepAbove: Duration;
   /** Only this many initial corrections may be steps. After them, the clock never jumps. */
   readonly stepsWithin: number;
@@ -14,6 +16,7 @@ export interface CorrectionPolicy {
 export const defaultPolicy: CorrectionPolicy = {
   follower: ppm(50_000),
   leader: ppm(500),
+  frequency: ppm(1_000),
   stepAbove: milliseconds(100),
   stepsWithin: 3,
 };

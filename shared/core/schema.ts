@@ -19,7 +19,7 @@ z.config({ jitless: true });
  * Narrows a number schema to a branded number. A brand exists only at compile time, so the result is the same schema
  * object.
  */
-const branded = <T extends number>(schema: z.ZodType<number>) => schema as z.ZodType<T>;
+export const branded = <T extends number>(schema: z.ZodType<number>) => schema as z.ZodType<T>;
 
 export const integer = z.int();
 export const count = z.int().min(0);

@@ -16,11 +16,12 @@ import type { VerdictKind } from '../checkers/verdict.ts';
 import { isSilent, notedState } from '../core/node-state.ts';
 import type { Incarnation, NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { LimitSettings } from '../runtime/clock-limits.ts';
 import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import { isLinkCommandName } from '../runtime/faults/types.ts';
 import type { HistoryEvent, Note } from '../runtime/history.ts';
 import type { RunningAlgorithms } from '../runtime/metrics/kinds.ts';
-import { heartbeatTimeoutOf, mutexConfigOf } from '../runtime/tuning.ts';
+import { heartbeatTimeoutOf, mutexConfigOf, nodeConfig } from '../runtime/tuning.ts';
 import type { RunInfo } from '../simulation/formats/run-record.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { EventQueue } from './event-queue.ts';
@@ -84,6 +85,8 @@ export class Monitor {
   readonly timeoutUs: number | null;
   /** See `StateView`. */
   unlistedId: number | null = null;
+  /** The configured settings of the clock algorithms. */
+  readonly clockSettings: LimitSettings & Pick<SetupView, 'clock'>;
   readonly #checker: LiveChecker;
   readonly #states: NodeStates;
   readonly #writer: JournalWriter;
@@ -107,6 +110,7 @@ export class Monitor {
     this.#origin = origin;
     this.history = history;
     this.runtime = runtime;
+    this.clockSettings = clocks.setup ?? nodeConfig('member', 'berkeley');
     this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
     this.timeoutUs = election === undefined ? null : heartbeatTimeoutOf(election);
     this.ring = election?.ring;
@@ -123,7 +127,7 @@ export class Monitor {
       if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);
       this.#checker.recordState(id, state);
     });
-    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime);
+    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.clockSettings);
   }
 
   /** The newest snapshot. */
@@ -287,7 +291,7 @@ export class Monitor {
   tick(nowUs: number): Snapshot {
     const atUs = nextSnapshotTime(this.nodes, this.#snapshot.atUs, nowUs);
     this.#states.update(this.nodes, atUs, nowUs);
-    const snapshot = takeSnapshot(this.nodes, atUs, this.runtime);
+    const snapshot = takeSnapshot(this.nodes, atUs, this.runtime, this.clockSettings);
     this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up, nowUs);
     this.suspicions.classifyDue(snapshot.atUs);
     if (snapshot.state.setup !== this.#snapshot.state.setup)

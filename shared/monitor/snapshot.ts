@@ -13,6 +13,7 @@ import { describeClockReason } from '../core/offset.ts';
 import { formatToken, type NodeId } from '../core/protocol.ts';
 import { release } from '../core/release.ts';
 import { later, type TrueTime } from '../core/time.ts';
+import { clockLimitsOf, type LimitSettings } from '../runtime/clock-limits.ts';
 import { clockAt, slewAt } from '../runtime/oracle.ts';
 import { shownStatusOf } from '../runtime/sentences/sync-status.ts';
 import { wireVersion } from '../runtime/wire/version.ts';
@@ -75,12 +76,18 @@ export function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, n
   return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
 }
 
-export function takeSnapshot(nodes: readonly NodeRecord[], atUs: TrueTime, runtime: RuntimeName): Snapshot {
+export function takeSnapshot(
+  nodes: readonly NodeRecord[],
+  atUs: TrueTime,
+  runtime: RuntimeName,
+  settings: LimitSettings & Pick<SetupView, 'clock'>,
+): Snapshot {
   const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
   const setup = newestSetup(nodes, up);
+  const clockLimits = clockLimitsOf(settings, setup ?? settings);
   const views = withCatchingUp(
     nodes.map((node) => toNodeView(node, nodes, up, atUs)),
-    setup,
+    { setup, clockLimits },
   );
   const followed = newestLeaderOf({ nodes: views });
   const state: StateView = {
@@ -94,6 +101,7 @@ export function takeSnapshot(nodes: readonly NodeRecord[], atUs: TrueTime, runti
     nodes: views,
     spreadUs: spread(views),
     setup,
+    clockLimits,
     verdicts: [],
     messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
     elections: { last: null, next: null },
@@ -112,9 +120,12 @@ export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'sev
   new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
 
 /** A node that knows that its clock is far off is `catching-up`, even if its error bound is small. */
-const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): readonly NodeView[] =>
+const withCatchingUp = (
+  nodes: readonly NodeView[],
+  cluster: Pick<StateView, 'setup' | 'clockLimits'>,
+): readonly NodeView[] =>
   nodes.map((node) =>
-    shownStatusOf(node, { nodes, setup }) === 'catching-up'
+    shownStatusOf(node, { nodes, ...cluster }) === 'catching-up'
       ? { ...node, clock: { ...node.clock, status: 'catching-up' } }
       : node,
   );

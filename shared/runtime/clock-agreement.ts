@@ -2,13 +2,14 @@
  * Says whether the true clocks of the running members and devices agree, are coming together, or are stuck.
  * `shared/runtime/sentences/clock-agreement.ts` words the answer. Times are in microseconds.
  */
+
 import { defaultPolicy, panicLimit, usualErrorUs } from '../core/correction-policy.ts';
 import { median } from '../core/maths.ts';
+import { type ClockLimits, minInSyncUs } from './clock-limits.ts';
 import type { ClockRecord } from './clock-record.ts';
 import type { Slew } from './oracle.ts';
 
-/** Clocks that are further apart than this do not agree, however good their error bounds are. */
-export const maxInSyncUs = 10_000;
+export const maxInSyncUs: number = minInSyncUs;
 /** The drift of a frozen clock, in ppm. */
 export const frozenPpm = -1_000_000;
 
@@ -33,7 +34,8 @@ interface RunningNode extends NodeFacts {
 /** The console's state has these fields. */
 export interface ClusterClocks {
   readonly leader: string | null;
-  readonly setup: { readonly clock: string } | null;
+  readonly setup: { readonly clock: string; readonly sync?: 'on' | 'off' } | null;
+  readonly clockLimits: Pick<ClockLimits, 'inSyncUs' | 'periodUs'>;
   readonly nodes: readonly NodeFacts[];
 }
 
@@ -70,6 +72,8 @@ export const keyOfObstacle = (obstacle: Obstacle): string =>
  */
 export type Agreement = { readonly spreadUs: number } & (
   | { readonly kind: 'too-few' | 'agree' }
+  /** The clocks have drifted apart since the user stopped their synchronisation. */
+  | { readonly kind: 'stopped' }
   /** Names the clock that needs the most time. */
   | ({ readonly kind: 'converging'; readonly neededUs: number } & Distance)
   | ({ readonly kind: 'stuck' } & Obstacle)
@@ -77,10 +81,10 @@ export type Agreement = { readonly spreadUs: number } & (
   | ({ readonly kind: 'apart'; readonly reason: 'awaits-correction' | 'not-known' } & Distance)
 );
 
-/** The clocks are coming together if their slews bring them closer within this time, which is five usual rounds. */
+/** The clocks are coming together if their slews bring them closer within this time. */
 const horizonUs = 10_000_000;
 /** The next corrections may move the clocks by this much, because no reading is exact. */
-const marginUs = maxInSyncUs / 2;
+const marginUs = minInSyncUs / 2;
 
 /** The largest difference between the known values, or 0. */
 export function spreadOf(errorsUs: readonly (number | null)[]): number {
@@ -88,7 +92,7 @@ export function spreadOf(errorsUs: readonly (number | null)[]): number {
   return known.length === 0 ? 0 : Math.max(...known) - Math.min(...known);
 }
 
-export const keepsJumping = ({ strobeUs = 0 }: ClockRecord): boolean => Math.abs(strobeUs) > maxInSyncUs;
+export const keepsJumping = ({ strobeUs = 0 }: ClockRecord, inSyncUs: number): boolean => Math.abs(strobeUs) > inSyncUs;
 export const listRunning = ({ nodes }: ClusterClocks): readonly RunningNode[] =>
   nodes.filter((node): node is RunningNode => node.role !== 'ledger' && node.clock.errorUs !== null);
 
@@ -111,6 +115,7 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const running = listRunning(cluster);
   const leader = running.find(({ name }) => name === cluster.leader);
   const isBerkeley = cluster.setup?.clock === 'berkeley';
+  const { inSyncUs, periodUs } = cluster.clockLimits;
   const spreadUs = spreadOf(running.map(errorOf));
   const stuck = (obstacle: Obstacle): Agreement => ({ kind: 'stuck', spreadUs, ...obstacle });
 
@@ -120,20 +125,22 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   if (running.length < 2) return { kind: 'too-few', spreadUs };
   const [fault] = running.flatMap(({ name: node, clock }): readonly Obstacle[] => {
     if (clock.driftPpm === frozenPpm) return [{ reason: 'frozen', remedy: 'thaw', node }];
-    return keepsJumping(clock) ? [{ reason: 'jumping', remedy: 'steady', node, byUs: clock.strobeUs ?? 0 }] : [];
+    return keepsJumping(clock, inSyncUs)
+      ? [{ reason: 'jumping', remedy: 'steady', node, byUs: clock.strobeUs ?? 0 }]
+      : [];
   });
-  if (fault === undefined && spreadUs <= maxInSyncUs) return { kind: 'agree', spreadUs };
+  if (fault === undefined && spreadUs <= inSyncUs) return { kind: 'agree', spreadUs };
+  if (cluster.setup?.sync === 'off') return { kind: 'stopped', spreadUs };
   // A clock that runs normally again could follow a wrong one, or be averaged with it. So the wrong one comes first,
   // unless the jumps are so large that they decide which one that is.
   const hasLargeJumps = running.some(({ clock }) => Math.abs(clock.strobeUs ?? 0) > usualErrorUs);
   const obstacle = hasLargeJumps ? fault : (findWrongClock(running, leader, fault !== undefined) ?? fault);
   if (obstacle !== undefined) return stuck(obstacle);
 
-  const groupUs = findGroupTime(running, leader, isBerkeley);
+  const groupUs = findGroupTime(running, leader, isBerkeley, inSyncUs);
   const offsetOf = (node: RunningNode): number => Math.abs(errorOf(node) - groupUs);
   const distanceOf = (node: RunningNode): Distance => {
-    if (leader !== undefined && node !== leader && offsetOf(leader) <= maxInSyncUs)
-      return measureDistance(node, leader);
+    if (leader !== undefined && node !== leader && offsetOf(leader) <= inSyncUs) return measureDistance(node, leader);
     if (offsetOf(node) <= spreadUs) return { node: node.name, distanceUs: offsetOf(node), from: null };
     // No clock has the group's time yet, so the distance to it says nothing about the spread.
     return measureDistance(
@@ -145,7 +152,7 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const rateOf = (node: RunningNode): number => {
     const { pendingUs = 0, ratePpm = defaultPolicy.follower } = node.clock.slew ?? {};
     // A Berkeley leader that is far off begins its fast slew with its next round.
-    const willHasten = isBerkeley && node === leader && Math.abs(pendingUs) > 2 * maxInSyncUs;
+    const willHasten = isBerkeley && node === leader && Math.abs(pendingUs) > 2 * inSyncUs;
     return Math.max(willHasten ? defaultPolicy.follower : 1, ratePpm) / 1e6;
   };
   const errorLaterOf = (node: RunningNode): number => {
@@ -153,12 +160,13 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
     return errorOf(node) + Math.max(-reachUs, Math.min(reachUs, node.clock.slew?.pendingUs ?? 0));
   };
   const laterUs = spreadOf(running.map(errorLaterOf));
-  const driftUs = (spreadOf(running.map(({ clock }) => clock.driftPpm)) * horizonUs) / 1e6;
+  // Each correction also undoes the drift since the one before.
+  const driftUs = (spreadOf(running.map(({ clock }) => clock.driftPpm)) * Math.min(horizonUs, periodUs)) / 1e6;
   // A clock that slews towards a wrong time will be sent back.
-  const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(maxInSyncUs, spreadUs / 2);
+  const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(inSyncUs, spreadUs / 2);
   if (haveOneTarget && laterUs + driftUs + marginUs < spreadUs) {
     const timeNeededBy = (node: RunningNode): number => offsetOf(node) / rateOf(node);
-    const far = running.filter((node) => offsetOf(node) > maxInSyncUs / 2);
+    const far = running.filter((node) => offsetOf(node) > inSyncUs / 2);
     const last = findLargest(far, timeNeededBy);
     return { kind: 'converging', spreadUs, neededUs: timeNeededBy(last), ...distanceOf(last) };
   }
@@ -172,10 +180,11 @@ export function findGroupTime(
   running: readonly RunningNode[],
   leader: RunningNode | undefined,
   isBerkeley: boolean,
+  inSyncUs: number,
 ): number {
   const targetsUs = (running.some(isMember) ? running.filter(isMember) : running).map(targetOf);
   const middleUs = median(targetsUs);
-  const agrees = (us: number): boolean => Math.abs(us - middleUs) <= maxInSyncUs;
+  const agrees = (us: number): boolean => Math.abs(us - middleUs) <= inSyncUs;
   if (leader === undefined) return middleUs;
   const isOutvoted = isBerkeley && !agrees(targetOf(leader)) && 2 * targetsUs.filter(agrees).length > targetsUs.length;
   return isOutvoted ? middleUs : targetOf(leader);
@@ -221,7 +230,7 @@ function findRightClock(running: readonly RunningNode[], leader: RunningNode | u
   const excessOf = (node: RunningNode): number => Math.max(0, lowUs - targetOf(node), targetOf(node) - highUs);
   const leastUs = Math.min(...running.map(excessOf));
   return findLargest(
-    running.filter((node) => excessOf(node) <= leastUs + maxInSyncUs),
+    running.filter((node) => excessOf(node) <= leastUs + minInSyncUs),
     (node) => 2 * running.filter((other) => isNear(node, other)).length + Number(node === leader),
   );
 }

@@ -3,25 +3,18 @@
  * gets shorter, and a value that the user has set never changes. `simulate`, scenarios and real nodes use this file.
  */
 
-import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/berkeley.ts';
-import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/cristian.ts';
-import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../algorithms/clocks/marzullo/marzullo.ts';
+import { defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristianDefaults } from '../algorithms/clocks/cristian/cristian.ts';
 import { type ElectionConfig, type ElectionSettings, electionDefaults } from '../algorithms/elections/config.ts';
 import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
 import { type Duration, longest, microseconds, seconds, sum } from '../core/time.ts';
+import { clockSettingsOf, goodRoundTrip, leaseDriftOf, type Tuning } from './clock-settings.ts';
 import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
 import type { LinkFault } from './faults/types.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from './node/node.ts';
 
-/** A cluster's overrides of the default clock settings. */
-export interface Tuning {
-  readonly cristian?: Partial<CristianConfig>;
-  readonly berkeley?: Partial<BerkeleyConfig>;
-  readonly marzullo?: Partial<MarzulloConfig>;
-  /** The time servers that devices query. */
-  readonly servers?: 'leader' | 'all';
-}
+export type { Tuning };
 
 /** Disables Cristian's algorithm: its first reading is due after the end of any run. */
 export const withoutClockSync: Tuning = { cristian: { settle: seconds(1_000_000_000) } };
@@ -30,16 +23,14 @@ export const withoutClockSync: Tuning = { cristian: { settle: seconds(1_000_000_
 export const nodeConfig = (
   role: Role,
   clock: ClockAlgorithmName,
-  { cristian, berkeley, marzullo, servers = 'leader' }: Tuning = {},
+  tuning: Tuning = {},
   election?: ElectionConfig,
 ): NodeConfig => ({
   role,
   ...(election === undefined ? {} : { election }),
   clock,
-  servers,
-  cristian: { ...cristianDefaults, ...cristian },
-  berkeley: { ...berkeleyDefaults, ...berkeley },
-  ...(marzullo === undefined ? {} : { marzullo: { ...marzulloDefaults, ...marzullo } }),
+  servers: tuning.servers ?? 'leader',
+  ...clockSettingsOf(tuning),
 });
 
 /** The links of a cluster as configured: the default delay, and the exceptions to it. */
@@ -69,24 +60,26 @@ const times = (factor: number, duration: Duration): Duration => microseconds(fac
 export function tuneForDelays(delays: Delays, tuning: Tuning = {}): Tuning {
   const usual = slowestOf(delays, p90DelayOf);
   const wait = answerTimeoutFor(usual);
-  const { cristian, berkeley, marzullo } = tuning;
+  const { drifts, cristian, marzullo } = tuning;
+  const berkeley =
+    drifts === 'large' && wait > goodRoundTrip ? { repeatAbove: wait, ...tuning.berkeley } : tuning.berkeley;
   const { samples = cristianDefaults.samples } = cristian ?? {};
-  const periodFor = (defaults: { readonly period: Duration }, requests: number): Duration =>
-    longest(defaults.period, times(requests, wait));
+  const { period } = clockSettingsOf(drifts ? { drifts } : {}).cristian;
+  const periodFor = (requests: number): Duration => longest(period, times(requests, wait));
   if (wait <= cristianDefaults.acceptWithin) {
     // Cristian's requests are sent one after another, so a period needs room for all their round trips.
-    const hasRoom = 2 * usual * samples <= cristianDefaults.period;
-    return hasRoom ? tuning : { ...tuning, cristian: { period: periodFor(cristianDefaults, samples), ...cristian } };
+    const hasRoom = 2 * usual * samples <= period;
+    return {
+      ...tuning,
+      ...(berkeley && { berkeley }),
+      ...(!hasRoom && { cristian: { period: periodFor(samples), ...cristian } }),
+    };
   }
   return {
     ...tuning,
-    cristian: { answerWithin: wait, acceptWithin: wait, period: periodFor(cristianDefaults, samples), ...cristian },
-    berkeley: {
-      gather: wait,
-      period: periodFor(berkeleyDefaults, berkeley?.probes ?? berkeleyDefaults.probes),
-      ...berkeley,
-    },
-    marzullo: { gather: wait, period: periodFor(marzulloDefaults, 2), ...marzullo },
+    cristian: { answerWithin: wait, acceptWithin: wait, period: periodFor(samples), ...cristian },
+    berkeley: { gather: wait, period: periodFor(berkeley?.probes ?? berkeleyDefaults.probes), ...berkeley },
+    marzullo: { gather: wait, period: periodFor(2), ...marzullo },
   };
 }
 
@@ -94,11 +87,12 @@ export function tuneForDelays(delays: Delays, tuning: Tuning = {}): Tuning {
 export function electionConfigOf(
   {
     election: { minAnswerWithin: least, ...election } = {},
+    tuning = {},
     ...network
-  }: Network & { readonly election?: ElectionSettings },
+  }: Network & { readonly election?: ElectionSettings; readonly tuning?: Tuning },
   defaults: ElectionConfig = electionDefaults,
 ): ElectionConfig {
-  const config = electionConfigForLinks(election, network, defaults);
+  const config = electionConfigForLinks({ ...leaseDriftOf(clockSettingsOf(tuning)), ...election }, network, defaults);
   if (election.answerWithin !== undefined || least === undefined || least <= config.answerWithin) return config;
   return {
     ...config,
@@ -161,7 +155,7 @@ function leaseFor(every: Duration, delay: Duration, defaults: ElectionConfig): D
 }
 
 /** The lock configuration. */
-export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
+export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = [], tuning: Tuning = {}): MutexConfig {
   const { lease, leaseMargin, grace, resend } = mutexDefaults;
   const roundTrip = answerTimeoutFor(slowestOf(delays, p90DelayOf));
   return {
@@ -173,6 +167,7 @@ export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []):
     // A holder must learn of the new coordinator, open a session with it, and report.
     grace: longest(grace, times(2, roundTrip)),
     resend: longest(resend, roundTrip),
+    ...leaseDriftOf(clockSettingsOf(tuning)),
     ...mutex,
   };
 }

@@ -1,4 +1,5 @@
 /** Every kind of output shows a clock that is ahead with a positive offset, and the history keeps the opposite sign. */
+
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
 import { eventLogger } from '../../services/common/event-log/event-log.ts';
@@ -13,6 +14,7 @@ import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
 import { checkRun, finalClocks, type Run, type Scenario } from '../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
 import { formatRunReport } from '../helpers/run-report.ts';
+import { realLimits } from '../helpers/unit/clock-limits.ts';
 import { event, hello, nodeView, stateView, tick } from '../helpers/unit/frames.ts';
 import { solve } from '../helpers/unit/solve.ts';
 
@@ -70,7 +72,13 @@ describe('a clock that jumps 3 ms ahead', () => {
 
   function logOf(format: 'text' | 'json'): string {
     const lines: string[] = [];
-    const logEvent = eventLogger(pino({}, { write: (line) => lines.push(line) }), String, 'gamma', format);
+    const logEvent = eventLogger(
+      pino({}, { write: (line) => lines.push(line) }),
+      String,
+      'gamma',
+      format,
+      () => realLimits,
+    );
     logEvent(status);
     // The text format names a disruption once it has lasted.
     logEvent({ ...status, kind: 'clock.line', trueUs: status.trueUs + 11e6 } as never);

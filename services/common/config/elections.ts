@@ -1,10 +1,12 @@
 /**
  * Reads the election settings from the environment. The nodes and the console's checkers must use the same settings.
  */
+
 import type { ElectionConfig } from '../../../shared/algorithms/elections/config.ts';
 import { microseconds } from '../../../shared/core/time.ts';
 import { electionConfigOf } from '../../../shared/runtime/tuning.ts';
 import { isVariant, whichIsSafe } from '../../../shared/runtime/wire/wire.ts';
+import { clockTuning } from './clocks.ts';
 import { networkOf } from './network.ts';
 import type { VariableValues } from './variables.ts';
 
@@ -28,7 +30,7 @@ export function electionConfig(values: VariableValues): ElectionConfig {
     ...(waitsForMembers && { waitsForMembers }),
   };
   return electionConfigOf(
-    { election, ...networkOf(values) },
+    { election, tuning: clockTuning(values), ...networkOf(values) },
     {
       ...electionConfigOf({}),
       ...(every && { listen: microseconds(2 * every), lease: microseconds(4 * every) }),

@@ -2,16 +2,18 @@
  * Reads the mutual exclusion settings from the environment. The nodes and the console's checkers must use the same
  * settings.
  */
+
 import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
 import { delaysOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { quorumsOf } from '../../../shared/runtime/wire/wire.ts';
 import { type Cluster, ledgerOf, membersOf } from '../cluster.ts';
+import { clockTuning } from './clocks.ts';
 import { networkOf } from './network.ts';
 import type { VariableValues } from './variables.ts';
 
 /** Returns `undefined` for MUTEX=off. */
 export function mutexConfig(values: VariableValues, cluster: Cluster): MutexConfig | undefined {
-  const { workload, ...defaults } = mutexConfigOf({}, delaysOf(networkOf(values)));
+  const { workload, ...defaults } = mutexConfigOf({}, delaysOf(networkOf(values)), clockTuning(values));
   const { MUTEX: algorithm = defaults.algorithm, MUTEX_HOLD_MS: holdRange } = values;
   if (algorithm === 'off') return undefined;
   const ledger = ledgerOf(cluster);

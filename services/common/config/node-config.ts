@@ -98,7 +98,7 @@ export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
       ...(cluster && !self && values.NODE_ID !== undefined && { unlistedId: values.NODE_ID }),
     };
   const valid = values as Required<VariableValues>;
-  const oscillator = { offset: valid.OFFSET_MS, drift: valid.DRIFT_PPM, wander: valid.WANDER_PPM };
+  const oscillator = { offset: valid.OFFSET_MS, drift: valid.DRIFT_PPM[valid.DRIFTS], wander: valid.WANDER_PPM };
   const seed = valid.SEED ?? randomInt(2 ** 32);
   const config = {
     cluster,

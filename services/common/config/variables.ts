@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { listChoices, matchName } from '../../../shared/core/text/names.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/core/time.ts';
+import { driftChoices } from '../../../shared/runtime/clock-limits.ts';
 import { type Delay, delayExamples, parseDelaySetting } from '../../../shared/runtime/faults/delay.ts';
 import { runnable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { electionStarts, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
@@ -28,6 +29,13 @@ const decimal = (min: number, max: number) =>
 const integer = (min: number, max: number) => decimal(min, max).pipe(z.int());
 const duration = (min: number, max: number) => decimal(min, max).transform((ms): Duration => milliseconds(ms));
 const rate = (min: number, max: number) => decimal(min, max).transform((rate): Ppm => ppm(rate));
+
+const driftRate = rate(-100_000, 100_000);
+/** A clock's drift for each value of DRIFTS. A single number applies to both. */
+const drift = z
+  .string()
+  .transform((text) => /^large:(?<large>[^,]+),\s*real:(?<real>.+)$/i.exec(text)?.groups ?? { large: text, real: text })
+  .pipe(z.object({ large: driftRate, real: driftRate }));
 
 /** A link delay; `null` means no added delay. */
 const delay = z.string().transform((text, context): Delay | null => {
@@ -109,7 +117,11 @@ export const variables = {
     allowed: 'the path of a directory that this program may write to',
   },
   OFFSET_MS: { type: duration(-3_600_000, 3_600_000).prefault('0'), allowed: 'milliseconds, -3600000 to 3600000' },
-  DRIFT_PPM: { type: rate(-500, 500).prefault('0'), allowed: 'parts per million, -500 to 500' },
+  DRIFTS: { type: choice(driftChoices).default('real'), allowed: listChoices(driftChoices) },
+  DRIFT_PPM: {
+    type: drift.prefault('0'),
+    allowed: 'parts per million, -100000 to 100000, or one for each value of DRIFTS, such as large:8000,real:80',
+  },
   WANDER_PPM: { type: rate(0, 100).prefault('0'), allowed: 'parts per million, 0 to 100' },
   RHO_PPM: { type: rate(0, 100_000).optional(), allowed: 'parts per million, 0 to 100000' },
   CLOCK: { type: choice(runnable.clock).default('berkeley'), allowed: listChoices(runnable.clock) },

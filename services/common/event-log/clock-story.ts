@@ -7,6 +7,7 @@ import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
 import { describeAge, describeDuration } from '../../../shared/core/text/duration.ts';
 import { type Duration, seconds } from '../../../shared/core/time.ts';
 import { keepsJumping } from '../../../shared/runtime/clock-agreement.ts';
+import type { ClockLimits } from '../../../shared/runtime/clock-limits.ts';
 import { type ClockRecord, updateClockRecord } from '../../../shared/runtime/clock-record.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { slewAt } from '../../../shared/runtime/oracle.ts';
@@ -20,7 +21,7 @@ type Segment = EventOf<'clock.line'>;
 const leaderChanges: readonly Reason['kind'][] = ['leader-changed', 'stepped-down', 'took-over'];
 
 /** Every jump disrupts the clocks for a round or two, and the line about the move explains that better. */
-const shortDisruption = seconds(10);
+const shortDisruption = { atLeast: seconds(10), periods: 3 };
 
 /** A frozen or fast clock needs a large correction in every round. Only the first ones are announced. */
 const maxMovesInARow = 2;
@@ -35,6 +36,12 @@ export class ClockStory {
   /** Whether the reader has last been told that the clock is off. */
   #isSaidToBeOff = false;
 
+  readonly #limitsNow: () => ClockLimits;
+
+  constructor(limitsNow: () => ClockLimits) {
+    this.#limitsNow = limitsNow;
+  }
+
   /** Takes each event with its usual line, and returns the line to log. */
   retell(event: HistoryEvent, line: LogLine): LogLine {
     this.#record = updateClockRecord(this.#record, event);
@@ -43,12 +50,16 @@ export class ClockStory {
     if (event.kind === 'clock.line') return this.#handleSegment(event) ?? line;
     if (event.kind === 'clock.fault') this.#largeInARow = 0;
     if (!isCorrection(event)) return line;
-    this.#largeInARow = isFar(event.by) ? this.#largeInARow + 1 : 0;
-    const isNews = isFar(event.by) && this.#largeInARow <= maxMovesInARow && line.level === 'debug';
+    this.#largeInARow = this.#isFar(event.by) ? this.#largeInARow + 1 : 0;
+    const isNews = this.#isFar(event.by) && this.#largeInARow <= maxMovesInARow && line.level === 'debug';
     if (this.#move !== undefined)
       this.#move = { by: (this.#move.by + (isNews ? event.by : 0)) as Duration, isOverdue: true };
     else if (isNews) this.#move = { by: event.by, isOverdue: false };
     return line;
+  }
+
+  #isFar(offsetUs: number | null): boolean {
+    return isFar(offsetUs, this.#limitsNow().inSyncUs);
   }
 
   #handleStatus({ status, why, trueUs }: EventOf<'clock.status'>, line: LogLine): LogLine {
@@ -62,19 +73,20 @@ export class ClockStory {
   #handleSegment(segment: Segment): LogLine | undefined {
     if (this.#move !== undefined) return this.#announceMove(this.#move, segment);
     const disruption = this.#disruption;
-    if (disruption !== undefined && segment.trueUs - disruption.since > shortDisruption) {
+    const shortUs = Math.max(shortDisruption.atLeast, shortDisruption.periods * this.#limitsNow().periodUs);
+    if (disruption !== undefined && segment.trueUs - disruption.since > shortUs) {
       this.#disruption = undefined;
       this.#isSaidToBeOff = true;
       return disruption.line;
     }
-    if (isFar(segment.pendingUs)) return undefined;
+    if (this.#isFar(segment.pendingUs)) return undefined;
     const hasArrived = this.#isMoving;
     this.#isMoving = false;
     // Readings that always fall between the same two jumps agree with each other.
-    if (keepsJumping(this.#record))
+    if (keepsJumping(this.#record, this.#limitsNow().inSyncUs))
       return hasArrived ? info('has finished moving its clock, but the clock keeps jumping') : undefined;
     const isOutdated = this.#record.awaitsCorrection && segment.leader !== segment.node;
-    if (!this.#isSaidToBeOff || isOutdated || segment.status !== 'synchronized' || isFar(segment.offsetUs))
+    if (!this.#isSaidToBeOff || isOutdated || segment.status !== 'synchronized' || this.#isFar(segment.offsetUs))
       return hasArrived ? info('has finished moving its clock') : undefined;
     this.#isSaidToBeOff = false;
     return info(hasArrived ? 'has finished moving its clock, which is now synchronised' : 'clock is synchronised');

@@ -7,6 +7,7 @@
  */
 
 import { fullNameOf } from '../../../shared/core/message-names.ts';
+import type { ClockLimits } from '../../../shared/runtime/clock-limits.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
 import { firstRoundExplainer } from '../first-round.ts';
@@ -31,18 +32,19 @@ interface Broadcast {
 
 /**
  * Returns the function to call with each event. `average` is the configured averaging method of the Berkeley algorithm.
- * `afterStep` must run its argument when all events of the present step have been logged.
+ * `limitsNow` tells an ordinary correction from a large one. `afterStep` must run its argument when all events of the present step have been logged.
  */
 export function eventLogger(
   log: Logger,
   nameOf: NameOf,
   average: string,
   format: LogFormat,
+  limitsNow: () => ClockLimits,
   isAbsent: LineContext['isAbsent'] = () => false,
   afterStep: (flush: () => void) => void = queueMicrotask,
 ): (event: HistoryEvent) => void {
   let wasCorrected = false;
-  const clockStory = new ClockStory();
+  const clockStory = new ClockStory(limitsNow);
   const conditions = new LastingConditions();
   const suspects = new Set<number>();
   const reclaims = new Reclaims();

@@ -2,11 +2,13 @@
  * Prints the lines of each node whose own output no longer reaches the terminal of `docker compose up`. They come from
  * the node's events, as in its own log, and have the time of the event.
  */
+
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeNamer } from '../../../shared/core/text/names.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import type { NodeFrame } from '../../../shared/monitor/types.ts';
+import type { ClockLimits } from '../../../shared/runtime/clock-limits.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { trueNow } from '../../common/clock.ts';
 import { eventLogger } from '../../common/event-log/event-log.ts';
@@ -45,6 +47,7 @@ interface RelayedNode {
 export function createLogRelay(
   config: RelayConfig,
   anchor: WallAnchor,
+  limitsNow: () => ClockLimits,
   openLog: OpenLog = (name, atUs) => openTextLog(name, config.logLevel, anchor, atUs),
 ): LogRelay | undefined {
   if (!config.isCompose || config.logFormat !== 'text') return undefined;
@@ -75,7 +78,7 @@ export function createLogRelay(
       state.isWaiting = frame.type === 'down';
       beingKilled.delete(node.name);
       if (frame.type === 'hello' && frame.incarnation !== node.incarnation)
-        state.print = state.process.isHidden ? createPrinter(node.name, config, openLog) : undefined;
+        state.print = state.process.isHidden ? createPrinter(node.name, config, limitsNow, openLog) : undefined;
     },
     handleClose(node, code) {
       if (code === closeCodes.leaving) stateOf(node).process.recordStop(trueNow());
@@ -97,11 +100,16 @@ function openTextLog(name: string, level: string, anchor: WallAnchor, atUs: () =
 }
 
 /** Returns the function that prints the events of one incarnation. */
-function createPrinter(name: string, { cluster, average }: RelayConfig, openLog: OpenLog): PrintEvents {
+function createPrinter(
+  name: string,
+  { cluster, average }: RelayConfig,
+  limitsNow: () => ClockLimits,
+  openLog: OpenLog,
+): PrintEvents {
   let stepUs = 0;
   let endStep = (): void => undefined;
   const log = openLog(`${name} (via console)`, () => stepUs);
-  const logEvent = eventLogger(log, nodeNamer(cluster), average, 'text', undefined, (flush) => {
+  const logEvent = eventLogger(log, nodeNamer(cluster), average, 'text', limitsNow, undefined, (flush) => {
     endStep = flush;
   });
   return (events) => {

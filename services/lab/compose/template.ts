@@ -2,9 +2,10 @@
  * Reads, edits and prints the checked-in Compose and Docker Swarm stack files. They are edited as YAML documents, not
  * as plain objects, so that their anchors and comments are kept.
  */
+
 import { type Document, isMap, isScalar, type Node, Pair, Scalar, visit, type YAMLMap } from 'yaml';
 import { parseYaml } from '../../../shared/simulation/scenario/file/yaml.ts';
-import { clusterOf, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
+import { clusterOf, formatDrift, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
 import { liveElectionTimeout, scaleIntervals } from '../launcher/scaled-intervals.ts';
 
 export type Mapping = YAMLMap<Scalar<string>, Node>;
@@ -93,7 +94,12 @@ export function replaceMembers(
   const first = mappingAt(document, 'services', possible[0]?.name ?? '');
   const entries = nodes.map((node, index) => {
     const service = first.clone() as Mapping;
-    const environment = { NODE_ID: node.id, NODE_NAME: node.name, OFFSET_MS: node.offsetMs, DRIFT_PPM: node.driftPpm };
+    const environment = {
+      NODE_ID: node.id,
+      NODE_NAME: node.name,
+      OFFSET_MS: node.offsetMs,
+      DRIFT_PPM: formatDrift(node),
+    };
     for (const [name, value] of Object.entries(environment)) setScalar(service, ['environment', name], `${value}`);
     customise(service, node, index);
     return [node.name, service] as const;

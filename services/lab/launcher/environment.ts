@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
 import { consoleId } from '../../common/cluster.ts';
-import type { LabNode } from './cluster.ts';
+import { formatDrift, type LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';
 import { publicUrl } from './public-url.ts';
 
@@ -51,7 +51,7 @@ export function nodeEnvironment(
     NODE_NAME: node.name,
     STATE_DIR: stateDirIn(workspace.folder, node.name),
     OFFSET_MS: `${node.offsetMs}`,
-    DRIFT_PPM: `${node.driftPpm}`,
+    DRIFT_PPM: formatDrift(node),
     // NTP uses UDP, so it can share the number of the node's TCP port.
     NTP_PORT: `${portOf(workspace.ports, node.id)}`,
     ...definedVariables({ SEED: settings.seed, PROGRAM_COMMAND: settings.program }),

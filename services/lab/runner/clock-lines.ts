@@ -2,12 +2,12 @@
 
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { type Duration, minus, sum } from '../../../shared/core/time.ts';
-import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
+import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { listCounted } from '../../../shared/runtime/sentences/round.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 
 /** In other scenarios, the clocks are only the background. */
 export const isAboutClocks = ({ election, mutex, timeline }: Scenario): boolean =>
@@ -21,6 +21,8 @@ export function createClockTeller(scenario: Scenario, style: Style): (event: His
   const told = new Map<string, string>();
   /** The readings of each node's current survey of the time servers. */
   const surveys = new Map<NodeId, Map<NodeId, Duration>>();
+  const config = configOf(scenario, 'member');
+  let limits = clockLimitsOf(config, config);
   let hasHadRound = false;
   const say = (event: HistoryEvent): string | undefined => sentenceOf(event, style)?.brief;
 
@@ -45,7 +47,7 @@ export function createClockTeller(scenario: Scenario, style: Style): (event: His
   /** Tells a node's first correction, and later ones if they are large. A slew in progress is corrected many times. */
   function tellCorrection(event: EventOf<'cristian.read' | 'berkeley.adjusted' | 'program.adjusted'>) {
     const isFirst = isNew(event, 'corrected');
-    const isLarge = Math.abs(event.by) > maxInSyncUs;
+    const isLarge = Math.abs(event.by) > limits.inSyncUs;
     const hasChanged = isNew(event, 'large', `${isLarge}`);
     return isFirst || (isLarge && (hasChanged || event.how === 'step')) ? say(event) : undefined;
   }
@@ -63,6 +65,9 @@ export function createClockTeller(scenario: Scenario, style: Style): (event: His
 
   return (event) => {
     switch (event.kind) {
+      case 'node.switched':
+        limits = clockLimitsOf(config, event);
+        return undefined;
       case 'cristian.read':
       case 'berkeley.adjusted':
       case 'program.adjusted':

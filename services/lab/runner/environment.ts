@@ -20,6 +20,7 @@ export function sharedEnvironment(scenario: Scenario): Environment {
   const { answerWithin, minAnswerWithin = electionConfigOf({}).answerWithin } = scenario.election ?? {};
   return {
     TRUE_TIME: 'counter',
+    DRIFTS: scenario.tuning?.drifts ?? 'real',
     ELECTION: algorithm,
     MODE: mode,
     ELECTION_BEGINS: scenario.election === undefined ? 'manual' : begins,
@@ -36,7 +37,7 @@ export function sharedEnvironment(scenario: Scenario): Environment {
  */
 export function nodesEnvironment(scenario: Scenario, seed: number, settle: Duration): Environment {
   const { clock, delay, loss, links = [], tuning = {} } = scenario;
-  const { servers, ...algorithmTuning } = tuning;
+  const { servers, drifts, ...algorithmTuning } = tuning;
   // This default of a real node differs from a scenario's.
   const { firstRound } = configOf(scenario, 'member').berkeley;
   return {

@@ -3,6 +3,7 @@
 import type { Duration } from '../../../shared/core/time.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import type { LabNode } from '../launcher/cluster.ts';
+import { formatDrift } from '../launcher/cluster.ts';
 import { definedVariables, type Environment } from '../launcher/environment.ts';
 import { assignServices } from './compose-services.ts';
 import { nodesEnvironment, sharedEnvironment } from './environment.ts';
@@ -53,8 +54,14 @@ async function startInContainers(
 ): Promise<RealCluster> {
   const serviceOf = assignServices(scenario);
   const CLUSTER = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
-  const nodes = labNodes(scenario).map(({ id, name, offsetMs, driftPpm }) => {
-    const own = { OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}`, NODE_ID: `${id}`, NODE_NAME: name.toLowerCase() };
+  const nodes = labNodes(scenario).map((node) => {
+    const { id, name, offsetMs } = node;
+    const own = {
+      OFFSET_MS: `${offsetMs}`,
+      DRIFT_PPM: formatDrift(node),
+      NODE_ID: `${id}`,
+      NODE_NAME: name.toLowerCase(),
+    };
     return [serviceOf(name), { CLUSTER, ...env, ...own }];
   });
   const console = { CLUSTER, ...sharedEnvironment(scenario), CLOCK: scenario.clock };

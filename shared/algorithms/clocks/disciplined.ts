@@ -9,6 +9,7 @@
  * A frequency correction compensates for the drift of the raw clock. It changes the target and the applied correction
  * by the same amount.
  */
+import { defaultPolicy } from '../../core/correction-policy.ts';
 import type { Adjustment } from '../../core/protocol.ts';
 import {
   type ClockTime,
@@ -39,8 +40,6 @@ export interface CorrectionState {
 
 /** The maximum slew rate, far below the rate at which a clock would run backwards. */
 export const maxSlewRate = ppm(100_000);
-/** The maximum frequency correction in either direction. No real crystal drifts this much. */
-const maxFrequency = ppm(1_000);
 
 export const noCorrection: CorrectionState = {
   base: none,
@@ -75,7 +74,12 @@ export function slewEndsAt(d: CorrectionState, raw: RawTime): RawTime | undefine
  * Changes the target. An unfinished slew continues; only a step is applied at once. An adjustment that is not finite
  * changes nothing: no later one could undo it, and the frequency even survives a restart.
  */
-export function applyAdjustment(d: CorrectionState, raw: RawTime, adjustment: Adjustment): CorrectionState {
+export function applyAdjustment(
+  d: CorrectionState,
+  raw: RawTime,
+  adjustment: Adjustment,
+  maxFrequency: Ppm = defaultPolicy.frequency,
+): CorrectionState {
   const { by } = adjustment;
   if (!Number.isFinite(by + (adjustment.frequency ?? 0) + (adjustment.how === 'slew' ? adjustment.rate : 0))) return d;
   const frequency = ppm(Math.min(Math.max(adjustment.frequency ?? d.frequency, -maxFrequency), maxFrequency));

@@ -14,6 +14,8 @@ export const clockAlgorithms = { cristian, berkeley, marzullo, program } as cons
 >;
 
 export interface ClockSettings {
+  /** Absent if the clocks drift like real quartz. */
+  readonly drifts?: 'large';
   readonly cristian: CristianConfig;
   readonly berkeley: BerkeleyConfig;
   readonly marzullo?: MarzulloConfig;

@@ -55,7 +55,7 @@ export function averageChecker(
   segments: SegmentsByNode,
   hosts: Hosts,
   observer: Observer,
-  { configured, gamma }: AverageSettings,
+  { configured, gammaOf }: AverageSettings,
   countedClocks: CountedClocks,
   minority: MinorityCheck,
 ): InvariantChecker & { readonly tally: () => Tally } {
@@ -101,6 +101,7 @@ export function averageChecker(
   function findWrongChoice({ node, heard, averaged, average }: EventOf<'berkeley.round-finished'>): Text | undefined {
     const current = currentRounds.get(node);
     if (current?.offsets.size !== heard - 1) return undefined;
+    const gamma = gammaOf(node);
     const width = (gamma + 2 * (readingErrors.get(node) ?? none)) as Duration;
     const clocks = [[node, none] as const, ...current.offsets].filter(([id]) => current.corrected.has(id));
     const offsets = clocks.map(([, offset]) => offset);
@@ -152,6 +153,7 @@ export function averageChecker(
     // violation is then marked as unsure.
     const hostUncertainty = longest(none, ...averaged.map((id) => hosts.uncertaintyBetween(coordinator, id)));
     const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
+    const gamma = gammaOf(coordinator);
     // Without a majority within gamma, a round allows for the error of its readings, and may misread them as well.
     const isNarrow = rule !== 'gamma' || majorityOffsets(averaged.map(readingOf), gamma, event.heard).length > 0;
     const limit = isNarrow ? gamma : sum(gamma, readingError, readingError);

@@ -15,8 +15,9 @@ import { isClockKind } from '../../algorithms/clocks/index.ts';
 import { panicLimit } from '../../core/correction-policy.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, type Clause, clause } from '../../core/text/clause.ts';
-import { type Duration, later, type TrueTime } from '../../core/time.ts';
+import { later, type TrueTime } from '../../core/time.ts';
 import { type Agreement, frozenPpm, judgeClocks } from '../../runtime/clock-agreement.ts';
+import { clockLimitsOf } from '../../runtime/clock-limits.ts';
 import { type ClockRecord, updateClockRecord } from '../../runtime/clock-record.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { errorAt, pendingAt, slewAt } from '../../runtime/oracle.ts';
@@ -25,11 +26,12 @@ import type { Violation } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
-import { handlingTime, lagLimits, promisedSlew } from '../limits.ts';
+import { handlingTime, lagLimits, promisedLeaderSlew, promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';
+import type { GammaOf } from './counted-clocks.ts';
 import { checkReturningServers } from './returning-server.ts';
 
 interface Position {
@@ -44,10 +46,11 @@ export function convergenceCheckers(
   hosts: Hosts,
   observer: Observer,
   waits: CorrectionWaits,
-  gamma: Duration,
+  gammaOf: GammaOf,
 ): readonly InvariantChecker[] {
   const { cluster } = observer;
   const { drift: rho = 0 } = observer.limits;
+  const leaderSlew = promisedLeaderSlew(waits.setup);
   const findings = observer.createFindings('clock.convergence', clockAssumptions.bound);
   /** The clocks that were far at the last check, or still have a lag. */
   const far = new Map<NodeId, { readonly at: TrueTime; readonly distance: number; readonly lag: number }>();
@@ -71,7 +74,7 @@ export function convergenceCheckers(
   function positionOf(node: NodeId, at: TrueTime): Position | undefined {
     const segment = segments.get(node);
     const leader = findLeader();
-    if (segment === undefined || leader === undefined) return undefined;
+    if (segment === undefined || leader === undefined || waits.running.isStopped) return undefined;
     const refused = unapplied.get(leader.node) ?? 0;
     const ahead = errorAt(segment, at) - errorAt(leader, at) - refused;
     const pending = pendingAt(leader, at);
@@ -83,10 +86,10 @@ export function convergenceCheckers(
     // A fault that hides in the delays makes readings wrong by up to a round trip, for as long as they are remembered.
     const misreading = hops * (at - lastFaultAt <= boundMemory ? 2 : 1) * slowest.delay + handlingTime;
     // A fast slew of the leader does not move its target.
-    const leaderRate = Math.min(Math.abs(leader.ratePpm), Math.abs(leader.driftPpm) + promisedSlew.leader);
-    const rate = 2 * rho + (segment === leader ? promisedSlew.leader : leaderRate);
+    const leaderRate = Math.min(Math.abs(leader.ratePpm), Math.abs(leader.driftPpm) + leaderSlew);
+    const rate = 2 * rho + (segment === leader ? leaderSlew : leaderRate);
     // A Berkeley leader that still agrees with its group need not slew fast.
-    const slack = segment === leader && waits.algorithmOf(node) === 'berkeley' ? gamma : 0;
+    const slack = segment === leader && waits.algorithmOf(node) === 'berkeley' ? gammaOf(node) : 0;
     const tolerance = misreading + slack + (rate * waits.limitOf(node, leader.node)) / 1e6;
     return { segment, leader, distance, isFar: excess > tolerance + hosts.uncertaintyBetween(node, leader.node) };
   }
@@ -99,7 +102,7 @@ export function convergenceCheckers(
     const passed = at - before.at;
     if (!now.isFar) return Math.max(0, before.lag - passed);
     const isSlow = segment === leader && waits.algorithmOf(leader.node) !== 'berkeley';
-    const rate = (promisedSlew[isSlow ? 'leader' : 'follower'] - 2 * rho) / 2e6;
+    const rate = ((isSlow ? leaderSlew : promisedSlew.follower) - 2 * rho) / 2e6;
     if (rate <= 0 || at <= (waits.clocks.get(segment.node)?.settling?.until ?? 0)) return before.lag;
     const gain = before.distance - distance;
     // A fault adds only as much lag as a slew in the wrong direction. No single setback uses up the whole limit.
@@ -119,7 +122,7 @@ export function convergenceCheckers(
       (agreement.reason === 'frozen' || agreement.reason === 'refused');
     if (isLeaderOff && segment !== leader)
       return clause`${leading}, the leader, was ${amount(distance)} from the clock of ${own}`;
-    const isGroup = segment === leader || Math.abs(leader.pendingUs) > gamma;
+    const isGroup = segment === leader || Math.abs(leader.pendingUs) > gammaOf(leader.node);
     return clause`${own} was ${amount(distance)} from ${isGroup ? "the group's time" : clause`the clock of ${leading}`}`;
   }
 
@@ -164,7 +167,8 @@ export function convergenceCheckers(
     });
     const setup = leader === undefined ? null : { clock: waits.algorithmOf(leader.node) };
     const leading = leader !== undefined && leader.leader === leader.node ? records.get(leader.node) : undefined;
-    return judgeClocks({ nodes, setup, leader: leading?.name ?? null });
+    const clockLimits = clockLimitsOf(waits.setup, { clock: waits.setup.clock, period: waits.running.period });
+    return judgeClocks({ nodes, setup, clockLimits, leader: leading?.name ?? null });
   }
 
   /** Clocks that are only as far apart as the delays explain need no outlook. */
@@ -234,6 +238,6 @@ export function convergenceCheckers(
   };
   return [
     catchingUp,
-    { on: checkReturningServers(segments, hosts, observer, waits, findings, gamma), verdicts: () => [] },
+    { on: checkReturningServers(segments, hosts, observer, waits, findings, gammaOf), verdicts: () => [] },
   ];
 }

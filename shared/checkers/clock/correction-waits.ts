@@ -9,6 +9,7 @@ import { messageNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
+import { withPeriod } from '../../runtime/clock-settings.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { NodeConfig } from '../../runtime/node/node.ts';
 import type { BrokenAssumption } from '../broken-assumptions.ts';
@@ -19,6 +20,7 @@ import type { Observer } from '../observer.ts';
 import { observerAssumptions } from '../verdict.ts';
 import { onCorrection, type SegmentsByNode } from './bound.ts';
 import { trackRefusals } from './refusals.ts';
+import type { RunningSettings } from './running-settings.ts';
 
 export interface ClockSetup extends ClockSettings, Pick<NodeConfig, 'clock' | 'servers'> {
   /** How long after its start the runtime may delay a node's first reading. */
@@ -46,7 +48,7 @@ interface Clock {
 
 export type CorrectionWaits = ReturnType<typeof trackWaits>;
 
-export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: ClockSetup) {
+export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: ClockSetup, running: RunningSettings) {
   const { cluster, faults, calm, brokenAssumptions } = observer;
   const declared = clockWaitsOf(setup);
   const clocks = new Map<NodeId, Clock>();
@@ -54,7 +56,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
 
   const algorithmOf = (node: NodeId): Clock['algorithm'] => clocks.get(node)?.algorithm ?? setup.clock;
   const waitsOf = (node: NodeId): ClockWaits => declared[algorithmOf(node)];
-  const periodOf = (node: NodeId): number => Math.max(waitsOf(node).period, minPeriod);
+  const periodOf = (node: NodeId): number => Math.max(waitsOf(node).period, running.period ?? 0, minPeriod);
   /** The time limit for a correction that needs the algorithms of all these nodes. */
   const limitOf = (...nodes: readonly NodeId[]): Duration =>
     (overduePeriods * Math.max(...nodes.map(periodOf))) as Duration;
@@ -141,8 +143,11 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
     };
   }
 
+  let wasStopped = false;
   const on: EventHandlers = {
-    each: (_, node, at) => {
+    each: (event, node, at) => {
+      if (wasStopped && !running.isStopped) for (const waiting of clocks.keys()) startWait(event, waiting, at);
+      wasStopped = running.isStopped;
       const clock = faults.isComplete ? undefined : clocks.get(node);
       if (clock === undefined) return;
       if (isSilent(node, clock, at)) clock.lastSilentAt = at;
@@ -177,7 +182,9 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
 
   return {
     /** These must receive each event after the checkers that use them. */
-    handlers: [on, trackRefusals(segments, observer, setup, disciplineOf)],
+    handlers: [on, trackRefusals(segments, observer, () => withPeriod(setup, running.period), disciplineOf)],
+    setup,
+    running,
     clocks: clocks as ReadonlyMap<NodeId, Readonly<Clock>>,
     algorithmOf,
     leaderOf,

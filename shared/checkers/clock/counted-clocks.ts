@@ -17,9 +17,12 @@ import { roundingUs } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { onCorrection } from './bound.ts';
 
+/** Berkeley's tolerance, which grows when the coordinator switches to a longer period. */
+export type GammaOf = (coordinator: NodeId) => Duration;
+
 export interface AverageSettings {
   readonly configured: Average;
-  readonly gamma: Duration;
+  readonly gammaOf: GammaOf;
 }
 
 interface Round {
@@ -39,7 +42,7 @@ export interface CountedClocks {
   findMistake(event: EventOf<'berkeley.round-finished'>, excluded: ReadonlySet<NodeId> | undefined): Text | undefined;
 }
 
-export function trackCountedClocks({ cluster }: Observer, { configured, gamma }: AverageSettings): CountedClocks {
+export function trackCountedClocks({ cluster }: Observer, { configured, gammaOf }: AverageSettings): CountedClocks {
   const statuses = new Map<NodeId, { readonly status: CorrectionStatus; readonly since: HistoryEvent }>();
   const rounds = new Map<NodeId, Round>();
 
@@ -55,7 +58,7 @@ export function trackCountedClocks({ cluster }: Observer, { configured, gamma }:
     // A report without `status` cannot show that the peer refuses, or that it has only corrected its rate.
     const isHidden =
       message.status === undefined &&
-      (known?.status === 'refusing' || (message.inStep === null && Math.abs(message.corrected) > gamma));
+      (known?.status === 'refusing' || (message.inStep === null && Math.abs(message.corrected) > gammaOf(from)));
     current.reported.set(from, isCurrent && !isHidden ? known.status : undefined);
   }
 
@@ -63,6 +66,7 @@ export function trackCountedClocks({ cluster }: Observer, { configured, gamma }:
     const current = rounds.get(node);
     if (counted === undefined || current?.samples.length !== heard - 1) return undefined;
     const { samples, reported } = current;
+    const gamma = gammaOf(node);
     // A new coordinator may vote for the group's time, if its own clock agrees with that.
     const vote = counted.find(({ of, offset }) => of === node && Math.abs(offset) <= gamma)?.offset ?? none;
     const read: readonly Voter[] = [{ of: node, offset: vote }, ...samples];

@@ -13,7 +13,7 @@ import { targetErrorAt } from '../../runtime/oracle.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { SegmentsByNode } from './bound.ts';
-import type { CountedClocks } from './counted-clocks.ts';
+import type { CountedClocks, GammaOf } from './counted-clocks.ts';
 
 /** What a coordinator has heard since it took over, or since its last result. */
 interface Wait {
@@ -35,7 +35,7 @@ export interface MinorityCheck {
 export function trackMinorityRounds(
   segments: SegmentsByNode,
   { cluster, faults }: Observer,
-  gamma: Duration,
+  gammaOf: GammaOf,
   countedClocks: CountedClocks,
 ): MinorityCheck {
   const waits = new Map<NodeId, Wait>();
@@ -62,6 +62,7 @@ export function trackMinorityRounds(
     if (missing.length === 0 || samples.every(({ of }) => wait.answeredBefore.has(of))) return undefined;
 
     const { error } = wait;
+    const gamma = gammaOf(node);
     const isMoved = (offset: Duration): boolean => Math.abs(offset - average) > sum(gamma, gamma, error, error);
     const read = [...(countedClocks.isCorrected(node) ? [{ of: node, offset: none }] : []), ...samples];
     const reachable = missing.flatMap((of) => {

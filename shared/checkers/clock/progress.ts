@@ -31,6 +31,7 @@ export function progressChecker(observer: Observer, waits: CorrectionWaits): Inv
 
   function findOverdue(node: NodeId, at: TrueTime): Violation | undefined {
     const clock = waits.clocks.get(node);
+    if (waits.running.isStopped) return undefined;
     if (clock === undefined || at <= clock.due || waits.leaderOf(node) === node) return undefined;
     const since = (at - waits.limitOf(node)) as TrueTime;
     const premises = waits.premisesOf(node, since, at);

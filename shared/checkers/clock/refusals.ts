@@ -52,13 +52,13 @@ const failures = {
 export function trackRefusals(
   segments: SegmentsByNode,
   observer: Observer,
-  { berkeley, cristian }: ClockSettings,
+  settingsNow: () => ClockSettings,
   disciplineOf: (node: NodeId) => string,
 ): EventHandlers {
   const { cluster, brokenAssumptions } = observer;
   const name = (id: NodeId): Text => cluster.name(id);
   /** No reading takes longer, so none is wrong by more. */
-  const longestPeriod = Math.max(berkeley.period, cristian.period);
+  const longestPeriod = (): number => Math.max(settingsNow().berkeley.period, settingsNow().cristian.period);
   const rounds = new Map<NodeId, TrueRound>();
   /** By coordinator: the result of its last round, which is its own adjustment. */
   const averages = new Map<NodeId, number>();
@@ -84,8 +84,11 @@ export function trackRefusals(
     brokenAssumptions.findExplanation(clockAssumptions.bound, { at, since: (at - boundMemory) as TrueTime, of }) !==
     undefined;
 
-  const timeBetweenRequests = (): number =>
-    Math.min(cristian.period / cristian.samples, berkeley.period / (berkeley.probes * (cluster.members.size - 1) + 1));
+  function timeBetweenRequests(): number {
+    const { cristian, berkeley } = settingsNow();
+    const polls = berkeley.probes * (cluster.members.size - 1);
+    return Math.min(cristian.period / cristian.samples, berkeley.period / (polls + 1));
+  }
 
   function handleMessage({ node, from, message, delayUs, trueUs: at }: EventOf<'message.received'>): void {
     if (2 * delayUs >= timeBetweenRequests()) lastSlowAt.set(linkKey(from, node), at);
@@ -107,6 +110,7 @@ export function trackRefusals(
    * discipline `offset` may keep refusing clocks that disagree. The others must recover, or refusals would explain themselves.
    */
   function mayDisagree(coordinator: NodeId, probed: TrueRound['probes'], at: TrueTime): boolean {
+    const { berkeley } = settingsNow();
     const drift = maxDriftOver(berkeley.period, maxDivergenceRate(berkeley.rho));
     const extremes = [...probed].flatMap(([peer, probes]) => {
       const offsets = [trueOffset(peer, coordinator, at), ...probes.map(({ offset }) => offset)];
@@ -132,7 +136,7 @@ export function trackRefusals(
     const { node, trueUs: at } = event;
     const leader = segments.get(node)?.leader;
     const offset = Math.abs(leader === node ? (averages.get(node) ?? 0) : trueOffset(node, leader, at));
-    const isFarOff = why === beyondPanicLimit && offset + longestPeriod > panicLimit;
+    const isFarOff = why === beyondPanicLimit && offset + longestPeriod() > panicLimit;
     const refusal = isFarOff
       ? clause`to move its clock by ${amount(offset)}, because its limit is ${amount(panicLimit)}`
       : clause`a correction: ${why}`;
@@ -144,7 +148,7 @@ export function trackRefusals(
     const { node, from, reason, trueUs: at } = event;
     if (reason === 'panic') recordRefusal(event, beyondPanicLimit, [from]);
     if (reason !== 'slow' && reason !== 'stale-round' && reason !== 'unasked') return;
-    const since = at - longestPeriod;
+    const since = at - longestPeriod();
     if (![linkKey(from, node), linkKey(node, from)].some((link) => (lastSlowAt.get(link) ?? since) > since)) return;
     const description = clause`a message from ${name(from)} reached ${name(node)} too late`;
     observer.recordBroken(event, 'bounded-delay', [from, node], description);

@@ -7,7 +7,7 @@ import { isClockKind } from '../../algorithms/clocks/index.ts';
 import { earlyPanicLimit } from '../../core/correction-policy.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause } from '../../core/text/clause.ts';
-import { type Duration, later } from '../../core/time.ts';
+import { later } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import { targetErrorAt } from '../../runtime/oracle.ts';
 import type { Findings } from '../findings.ts';
@@ -17,6 +17,7 @@ import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { SegmentEvent, SegmentsByNode } from './bound.ts';
 import type { CorrectionWaits } from './correction-waits.ts';
+import type { GammaOf } from './counted-clocks.ts';
 
 interface Return {
   readonly elected: EventOf<'election.elected'>;
@@ -34,7 +35,7 @@ export function checkReturningServers(
   { cluster, brokenAssumptions, limits }: Observer,
   waits: CorrectionWaits,
   findings: Findings,
-  gamma: Duration,
+  gammaOf: GammaOf,
 ): EventHandlers {
   /** The nodes that have had no time but their own since their start. */
   const uncorrected = new Set<NodeId>();
@@ -49,7 +50,7 @@ export function checkReturningServers(
     const distance = Math.max(Math.min(...ahead), -Math.max(...ahead));
     const drift = (4 * (limits.drift ?? 0) * (at - elected.trueUs)) / 1e6;
     const uncertainty = Math.max(...others.map((other) => hosts.uncertaintyBetween(node, other.node)));
-    if (distance <= gamma + slowestUs + drift + uncertainty || distance > earlyPanicLimit - slowestUs) return;
+    if (distance <= gammaOf(node) + slowestUs + drift + uncertainty || distance > earlyPanicLimit - slowestUs) return;
     const description = clause`${cluster.name(node)} restarted, and served a time that was ${amount(distance)} from the group's`;
     findings.recordEvent(own, 'wrong-value', description, { after: elected, assumptions: [] });
   }

@@ -65,7 +65,7 @@ export class AssumptionTracker {
     this.cluster = cluster;
     this.faults = faults;
     this.limits = limits;
-    this.brokenAssumptions = new BrokenAssumptions(limits.aftermath);
+    this.brokenAssumptions = new BrokenAssumptions(limits);
     this.calm = new Calm(cluster, faults, this.brokenAssumptions, limits);
     for (const [assumption, description] of Object.entries(limits.disabledSafeguards ?? {}))
       this.recordExternal(assumption as Assumption, [], description, 0 as TrueTime, forever);

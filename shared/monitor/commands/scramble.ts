@@ -9,15 +9,20 @@ import type { Result } from './results.ts';
 type SteppedNode = Pick<NodeView, 'id' | 'name' | 'role' | 'up'> & {
   readonly clock: Pick<NodeView['clock'], 'errorUs'>;
 };
-type Cluster = Pick<StateView, 'leader' | 'setup'> & { readonly nodes: readonly SteppedNode[] };
+type Cluster = Pick<StateView, 'leader' | 'setup' | 'clockLimits'> & { readonly nodes: readonly SteppedNode[] };
 
 /** Returns the steps, or the reason why the clocks cannot be scrambled now. */
-export function planScramble({ nodes, leader, setup }: Cluster): readonly ClockStep<SteppedNode>[] | string {
+export function planScramble({
+  nodes,
+  leader,
+  setup,
+  clockLimits,
+}: Cluster): readonly ClockStep<SteppedNode>[] | string {
   const running = nodes.filter(({ up }) => up);
   const leaderId = running.find(({ name }) => name === leader)?.id;
   if (leaderId === undefined || setup === null)
     return 'there is no leader to bring the clocks together again: wait for an election, then repeat the command';
-  const planned = scrambleSteps(running, leaderId, setup, ({ clock }) => clock.errorUs ?? 0);
+  const planned = scrambleSteps(running, leaderId, setup, ({ clock }) => clock.errorUs ?? 0, clockLimits);
   return planned.length > 0 ? planned : 'too few nodes are running: there is no clock that could recover from a step';
 }
 

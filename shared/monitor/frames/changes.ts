@@ -19,6 +19,8 @@ export const partNames: Readonly<Record<(typeof switchedParts)[number], string>>
   clock: 'the clock algorithm',
   discipline: 'the clock discipline',
   mutex: 'the lock',
+  period: 'the period',
+  sync: 'the synchronisation',
 };
 
 const listNames = (ids: readonly number[], nameOf: NameOf): string =>
@@ -109,14 +111,18 @@ function describeClockFaults(events: readonly ConsoleEvent[], nameOf: NameOf): s
   return events.map((event) => toWebSentence(event, (id) => nameOf(Number(id)))?.brief).join('; ');
 }
 
+const titleOfChoice = (value: string | number | null | undefined): string =>
+  typeof value === 'number' ? formatTimeSpan(value) : titleOf(value ?? 'off');
+
 /** What a switch has changed, such as `the lock from Raymond to off`. */
 function switchesOf({ events: [event], before }: Change): readonly string[] {
   if (event?.kind !== 'node.switched') return [];
   return switchedParts
     .filter((part) => event[part] !== before?.[part])
     .map((part) => {
-      const old = before ? ` from ${titleOf(before[part] ?? 'off')}` : '';
-      return `${partNames[part]}${old} to ${titleOf(event[part] ?? 'off')}`;
+      if (part === 'sync') return `${partNames[part]} ${event.sync}`;
+      const old = before?.[part] === undefined ? '' : ` from ${titleOfChoice(before[part])}`;
+      return `${partNames[part]}${old} to ${titleOfChoice(event[part])}`;
     });
 }
 

@@ -13,6 +13,7 @@ import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeState } from '../../core/node-state.ts';
 import type { WallClock } from '../../core/wall-clock.ts';
+import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import type { ClockRecord } from '../../runtime/clock-record.ts';
 import type { MessageCount } from '../../runtime/history.ts';
 import type { Catalogue } from '../../runtime/node/catalogue.ts';
@@ -218,6 +219,8 @@ export interface StateView {
   readonly spreadUs: number | null;
   /** The newest setup that any member reports; `null` until one has reported. */
   readonly setup: SetupView | null;
+  /** How far apart correct clocks can be under that setup. */
+  readonly clockLimits: ClockLimits;
   readonly verdicts: readonly Verdict[];
   /** Totals since the nodes started. */
   readonly messages: Readonly<Record<string, MessageCount>>;
@@ -277,7 +280,7 @@ export interface HelloFrame extends Frame<'hello'>, WallClock {
   /** The executor of each command; `null` for a read-only viewer. */
   readonly can: Readonly<Record<string, CommandExecutor>> | null;
   /** The algorithms that the cluster can switch to, for each part of the setup. */
-  readonly choices: Readonly<Record<keyof Choice, readonly string[]>>;
+  readonly choices: Readonly<Record<Exclude<keyof Choice, 'period' | 'sync'>, readonly string[]>>;
   readonly catalogue: Catalogue;
   /** The built-in scenarios whose timeline can run on this cluster. */
   readonly scenarios: readonly { readonly name: string; readonly title: string }[];

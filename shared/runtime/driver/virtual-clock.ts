@@ -25,6 +25,7 @@ import {
 import type { ClockSegment } from '../oracle.ts';
 
 export class VirtualClock {
+  readonly #maxFrequency: Ppm | undefined;
   #oscillator: oscillators.Oscillator;
   #discipline: disciplined.CorrectionState = disciplined.noCorrection;
   #advancedTo: TrueTime;
@@ -42,7 +43,9 @@ export class VirtualClock {
   #cachedClock = 0 as ClockTime;
   #cachedPending: Duration = none;
 
-  constructor(oscillator: oscillators.Oscillator) {
+  /** `maxFrequency` is the largest rate correction, if that is not the default. */
+  constructor(oscillator: oscillators.Oscillator, maxFrequency?: Ppm) {
+    this.#maxFrequency = maxFrequency;
     this.#oscillator = oscillator;
     this.#advancedTo = oscillator.since;
   }
@@ -86,7 +89,7 @@ export class VirtualClock {
   }
 
   adjust(at: TrueTime, adjustment: Adjustment): void {
-    this.#discipline = disciplined.applyAdjustment(this.#discipline, this.#raw(at), adjustment);
+    this.#discipline = disciplined.applyAdjustment(this.#discipline, this.#raw(at), adjustment, this.#maxFrequency);
     this.#cachedAt = Number.NaN;
   }
 

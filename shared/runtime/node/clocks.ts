@@ -2,13 +2,14 @@
 import { berkeley } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import { cristian } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { ClockDescriptor } from '../../algorithms/clocks/descriptor.ts';
-import type { Discipline } from '../../algorithms/clocks/disciplines/index.ts';
-import { clockAlgorithms } from '../../algorithms/clocks/index.ts';
+import { type ClockSettings, clockAlgorithms } from '../../algorithms/clocks/index.ts';
 import { marzullo, defaults as marzulloDefaults } from '../../algorithms/clocks/marzullo/marzullo.ts';
 import type { ProgramClock } from '../../algorithms/clocks/program.ts';
 import { missingProgram } from '../../core/program.ts';
 import type { Effect, Input, Member, Protocol, Reading } from '../../core/protocol.ts';
-import type { Clock, Node, NodeConfig } from './types.ts';
+import { withPeriod } from '../clock-settings.ts';
+import { isSameSyncMethod, isStopped, type SyncMethod } from './setup.ts';
+import type { Clock, Node } from './types.ts';
 
 export interface ClockPartStep {
   readonly state: Clock;
@@ -23,8 +24,6 @@ export interface Clocks {
   step(clock: Clock, input: Input<Node>, now: Reading): ClockPartStep | undefined;
 }
 
-type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
-
 /** Applies the mutant, if there is one. */
 const applyMutant = <R>(plant: ((algorithm: R) => R) | undefined, algorithm: R): R => plant?.(algorithm) ?? algorithm;
 
@@ -33,26 +32,37 @@ function refuseToRun(): never {
 }
 const withoutProgram: Protocol<ProgramClock> = { start: refuseToRun, step: refuseToRun };
 
-/** Returns a function that gives the clock algorithms for a discipline. The results are cached. */
-export function clocksByDiscipline(
-  config: Configured,
+/** Returns a function that gives the clock algorithms for a setup. It keeps those of the latest one. */
+export function clocksByMethod(
+  config: ClockSettings,
   program: Protocol<ProgramClock> = withoutProgram,
-): (discipline: Discipline) => Clocks {
-  const cache = new Map<Discipline, Clocks>();
-  return (discipline) => {
-    const cached = cache.get(discipline);
-    if (cached !== undefined) return cached;
-    const algorithms = createClocks(
-      { ...config, cristian: { ...config.cristian, discipline }, berkeley: { ...config.berkeley, discipline } },
+): (method: SyncMethod) => Clocks {
+  let latest: { readonly method: SyncMethod; readonly clocks: Clocks } | undefined;
+  return (method) => {
+    if (latest !== undefined && isSameSyncMethod(latest.method, method)) return latest.clocks;
+    const { discipline, period } = method;
+    const settings = withPeriod(config, period);
+    const { cristian, berkeley } = settings;
+    const clocks = createClocks(
+      { ...settings, cristian: { ...cristian, discipline }, berkeley: { ...berkeley, discipline } },
       program,
     );
-    cache.set(discipline, algorithms);
-    return algorithms;
+    latest = { method, clocks: isStopped(method) ? silence(clocks) : clocks };
+    return latest.clocks;
   };
 }
 
+/** A stopped algorithm still learns who leads, but sends nothing and sets no timer. */
+const silence = (clocks: Clocks): Clocks => ({
+  ...clocks,
+  step(clock, input, now) {
+    const step = clocks.step(clock, input, now);
+    return step && { ...step, effects: step.effects.filter(({ kind }) => kind !== 'send' && kind !== 'set-timer') };
+  },
+});
+
 function createClocks(
-  { cristian: cristianConfig, berkeley: berkeleyConfig, marzullo: marzulloConfig = marzulloDefaults }: Configured,
+  { cristian: cristianConfig, berkeley: berkeleyConfig, marzullo: marzulloConfig = marzulloDefaults }: ClockSettings,
   program: Protocol<ProgramClock>,
 ): Clocks {
   const algorithms = {

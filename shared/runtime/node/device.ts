@@ -3,11 +3,13 @@
  * members for the leader.
  */
 
+import { clockAlgorithms } from '../../algorithms/clocks/index.ts';
 import { type Discovery, discovery } from '../../algorithms/failure-detector/discovery.ts';
 import { type Input, type Reading, unchanged } from '../../core/protocol.ts';
-import { clocksByDiscipline } from './clocks.ts';
+import { clocksByMethod } from './clocks.ts';
 import { andThen, ignoreInput, type Message, type NodeStep, type RoleProtocol, relayEvents } from './composition.ts';
 import { partOf, switchedPartOf } from './routing.ts';
+import { isSameSyncMethod, isStopped, mayNotRead, type SyncMethod, syncMethodOf } from './setup.ts';
 import { tagMessage } from './setup-tags.ts';
 import type { Clock, DeviceState, Node, NodeConfig } from './types.ts';
 
@@ -15,16 +17,17 @@ type DeviceStep = NodeStep<DeviceState>;
 
 export function device(config: NodeConfig): RoleProtocol<DeviceState> {
   const algorithm: Clock['rule'] = config.servers === 'all' ? 'marzullo' : 'cristian';
-  const clocks = clocksByDiscipline(config);
-  const { discipline } = config.cristian;
+  const clocks = clocksByMethod(config);
+  const method: SyncMethod = { discipline: config.cristian.discipline };
+  const stopEffects = clockAlgorithms[algorithm].timers.map((timer) => ({ kind: 'clear-timer', timer }) as const);
 
   return {
     start(member, now) {
-      const running = clocks(discipline).start(algorithm, member, now);
+      const running = clocks(method).start(algorithm, member, now);
       const { state, effects } = discovery.start(member, now);
       return relayEvents(
         {
-          state: { role: 'device', clockSince: 0, discipline, discovery: state, clock: running.state },
+          state: { role: 'device', clockSince: 0, method, discovery: state, clock: running.state },
           effects: [...running.effects, ...effects],
         },
         now,
@@ -57,20 +60,17 @@ export function device(config: NodeConfig): RoleProtocol<DeviceState> {
     if (message.kind === 'node.switch') {
       if (from !== state.discovery.term?.node) return unchanged(state);
       const next = { ...state, clockSince: message.since.clock };
-      return message.discipline === state.discipline
-        ? unchanged(next)
-        : switchDiscipline(next, message.discipline, now);
+      return isSameSyncMethod(message, state.method) ? unchanged(next) : switchMethod(next, syncMethodOf(message), now);
     }
     const isCurrent = switchedPartOf(message.kind) === undefined || (message.setup ?? 0) === state.clockSince;
     return isCurrent ? route(state, input, message.kind, now) : ignoreInput(state, input);
   }
 
   /**
-   * Switches the discipline: the method by which the clock follows the leader's time and rate. The clock continues
-   * without the old discipline's rate estimate, and has no error bound until the device has read the leader's clock
-   * again.
+   * Switches the discipline or the period, or stops or resumes the readings. The clock continues without the old rate
+   * estimate, and has no error bound until the device has read the leader's clock again.
    */
-  function switchDiscipline(state: DeviceState, to: DeviceState['discipline'], now: Reading): DeviceStep {
+  function switchMethod(state: DeviceState, to: SyncMethod, now: Reading): DeviceStep {
     const { leader, term } = state.clock.state.sync;
     const { state: started, effects } = clocks(to).switchAlgorithm(
       state.clock,
@@ -78,7 +78,10 @@ export function device(config: NodeConfig): RoleProtocol<DeviceState> {
       state.clock.state.member,
       now,
     );
-    const switched: DeviceStep = { state: { ...state, discipline: to, clock: started }, effects };
+    const switched: DeviceStep = {
+      state: { ...state, method: to, clock: started },
+      effects: [...(isStopped(to) ? stopEffects : []), ...effects],
+    };
     return leader === undefined || term === undefined
       ? switched
       : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
@@ -92,11 +95,14 @@ export function device(config: NodeConfig): RoleProtocol<DeviceState> {
 
   function stepDiscovery(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
     const { state: next, effects } = discovery.step(state.discovery, input as Input<Discovery>, now);
-    return relayEvents({ state: { ...state, discovery: next }, effects }, now, handleEvent);
+    const tagged = mayNotRead(state.method)
+      ? effects.map((e) => (e.kind === 'send' ? { ...e, message: { ...e.message, setup: state.clockSince } } : e))
+      : effects;
+    return relayEvents({ state: { ...state, discovery: next }, effects: tagged }, now, handleEvent);
   }
 
   function stepClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
-    const step = clocks(state.discipline).step(state.clock, input, now);
+    const step = clocks(state.method).step(state.clock, input, now);
     if (step === undefined) return ignoreInput(state, input);
     const since = { election: 0, clock: state.clockSince, mutex: 0 };
     const effects =

@@ -46,7 +46,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
 
     start(self, now, stored) {
       const setup = initialSetup(config, electionConfig);
-      const clockStart = clocks(setup.discipline).start(config.clock, self, now);
+      const clockStart = clocks(setup).start(config.clock, self, now);
       const detectorStart = detector.start(self, now, stored);
       const electionPart = electionFor(setup).start(self, now, stored);
       const lockPart = lockFor(setup)?.start(self, now);
@@ -146,7 +146,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
   function switchClock(state: MemberState, now: Reading): MemberStep {
     const { setup, clock, election } = state;
     const { member: self } = election.leadership;
-    const { state: started, effects } = clocks(setup.discipline).switchAlgorithm(clock, setup.clock, self, now);
+    const { state: started, effects } = clocks(setup).switchAlgorithm(clock, setup.clock, self, now);
     return catchUp({ state: { ...state, clock: started }, effects }, stepClock, now);
   }
 

@@ -12,7 +12,8 @@ import { type Detector, failureDetector } from '../../algorithms/failure-detecto
 import { mutexDefaults } from '../../algorithms/locks/config.ts';
 import { type MutexProtocol, type MutexTypes, mutex } from '../../algorithms/locks/mutex-protocol.ts';
 import { type Input, type Reading, type Signal, unchanged } from '../../core/protocol.ts';
-import { clocksByDiscipline } from './clocks.ts';
+import { leaseDriftOf } from '../clock-settings.ts';
+import { clocksByMethod } from './clocks.ts';
 import { andThen, ignoreInput, type NodeStep, relayEvents } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
 import type { MemberState, Node, NodeConfig, ProgramParts } from './types.ts';
@@ -23,9 +24,9 @@ export function partsOf(config: NodeConfig, program: ProgramParts) {
   const plannedLock = config.mutex ?? config.laterMutex;
   const electionConfig: ElectionConfig =
     config.election ?? (plannedLock === undefined ? fixedLeaderConfig : manualElectionConfig);
-  const lockConfig = plannedLock ?? mutexDefaults;
+  const lockConfig = plannedLock ?? { ...mutexDefaults, ...leaseDriftOf(config) };
   const detector = failureDetector(electionConfig.detector);
-  const clocks = clocksByDiscipline(config, program.clock);
+  const clocks = clocksByMethod(config, program.clock);
   const electionFor = memoise(
     (choice: Choice): ElectionProtocol =>
       program.election ?? election({ ...electionConfig, algorithm: choice.election, mode: choice.mode }),
@@ -64,7 +65,7 @@ export function partsOf(config: NodeConfig, program: ProgramParts) {
   }
 
   function stepClock(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
-    const step = clocks(state.setup.discipline).step(state.clock, input, now);
+    const step = clocks(state.setup).step(state.clock, input, now);
     if (step === undefined) return ignoreInput(state, input);
     return { state: withParts(state, state.detector, state.election, step.state, state.mutex), effects: step.effects };
   }

@@ -15,6 +15,7 @@ import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import { type ProgramPart, replaceableParts } from '../../core/program.ts';
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../../core/protocol.ts';
+import type { Duration } from '../../core/time.ts';
 
 export type BuiltInClock = 'cristian' | 'berkeley';
 export type ClockAlgorithmName = BuiltInClock | 'program';
@@ -34,7 +35,31 @@ export interface Choice {
   readonly discipline: Discipline;
   /** `null` if the cluster runs no lock. */
   readonly mutex: MutexAlgorithm | null;
+  /** The time between two rounds or readings. Absent until a switch has replaced the configured one. */
+  readonly period?: Duration;
+  /** Whether the clocks are being synchronised. They are if this is absent. */
+  readonly sync?: 'on' | 'off';
 }
+
+/** The choices that apply to whichever clock algorithm a member or a device runs. */
+export type SyncMethod = Pick<Choice, 'discipline' | 'period' | 'sync'>;
+
+export const isStopped = ({ sync }: Pick<Choice, 'sync'>): boolean => sync === 'off';
+
+/**
+ * A device learns of a switch when it reads the leader's clock. After these switches that may be late or never, so its
+ * queries for the leader carry the number of its setup too.
+ */
+export const mayNotRead = ({ period, sync }: SyncMethod): boolean => period !== undefined || sync !== undefined;
+
+export const syncMethodOf = ({ discipline, period, sync }: SyncMethod): SyncMethod => ({
+  discipline,
+  ...(period !== undefined && { period }),
+  ...(sync !== undefined && { sync }),
+});
+
+export const isSameSyncMethod = (a: SyncMethod, b: SyncMethod): boolean =>
+  a.discipline === b.discipline && a.period === b.period && isStopped(a) === isStopped(b);
 
 /** For each part, the number of the switch that last changed it. */
 export interface Since {
@@ -130,20 +155,18 @@ export const compareSetupVersions = (a: SetupVersion, b: SetupVersion): number =
     ? Number(a.term !== null) - Number(b.term !== null)
     : compareTerms(a.term, b.term));
 
-export const choiceOf = ({ election, mode, clock, discipline, mutex }: Choice): Choice => ({
+export const choiceOf = ({ election, mode, clock, discipline, mutex, period, sync }: Choice): Choice => ({
   election,
   mode,
   clock,
   discipline,
   mutex,
+  ...(period !== undefined && { period }),
+  ...(sync !== undefined && { sync }),
 });
 
 export const isSameChoice = (a: Choice, b: Choice): boolean =>
-  a.election === b.election &&
-  a.mode === b.mode &&
-  a.clock === b.clock &&
-  a.discipline === b.discipline &&
-  a.mutex === b.mutex;
+  a.election === b.election && a.mode === b.mode && isSameClock(a, b) && a.mutex === b.mutex;
 
 /** Whether a switch changes no algorithm, but begins a new generation of the lock. The leader makes it by itself. */
 export const isLockRestart = (
@@ -157,8 +180,7 @@ export const isLockRestart = (
  */
 export const isSameLock = (a: Setup, b: Setup): boolean => a.mutex === b.mutex && a.since.mutex === b.since.mutex;
 
-/** Whether the clock algorithm and the discipline are the same. */
-export const isSameClock = (a: Choice, b: Choice): boolean => a.clock === b.clock && a.discipline === b.discipline;
+export const isSameClock = (a: Choice, b: Choice): boolean => a.clock === b.clock && isSameSyncMethod(a, b);
 
 /** The switch that last changed each part, after switch `number` has changed `from` to `to`. */
 export const updateSince = (from: Setup, to: Choice, number: number): Since => ({

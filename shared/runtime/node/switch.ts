@@ -48,6 +48,7 @@ import {
   findProgramChange,
   isSameChoice,
   isSameLock,
+  mayNotRead,
   type Outrun,
   type Setup,
   type SetupTags,
@@ -111,6 +112,12 @@ export function switchable(inner: SwitchableMember): MemberNode {
           ? joinSteps(step, sendTo(step.state, from, newestSwitchOf(step.state)))
           : step;
       }
+      case 'node.leader': {
+        const step = run(state, input, now);
+        return hasMissedSwitch(message, state)
+          ? joinSteps(step, sendTo(step.state, from, switchMessageOf(state)))
+          : step;
+      }
       case 'node.switch':
         return receiveSwitch(state, from, message, now);
       case 'node.switched':
@@ -158,6 +165,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
       return refuse(
         `the ${programPart} algorithm cannot be switched to or from a program; restart the cluster instead`,
       );
+    if (choice.clock === 'program' && mayNotRead(choice))
+      return refuse('the clock algorithm is a program, which decides itself when it synchronises');
     if (!supportsMode(choice.election, choice.mode)) return refuse(safeVariantHint);
     if (isSameChoice(choice, setup)) return refuse('the cluster already runs these algorithms');
     const number = setup.number + 1;
@@ -348,6 +357,10 @@ function isBehind(heartbeat: SetupTags, state: MemberState): boolean {
     compareSetupVersions({ number: heartbeat.setup ?? 0, term: heartbeat.ordered ?? null }, newest) < 0
   );
 }
+
+/** Whether a device's query shows its leader that the device runs another setup. */
+const hasMissedSwitch = ({ setup }: SetupTags, state: MemberState): boolean =>
+  isLeading(state) && (setup !== undefined || mayNotRead(state.setup)) && (setup ?? 0) !== state.setup.since.clock;
 
 const withRequest = (state: MemberState, hasRequest: boolean): MemberState => ({
   ...state,

@@ -1,7 +1,6 @@
 /** The types of a whole node: its configuration, messages and events, and its state in each role. */
 import type { Berkeley, Config as BerkeleyConfig } from '../../algorithms/clocks/berkeley/berkeley.ts';
 import type { Cristian, Config as CristianConfig } from '../../algorithms/clocks/cristian/cristian.ts';
-import type { Discipline } from '../../algorithms/clocks/disciplines/index.ts';
 import type { Marzullo, Config as MarzulloConfig } from '../../algorithms/clocks/marzullo/marzullo.ts';
 import type { ProgramClock } from '../../algorithms/clocks/program.ts';
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
@@ -14,7 +13,7 @@ import type { Lock } from '../../algorithms/locks/lock.ts';
 import type { MutexTypes } from '../../algorithms/locks/mutex-protocol.ts';
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import type { MonoTime } from '../../core/time.ts';
-import type { ClockAlgorithmName, Setup, SetupTags, Switching, SwitchProgress } from './setup.ts';
+import type { ClockAlgorithmName, Setup, SetupTags, Switching, SwitchProgress, SyncMethod } from './setup.ts';
 
 export type Role = 'member' | 'device' | 'ledger';
 
@@ -28,6 +27,8 @@ export interface NodeConfig {
   readonly isLogical?: true;
   /** The time servers of a device: the leader (Cristian's algorithm) or all members (Marzullo's algorithm). */
   readonly servers?: 'leader' | 'all';
+  /** Absent if the clocks drift like real quartz. */
+  readonly drifts?: 'large';
   readonly cristian: CristianConfig;
   readonly berkeley: BerkeleyConfig;
   readonly marzullo?: MarzulloConfig;
@@ -104,8 +105,8 @@ export interface DeviceState {
   readonly role: 'device';
   /** The number of the switch that last changed the leader's clock algorithm, as far as this device knows. */
   readonly clockSince: number;
-  /** The cluster's discipline, which this device also uses. */
-  readonly discipline: Discipline;
+  /** The cluster's discipline and period, which this device also uses. */
+  readonly method: SyncMethod;
   readonly discovery: Discovery['state'];
   readonly clock: Clock;
 }

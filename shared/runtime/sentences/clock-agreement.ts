@@ -15,6 +15,8 @@ export function describeAgreement(agreement: Agreement, format: (us: number) => 
       return `The clocks are converging: ${spread} apart`;
     case 'apart':
       return `The clocks are ${spread} apart`;
+    case 'stopped':
+      return `Synchronisation is stopped: the clocks are ${spread} apart`;
     case 'stuck':
       if (agreement.reason === 'alone') return 'No clock is being corrected';
       return agreement.reason === 'jumping'

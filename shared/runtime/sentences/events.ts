@@ -11,6 +11,7 @@ import { decodeReason } from '../../core/reasons.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { Duration } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../history.ts';
+import { formatChoice } from '../node/switch-arguments.ts';
 import { createGrammar, type Grammar, type Style } from './grammar.ts';
 import { describeReason, readingFailures } from './reasons.ts';
 import { averageNameOf, listCounted } from './round.ts';
@@ -131,7 +132,7 @@ function describeClockFault(e: EventOf<'clock.fault'>, g: Grammar): EventSentenc
   }
 }
 
-export const switchedParts = ['election', 'mode', 'clock', 'discipline', 'mutex'] as const;
+export const switchedParts = ['election', 'mode', 'clock', 'discipline', 'mutex', 'period', 'sync'] as const;
 
 const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => EventSentence } = {
   'node.started': (e, g) =>
@@ -141,7 +142,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
   'node.heard': (_, g) => say('good', `${g.was} running again`),
   'node.switched': (e, g) => {
     // A caller that knows the algorithms before the switch leaves out the unchanged ones.
-    const parts = switchedParts.flatMap((part) => (e[part] === undefined ? [] : `${part}=${e[part] ?? 'off'}`));
+    const parts = switchedParts.flatMap((part) => (e[part] === undefined ? [] : `${part}=${formatChoice(e[part])}`));
     return say(
       'plain',
       parts.length === 0 ? `${g.does('restart')} the lock` : `${g.does('switch')} to ${parts.join(' ')}`,

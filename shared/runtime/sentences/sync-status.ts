@@ -2,7 +2,9 @@
  * When one clock may be called "in sync". A node's own status `synchronized` says only that it has an error bound, so the
  * terminal and the web UI also look at how far off its clock is. Times are in microseconds.
  */
-import { type ClockFacts, type ClusterClocks, judgeClocks, keepsJumping, maxInSyncUs } from '../clock-agreement.ts';
+
+import { type ClockFacts, type ClusterClocks, judgeClocks, keepsJumping } from '../clock-agreement.ts';
+import { type ClockLimits, minInSyncUs } from '../clock-limits.ts';
 
 /** The fields of the console's view of a node that decide its status. */
 interface ShownNode<Status> {
@@ -21,9 +23,11 @@ interface ShownNode<Status> {
 interface ShownCluster {
   readonly nodes: readonly ShownNode<unknown>[];
   readonly setup: { readonly clock: string } | null;
+  readonly clockLimits: Pick<ClockLimits, 'inSyncUs'>;
 }
 
-export const isFar = (offsetUs: number | null): boolean => offsetUs !== null && Math.abs(offsetUs) > maxInSyncUs;
+export const isFar = (offsetUs: number | null, inSyncUs: number = minInSyncUs): boolean =>
+  offsetUs !== null && Math.abs(offsetUs) > inSyncUs;
 
 /** A clock that is far off is `catching-up` if its node knows that, and `unknown` until then. */
 export function shownStatusOf<Status extends string>(
@@ -31,9 +35,10 @@ export function shownStatusOf<Status extends string>(
   cluster: ShownCluster | undefined,
 ): Status | 'catching-up' | 'unknown' {
   if (clock.status !== 'synchronized') return clock.status;
-  if (keepsJumping(clock)) return 'unknown';
-  if (isFar(clock.offsetFromLeaderUs)) return 'catching-up';
-  if (isFar(clock.trueOffsetFromLeaderUs)) return 'unknown';
+  const inSyncUs = cluster?.clockLimits.inSyncUs ?? minInSyncUs;
+  if (keepsJumping(clock, inSyncUs)) return 'unknown';
+  if (isFar(clock.offsetFromLeaderUs, inSyncUs)) return 'catching-up';
+  if (isFar(clock.trueOffsetFromLeaderUs, inSyncUs)) return 'unknown';
   if (leader !== name || cluster === undefined || !isApartFromGroup(name, cluster)) return clock.status;
   return clock.slewing ? 'catching-up' : 'unknown';
 }
@@ -42,12 +47,14 @@ export function shownStatusOf<Status extends string>(
  * A leader's offset is zero by definition. Under Berkeley's algorithm its clock is off nevertheless if most members are
  * far ahead of it, or far behind it. Under Cristian's algorithm it is the followers that are off.
  */
-function isApartFromGroup(leader: string, { nodes, setup }: ShownCluster): boolean {
+function isApartFromGroup(leader: string, { nodes, setup, clockLimits }: ShownCluster): boolean {
   if (setup?.clock !== 'berkeley') return false;
   const offsetsUs = nodes.flatMap((node) =>
     node.role === 'member' && node.leader === leader ? (node.clock.trueOffsetFromLeaderUs ?? []) : [],
   );
-  return [1, -1].some((sign) => 2 * offsetsUs.filter((us) => sign * us > maxInSyncUs).length > offsetsUs.length);
+  return [1, -1].some(
+    (sign) => 2 * offsetsUs.filter((us) => sign * us > clockLimits.inSyncUs).length > offsetsUs.length,
+  );
 }
 
 /** Whether the running clocks agree, and each of them knows that. */

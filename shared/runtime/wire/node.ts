@@ -1,7 +1,8 @@
 /** The wire schemas of the messages for leader discovery and for switching algorithms. */
 import { z } from 'zod';
-import { count, messageSchema, nullable, term } from '../../core/schema.ts';
-import { choices, isVariant, runnable, whichIsSafe } from '../node/switch-arguments.ts';
+import { branded, count, messageSchema, nullable, term } from '../../core/schema.ts';
+import type { Duration } from '../../core/time.ts';
+import { choices, isVariant, runnable, switchedPeriods, whichIsSafe } from '../node/switch-arguments.ts';
 import { highestToken } from './mutex.ts';
 
 /** The algorithms that a member runs. */
@@ -11,6 +12,8 @@ export const setup = {
   clock: z.enum(runnable.clock),
   discipline: z.enum(choices.discipline),
   mutex: nullable(z.enum(runnable.mutex)),
+  period: branded<Duration>(z.int().min(switchedPeriods.shortest).max(switchedPeriods.longest)).exactOptional(),
+  sync: z.enum(['on', 'off']).exactOptional(),
 };
 
 export const nodeMessages = {

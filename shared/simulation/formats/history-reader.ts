@@ -112,7 +112,7 @@ function markerError({ format, version, edits }: Fields): string | undefined {
 const version2: FileHeader = { lacksSilences: true, tolerated: toleratedInHistory(1) };
 const version1: FileHeader = { ...version2, lacksFields: true, discipline: 'offset' };
 
-/** Versions 3 to 6 differ only in optional keys. A saved copy has the newest version, so only the release tells its age. */
+/** Versions 3 to 7 differ only in optional keys. A saved copy has the newest version, so only the release tells its age. */
 function headerOf(run: RunRecord): FileHeader {
   const release = Number(/^0\.(\d+)\./.exec(run.release)?.[1] ?? Number.POSITIVE_INFINITY);
   return { run, lacksSilences: release <= 4, tolerated: toleratedInHistory(release) };

@@ -39,6 +39,7 @@ const berkeley = z.object({
   ...clockSettings,
   probes: count,
   gather: duration,
+  repeatAbove: duration.exactOptional(),
   average: z.enum(averages),
   gamma: duration,
 });
@@ -88,6 +89,7 @@ const config = z.object({
   nodes: z.array(z.object({ id: anyNodeId, name: z.string(), role: z.enum(['member', 'device', 'ledger']) })).min(1),
   clock: setup.clock,
   servers: z.enum(['leader', 'all']),
+  drifts: z.literal('large').exactOptional(),
   cristian,
   berkeley,
   election: election.nullable(),

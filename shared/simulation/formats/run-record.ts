@@ -11,6 +11,7 @@ import { type Duration, later } from '../../core/time.ts';
 import { type Delay, formatDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from '../../runtime/node/node.ts';
+import { type Choice, choiceOf, isSameChoice } from '../../runtime/node/setup.ts';
 import { acceptedVerdictsOf } from '../scenario/expected-verdicts.ts';
 import { type CheckResult, configOf, type Run, type Scenario } from '../scenario/scenario.ts';
 import { formatTimelineLine } from '../scenario/text.ts';
@@ -26,6 +27,8 @@ export interface ClusterConfig {
   readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: Role }[];
   readonly clock: ClockAlgorithmName;
   readonly servers: 'leader' | 'all';
+  /** Absent if the clocks drift like real quartz. */
+  readonly drifts?: 'large';
   readonly cristian: Settings<NodeConfig['cristian']>;
   readonly berkeley: Settings<NodeConfig['berkeley']>;
   readonly election: Settings<ElectionConfig> | null;
@@ -44,10 +47,7 @@ export interface ClusterConfig {
 }
 
 /** A change of algorithms, at the time when the first node applied it. */
-export type Switch = Pick<
-  EventOf<'node.switched'>,
-  'trueUs' | 'number' | 'generation' | 'election' | 'mode' | 'clock' | 'discipline' | 'mutex'
->;
+export type Switch = Pick<EventOf<'node.switched'>, 'trueUs' | 'number' | 'generation'> & Choice;
 
 /** The part of the record that stays the same, whichever period of the run a file holds. */
 export interface RunInfo {
@@ -93,11 +93,12 @@ export function clusterConfigOf(
   delay: Delay | null,
   loss: number,
 ): ClusterConfig {
-  const { clock, servers = 'leader', cristian, berkeley, election, mutex, ledger } = member;
+  const { clock, servers = 'leader', drifts, cristian, berkeley, election, mutex, ledger } = member;
   return {
     nodes: nodes.map(({ id, name, role }) => ({ id, name, role })),
     clock,
     servers,
+    ...(drifts && { drifts }),
     cristian: settingsOf(cristian),
     berkeley: settingsOf(berkeley),
     election: election === undefined ? null : settingsOf(election),
@@ -125,13 +126,12 @@ export const switchesIn = (history: readonly HistoryEvent[]): readonly Switch[] 
 
 /** Adds a switch, unless another node has reported it already. */
 export function addSwitch(switches: readonly Switch[], reported: Switch): readonly Switch[] {
-  const { trueUs, number, generation, election, mode, clock, discipline, mutex } = reported;
-  const added = { number, generation, election, mode, clock, discipline, mutex };
+  const { trueUs, number, generation } = reported;
   // The two sides of a partition can give the same number to different switches.
-  const isKnown = switches.some((known) =>
-    Object.entries(added).every(([key, value]) => known[key as keyof Switch] === value),
+  const isKnown = switches.some(
+    (known) => known.number === number && known.generation === generation && isSameChoice(known, reported),
   );
-  return isKnown ? switches : [...switches, { trueUs, ...added }];
+  return isKnown ? switches : [...switches, { trueUs, number, generation, ...choiceOf(reported) }];
 }
 
 export function scenarioRunRecord(

@@ -114,7 +114,7 @@ function recordedScenario({ config, scenario }: RunRecord): Scenario {
     ...unnamedScenario,
     nodes: nodes.map((node) => ({ ...node, offset: none, drift: ppm(0) })),
     clock,
-    tuning: { cristian, berkeley, servers },
+    tuning: { ...(config.drifts && { drifts: config.drifts }), cristian, berkeley, servers },
     ...(election && { election }),
     ...(mutex && { mutex }),
     fencing,

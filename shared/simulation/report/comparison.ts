@@ -1,9 +1,7 @@
-/** The scenario in which `lockstep compare` runs each algorithm. */
-import { nodeId } from '../../core/protocol.ts';
-import { type Duration, milliseconds, minus, ppm, seconds } from '../../core/time.ts';
+import { type Duration, milliseconds, minus, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
 import { type NemesisKind, planNemesis } from '../../runtime/faults/nemesis.ts';
-import type { Role } from '../../runtime/node/node.ts';
+import { type DefaultNode, toScenarioNodes } from '../scenario/default-cluster.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 
 /**
@@ -21,27 +19,11 @@ export interface ComparisonSettings {
   readonly kinds?: readonly NemesisKind[];
 }
 
-interface ClusterNode {
-  readonly id: number;
-  readonly name: string;
-  readonly role: Role;
-  readonly offsetMs: number;
-  readonly driftPpm: number;
-}
-
 export function createComparisonScenario(
-  cluster: readonly ClusterNode[],
+  cluster: readonly DefaultNode[],
   { for: length, seed: runSeed, kinds }: ComparisonSettings,
 ): Scenario {
-  const nodes = cluster
-    .filter(({ role }) => role !== 'device')
-    .map(({ id, name, role, offsetMs, driftPpm }) => ({
-      id: nodeId(id),
-      name,
-      role,
-      offset: milliseconds(offsetMs),
-      drift: ppm(driftPpm),
-    }));
+  const nodes = toScenarioNodes(cluster, 'real').filter(({ role }) => role !== 'device');
   const names = nodes.map(({ name }) => name);
   return {
     name: 'compare',

@@ -15,12 +15,15 @@ export const commandNames: readonly string[] = [
   'profile',
 ];
 
-const switchOptions: Readonly<Record<keyof Choice, true>> = {
+const switchOptions: Readonly<Record<keyof Choice | 'rate-correction', true>> = {
   election: true,
   mode: true,
   clock: true,
   discipline: true,
   mutex: true,
+  period: true,
+  sync: true,
+  'rate-correction': true,
 };
 
 const optionsByCommand: readonly (readonly [commands: string, options: readonly string[]])[] = [

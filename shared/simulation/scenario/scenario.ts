@@ -194,10 +194,12 @@ export const configOf = (scenario: Scenario, role: Role): NodeConfig => ({
   ),
   ...(scenario.mutex === undefined
     ? {}
-    : { mutex: mutexConfigOf({ ...ledgerConfigOf(scenario), ...scenario.mutex }, delaysOf(scenario)) }),
+    : {
+        mutex: mutexConfigOf({ ...ledgerConfigOf(scenario), ...scenario.mutex }, delaysOf(scenario), scenario.tuning),
+      }),
   ...(scenario.mutex === undefined &&
     scenario.timeline.some((entry) => entry.verb === 'switch' && entry.choice.mutex) && {
-      laterMutex: mutexConfigOf({}, delaysOf(scenario)),
+      laterMutex: mutexConfigOf({}, delaysOf(scenario), scenario.tuning),
     }),
   ...(scenario.isLogical && { isLogical: true }),
   ledger: { fencing: scenario.fencing ?? true },
@@ -224,7 +226,7 @@ export function clockAssumptionsOf(scenario: Scenario): ClockAssumptions {
  * devices, and those that a switch may start. Every clock must keep to the lowest drift limit of them all.
  */
 export function nodeClockAssumptionsOf(
-  config: Pick<NodeConfig, 'clock' | 'servers' | 'cristian' | 'berkeley' | 'marzullo'>,
+  config: Pick<NodeConfig, 'clock' | 'servers' | 'drifts' | 'cristian' | 'berkeley' | 'marzullo'>,
   heldFor: Duration = none,
   alsoUsed: readonly ('cristian' | 'berkeley' | 'marzullo')[] = ['cristian', 'berkeley', 'marzullo'],
 ): ClockAssumptions {
@@ -262,7 +264,7 @@ export function checkedClusterOf({
   return {
     clocks: clockAssumptionsOf(scenario),
     election,
-    mutex: mutex === undefined ? null : { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing },
+    mutex: mutex === undefined ? null : { ...mutexConfigOf(mutex, delaysOf(scenario), scenario.tuning), fencing },
     faults: { nodes, delay, loss, links, timeline, from, isComplete: jitter === 0 && !hasUnknownFaults, settings },
     checkedUntil,
     isFromConsole: hasUnknownFaults && !lacksSilences,

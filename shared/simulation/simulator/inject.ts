@@ -5,6 +5,7 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { none } from '../../core/time.ts';
+import { clockLimitsOf } from '../../runtime/clock-limits.ts';
 import { commit } from '../../runtime/driver/commit.ts';
 import { groupOf } from '../../runtime/faults/overlap.ts';
 import { scrambleSteps } from '../../runtime/faults/scramble.ts';
@@ -75,7 +76,13 @@ function scramble(sim: Simulator): void {
     up && !paused && own !== undefined ? [{ id, role: own.role }] : [],
   );
   const errorOf = ({ id }: { readonly id: NodeId }): number => sim.process(id).clock.clockTime(sim.now()) - sim.now();
-  for (const { node, by } of scrambleSteps(running, leader, state.setup, errorOf))
+  for (const { node, by } of scrambleSteps(
+    running,
+    leader,
+    state.setup,
+    errorOf,
+    clockLimitsOf(sim.clocks, state.setup),
+  ))
     injectFault(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
 }
 

@@ -49,6 +49,8 @@ export interface ProcessSpec {
   /** How far the raw clock is ahead of true time at the start, and how fast it runs. */
   readonly offset: Duration;
   readonly drift: Ppm;
+  /** The largest rate correction, if that is not the default. */
+  readonly maxFrequency?: Ppm;
   /** The process is not started with the others. */
   readonly down?: boolean;
   /**
@@ -125,8 +127,8 @@ export class Process {
   }
 
   #configuredClock(): VirtualClock {
-    const { offset, drift } = this.spec;
-    return new VirtualClock(createOscillator(this.#oscillatorStart, offset, drift));
+    const { offset, drift, maxFrequency } = this.spec;
+    return new VirtualClock(createOscillator(this.#oscillatorStart, offset, drift), maxFrequency);
   }
 
   start(): void {

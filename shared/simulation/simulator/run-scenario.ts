@@ -2,6 +2,7 @@
 
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import { type Duration, later, none, type TrueTime } from '../../core/time.ts';
+import { maxFrequencyOf } from '../../runtime/clock-settings.ts';
 import { type Expiry, withExpiries } from '../../runtime/faults/intervals.ts';
 import { isLinkFault, mapFaultNodes, rulesOfFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
@@ -64,8 +65,10 @@ export function createScenarioSimulator(
   const late =
     workloadOf(scenario) === undefined ? [] : scenario.timeline.filter(isLateStart).map((entry) => entry.node);
   const { berkeley, cristian } = scenario.tuning ?? {};
+  const clocks = configOf(scenario, 'member');
   const sim = new Simulator({
     ...setup,
+    clocks,
     plannedWork: {
       exchanges: Math.max(berkeley?.probes ?? 0, cristian?.attempts ?? 0),
       requests: scenario.timeline.length,
@@ -73,6 +76,7 @@ export function createScenarioSimulator(
     },
     processes: scenario.nodes.map((n) => ({
       ...n,
+      maxFrequency: maxFrequencyOf(clocks),
       down: late.includes(n.name),
       protocol: mutate(protocolOf(configOf(scenario, n.role))),
     })),

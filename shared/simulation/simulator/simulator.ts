@@ -6,8 +6,10 @@
  * under a second. Tasks for the same instant run in the order in which they were scheduled.
  */
 
+import type { ClockSettings } from '../../algorithms/clocks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
+import { clockSettingsOf } from '../../runtime/clock-settings.ts';
 import { MessageCounter } from '../../runtime/driver/counts.ts';
 import type { Envelope, Sender } from '../../runtime/driver/ports.ts';
 import { TaskQueue } from '../../runtime/driver/task-queue.ts';
@@ -37,12 +39,15 @@ export interface SimulatorSetup {
   /** Overrides the outcome of individual frames. */
   readonly intervene?: OutcomeOverride;
   readonly plannedWork?: PlannedWork;
+  /** The nodes' settings, to which `scramble` suits its steps. Default: those for real drifts. */
+  readonly clocks?: ClockSettings;
   /** Called with every event, in order. */
   readonly observe: (event: HistoryEvent) => void;
 }
 
 export class Simulator implements ProcessEnvironment {
   readonly seed: number;
+  readonly clocks: ClockSettings;
   readonly members: readonly NodeId[];
   readonly shared: ProcessEnvironment['shared'];
   readonly publish: (event: HistoryEvent) => void;
@@ -63,8 +68,10 @@ export class Simulator implements ProcessEnvironment {
     vectors = false,
     intervene,
     plannedWork,
+    clocks = clockSettingsOf({}),
     observe,
   }: SimulatorSetup) {
+    this.clocks = clocks;
     this.seed = seed;
     this.members = processes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])).toSorted((a, b) => a - b);
     this.#links = new Links(seed, rules, intervene);

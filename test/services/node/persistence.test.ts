@@ -9,10 +9,18 @@ import { createPersist, keepPersistingFrequency, restoreOrExit } from '../../../
 import { restoreState } from '../../../services/node/state.ts';
 import { acceptLeader, initialLeadership } from '../../../shared/algorithms/failure-detector/leadership.ts';
 import { ledger } from '../../../shared/algorithms/ledger/ledger.ts';
+import { clockSettingsOf } from '../../../shared/runtime/clock-settings.ts';
 import { Driver } from '../../../shared/runtime/driver/driver.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
 
-const start = { bootId: 'a', now: 0, wallUs: 5_000, oscillator: { offset: 0, drift: 0, wander: 0 }, seed: 1 };
+const start = {
+  clocks: clockSettingsOf({}),
+  bootId: 'a',
+  now: 0,
+  wallUs: 5_000,
+  oscillator: { offset: 0, drift: 0, wander: 0 },
+  seed: 1,
+};
 const member = { self: 1, incarnation: 1, members: [1, 2] };
 const term = { number: 2, node: 1, incarnation: 1 };
 const write = { kind: 'ledger.write', incarnation: 1, request: 1, part: 'close', value: 7, generation: 0, token: null };

@@ -2,6 +2,7 @@
  * The state that a node restores at start: an increasing incarnation, its oscillator, its term and the ledger's
  * register.
  */
+
 import fs, { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -10,6 +11,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type RestoredState, restoreState, type StartContext, StateError } from '../../../services/node/state.ts';
 import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../shared/core/time.ts';
+import { clockSettingsOf } from '../../../shared/runtime/clock-settings.ts';
 import { readReleased, releasedFiles } from '../../helpers/released-files.ts';
 
 let folder: string;
@@ -29,6 +31,7 @@ afterEach(() => {
 });
 
 const start: StartContext = {
+  clocks: clockSettingsOf({}),
   bootId: 'a',
   now: 1_000_000 as TrueTime,
   wallUs: 5_000,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { BrokenAssumptions, forever } from '../../../shared/checkers/broken-assumptions.ts';
 
 it('ends a silence although an earlier stall of the node was reported after it began', () => {
-  const records = new BrokenAssumptions(0);
+  const records = new BrokenAssumptions({ aftermath: 0 });
   const add = (description, from, until) =>
     records.add({ assumption: 'no-long-pause', of: [1], from, until, description, proof: [] });
   add('silent', 10e6, forever);
@@ -29,7 +29,7 @@ it.each([
   [{ fault: 'freeze' }, ['second']],
   [{ of: [2] }, ['first', 'second']],
 ])('after a second fault with %j, names %j', (change, descriptions) => {
-  const records = new BrokenAssumptions(0);
+  const records = new BrokenAssumptions({ aftermath: 0 });
   records.add({ ...drift, description: 'first' });
   records.add({ ...drift, description: 'second', from: 2e6, ...change });
   const causesAt = (at) =>
@@ -47,7 +47,7 @@ it.each([
   [{ about: [3] }, 0],
   [{ canDependOn: () => false }, 0],
 ])('a lost message explains a violation with %j: %i', (cause, count) => {
-  const records = new BrokenAssumptions(5);
+  const records = new BrokenAssumptions({ aftermath: 5 });
   records.add({ assumption: 'no-loss', of: [1, 2], from: 10, until: 20, proof: [] });
   expect(records.listExplanations(['no-loss'], { since: 25, at: 30, ...cause })).toHaveLength(count);
 });

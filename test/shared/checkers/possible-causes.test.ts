@@ -21,7 +21,7 @@ const otherLink = { fault: 'a', of: [1, 3] };
 const namesOf = (causes = []) => causes.map(({ description }) => description).join();
 
 function recordsOf(all, isComplete = true) {
-  const brokenAssumptions = new BrokenAssumptions(0);
+  const brokenAssumptions = new BrokenAssumptions({ aftermath: 0 });
   for (const one of all) brokenAssumptions.add(one);
   return {
     brokenAssumptions,

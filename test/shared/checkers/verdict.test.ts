@@ -23,7 +23,7 @@ const premisesOf = (brokenAssumptions: BrokenAssumptions, more = {}) => ({
 
 /** An invariant that assumes FIFO links. A broken assumption explains violations until 2 s after its end. */
 class Invariant {
-  readonly #brokenAssumptions = new BrokenAssumptions(seconds(2));
+  readonly #brokenAssumptions = new BrokenAssumptions({ aftermath: seconds(2) });
   readonly findings: Findings;
 
   constructor(premises = {}) {
@@ -135,7 +135,7 @@ describe('a violation', () => {
     });
   });
   it('is explained by an active fault in preference to one that has ended', () => {
-    const brokenAssumptions = new BrokenAssumptions(seconds(2));
+    const brokenAssumptions = new BrokenAssumptions({ aftermath: seconds(2) });
     const findings = new Findings('a.rule', ['no-long-pause', 'no-loss'], premisesOf(brokenAssumptions));
     brokenAssumptions.add({
       assumption: 'no-long-pause',
@@ -192,7 +192,7 @@ describe('a violation', () => {
     expect(rule.breaks('fifo', 500).found(600, long)).toBe('expected-violation');
   });
   it('is explained by a restart that the console inferred only if nothing else explains it', () => {
-    const brokenAssumptions = new BrokenAssumptions(seconds(2));
+    const brokenAssumptions = new BrokenAssumptions({ aftermath: seconds(2) });
     const findings = new Findings('a.rule', ['stable-membership', 'no-loss'], premisesOf(brokenAssumptions));
     const add = (assumption, description, proof) =>
       brokenAssumptions.add({ assumption, of: [], from: at(9), until: at(9), description, proof });
@@ -204,7 +204,7 @@ describe('a violation', () => {
     expect(cause()).toBe('a cut');
   });
   it("is explained by the invariant's first assumption, once that is known to be broken", () => {
-    const brokenAssumptions = new BrokenAssumptions(seconds(2));
+    const brokenAssumptions = new BrokenAssumptions({ aftermath: seconds(2) });
     const findings = new Findings('a.rule', ['no-long-pause', 'accurate-detector'], premisesOf(brokenAssumptions));
     const broke = (assumption: Assumption): void =>
       brokenAssumptions.add({ assumption, of: [], from: at(1), until: at(1), description: assumption, proof: [] });

@@ -11,6 +11,7 @@ import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { areSynchronised } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { settingOf } from '../../../common/config/variables.ts';
 import { webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
 import { fetchFirstRound } from '../../client/first-round.ts';
@@ -48,7 +49,11 @@ export function registerDemo(program: Command): void {
       const launcher = await launch({
         nodes: clusterOf(),
         ports: { base: 0, console: 0 },
-        env: { SETTLE_MS: '3000', ...liveElectionTimeout(5, process.env) },
+        env: {
+          SETTLE_MS: '3000',
+          DRIFTS: settingOf(process.env, 'DRIFTS') ?? 'large',
+          ...liveElectionTimeout(5, process.env),
+        },
       });
       try {
         const result = await runDemo(launcher, log);

@@ -1,8 +1,8 @@
-/** `lockstep switch`: changes the election, clock or mutual exclusion algorithm of the running cluster. */
+/** `lockstep switch`: changes the algorithms of the running cluster, and how it synchronises its clocks. */
 import { type Command, Option } from 'commander';
 import type { SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Choice } from '../../../../shared/runtime/node/setup.ts';
-import { switchArguments, switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { formatChoice, switchArguments, switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
@@ -13,7 +13,9 @@ import { parseCommandLine } from '../parse-command-line.ts';
 const examples = `
 Examples:
   npx lockstep switch --clock cristian
-  npx lockstep switch --discipline kalman
+  npx lockstep switch --period 10s
+  npx lockstep switch --sync off
+  npx lockstep switch --rate-correction on
   npx lockstep switch --election ring --mutex ricart-agrawala
   npx lockstep switch --mode safe --json
 `;
@@ -27,7 +29,7 @@ export function registerSwitch(program: Command): void {
   addLiveOptions(
     program
       .command('switch')
-      .description('change the election, clock or mutual exclusion algorithm of the running cluster')
+      .description('change the algorithms of the running cluster, or how it synchronises its clocks')
       .addHelpText('before', examples)
       .addOption(new Option('--election <name>', 'election algorithm').choices(switchable.election))
       .addOption(
@@ -36,6 +38,13 @@ export function registerSwitch(program: Command): void {
       .addOption(
         new Option('--clock <algorithm>', 'clock synchronisation algorithm of the members').choices(switchable.clock),
       )
+      .option('--period <duration>', 'the time between two rounds of the clock algorithm, from 1s to 60s')
+      .addOption(
+        new Option('--sync <state>', 'stop or resume the synchronisation of the clocks').choices(['on', 'off']),
+      )
+      .addOption(
+        new Option('--rate-correction <state>', "correct each clock's rate as well as its time").choices(['on', 'off']),
+      )
       .addOption(
         new Option('--discipline <name>', 'clock discipline: how a follower corrects its clock').choices(
           switchable.discipline,
@@ -43,13 +52,24 @@ export function registerSwitch(program: Command): void {
       )
       .addOption(new Option('--mutex <name>', 'mutual exclusion algorithm').choices(switchable.mutex)),
   ).action((flags: LiveFlags, command: Command) => {
-    if (command.args.length === 0 && !Object.keys(switchable).some((part) => part in flags))
-      throw usageFailure('choose what to switch: --election, --mode, --clock, --discipline or --mutex');
+    if (
+      command.args.length === 0 &&
+      ![...Object.keys(switchable), 'period', 'sync', 'rateCorrection'].some((part) => part in flags)
+    )
+      throw usageFailure(
+        'choose what to switch: --election, --mode, --clock, --period, --sync, --rate-correction, --discipline or --mutex',
+      );
     const { choice, node } = parseCommandLine<'switch'>(command, parseClusterCommand);
     return runOnCluster(flags, async ({ console }) => {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
-      const method = 'discipline' in flags ? ` (discipline: ${discipline})` : '';
+      const details = [
+        ...('discipline' in flags ? [`discipline: ${discipline}`] : []),
+        ...('rateCorrection' in flags ? [`rate correction: ${flags.rateCorrection}`] : []),
+        ...(setup.period === undefined ? [] : [`period: ${formatChoice(setup.period)}`]),
+        ...(setup.sync === 'off' ? ['stopped'] : []),
+      ];
+      const method = details.length === 0 ? '' : ` (${details.join(', ')})`;
       const text = `change ${number}: election ${election} (${mode}), clock ${clock}${method}, mutual exclusion ${mutex ?? 'off'}`;
       return { fields: { verb: 'switch', setup }, text };
     });
@@ -70,4 +90,6 @@ async function switchSetup(
 }
 
 const matchesSetup = (setup: SetupView, requested: RequestedSetup): boolean =>
-  (Object.keys(requested) as (keyof RequestedSetup)[]).every((part) => (setup[part] ?? null) === requested[part]);
+  (Object.keys(requested) as (keyof RequestedSetup)[]).every(
+    (part) => (({ sync: 'on', ...setup })[part] ?? null) === requested[part],
+  );

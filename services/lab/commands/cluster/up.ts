@@ -173,6 +173,7 @@ async function up({
     // SETTLE_MS delays the first clock correction, so that the user has time to see the initial clock offsets.
     env: {
       SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000',
+      DRIFTS: settingOf(env, 'DRIFTS') ?? 'large',
       ...liveElectionTimeout(size, env),
       ...scaled?.env,
       ...(hosts === undefined ? {} : { TRUE_TIME: emulatedTrueTime(0) }),

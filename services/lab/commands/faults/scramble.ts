@@ -6,7 +6,6 @@
 import type { Command } from 'commander';
 import { describeSigned } from '../../../../shared/core/text/duration.ts';
 import { nodeNamer } from '../../../../shared/core/text/names.ts';
-import { maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
 import { firstRoundExplainer } from '../../../common/first-round.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
@@ -41,19 +40,19 @@ export function registerScramble(program: Command): void {
   });
 }
 
-/** The leader reads the clocks twice before it takes their mean. By default, that takes at most four seconds. */
-const roundTimeoutMs = 10_000;
+/** The leader reads the clocks twice before it takes their mean, which takes at most two periods. */
+const roundTimeoutMs = (periodUs: number): number => Math.max(10_000, (3 * periodUs) / 1_000);
 
 /** The arithmetic of the first Berkeley round after the event `since` that moves the clocks, if it takes their mean. */
 async function fetchAverage(endpoint: ConsoleEndpoint, since: number): Promise<readonly string[]> {
   try {
-    const { setup, nodes } = await fetchState(endpoint);
-    if (setup?.clock !== 'berkeley') return [];
+    const { setup, nodes, clockLimits } = await fetchState(endpoint);
+    if (setup?.clock !== 'berkeley' || setup.sync === 'off') return [];
     const nameOf = nodeNamer(nodes);
-    return await waitForResult(roundTimeoutMs, 'no round finished', async () => {
+    return await waitForResult(roundTimeoutMs(clockLimits.periodUs), 'no round finished', async () => {
       const events = await fetchHistory(endpoint, since);
       const apart = events.findIndex(
-        (e) => e.kind === 'berkeley.sampled' && Math.abs(e.offset) > e.error + maxInSyncUs,
+        (e) => e.kind === 'berkeley.sampled' && Math.abs(e.offset) > e.error + clockLimits.inSyncUs,
       );
       const rounds = events.map(firstRoundExplainer(nameOf, { showsAdjustments: true }));
       return apart >= 0 && rounds.slice(apart).find((sentences) => sentences !== undefined);

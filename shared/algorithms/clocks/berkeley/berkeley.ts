@@ -36,20 +36,24 @@ import { ignoreIfInvalid, ignoreMessage } from './safeguards/guards.ts';
 import { handleDeposed, handleLeader } from './safeguards/leader-change.ts';
 import { awaitsMembers, membersAreMissing, notePeer } from './safeguards/missing-members.ts';
 import { buildReport, notePoll, recordAdjustment, refuseAdjustment } from './safeguards/peer.ts';
+import { keepFastest, listUnread, repeatPolls, repeatsPolls } from './safeguards/repeats.ts';
 import { instantOf } from './safeguards/stopwatch.ts';
 import type { Berkeley, Config, Decision, Gathering, PeerReading, State } from './types.ts';
 import { defaults, emptyGathering, initialState, waitForReports } from './types.ts';
 
 export { type Berkeley, type Config, defaults } from './types.ts';
 
-/** Step 1. The coordinator polls every peer m times (`probes`), and notes its own clock, T1. */
+/**
+ * Step 1. The coordinator polls every peer, and notes its own clock, T1. It polls m times at once (`probes`), or else
+ * repeats only the slow polls.
+ */
 function startRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { term } = state.sync;
   if (term === undefined) return unchanged(state);
   const round = state.round + 1;
   const polled = peers(state.member);
   const polls = Array.from(
-    { length: config.probes },
+    { length: repeatsPolls(config) ? 1 : config.probes },
     (_, probe): Poll => ({ kind: 'berkeley.poll', term, round, probe }),
   );
   return {
@@ -90,6 +94,11 @@ function handleReport(
   now: Reading,
 ): Step<Berkeley> {
   if (state.gathering === undefined) return unchanged(state);
+  if (repeatsPolls(config)) {
+    const fastest = { ...state.gathering, probed: keepFastest(config, state.gathering, from, report, now) };
+    const noted = noteReport(config, state, fastest, from, report);
+    return listUnread(config, noted).length === 0 ? endRound(config, noted, now) : unchanged(noted);
+  }
   const { sent, probed, incarnations } = state.gathering;
   const forth = elapsed(sent.target, report.clock);
   const back = elapsed(report.clock, targetOf(now));
@@ -222,7 +231,7 @@ export function berkeley(settings: Config = defaults): Protocol<Berkeley> {
     timers: {
       'berkeley.round': (state, now) => (method.spreadsProbes(state) ? endRound : startRound)(config, state, now),
       'berkeley.probe': method.sendNextProbe,
-      'berkeley.gather': (state, now) => endRound(config, state, now),
+      'berkeley.gather': (state, now) => repeatPolls(config, state, now) ?? endRound(config, state, now),
       'berkeley.silence': (state) => handleSilenceTimer(state, 'berkeley.silence', config.voidAfter),
     },
     receive(state, from, message, departed, now) {

@@ -42,6 +42,11 @@ export interface Config {
   readonly probes: number;
   /** How long the coordinator waits for reports before it averages what it has. See `waitForReports`. */
   readonly gather: Duration;
+  /**
+   * If set, `offset` polls each peer once, and sends a further probe only while every round trip was longer than this.
+   * See `safeguards/repeats.ts`.
+   */
+  readonly repeatAbove?: Duration;
   readonly average: Average;
   /**
    * What `gamma` does in a cluster's first round, in which no clock has been corrected, if no majority agrees. `usual`
@@ -211,6 +216,8 @@ export interface Gathering {
    * sent at once.
    */
   readonly spread: number;
+  /** How often slow polls were repeated. */
+  readonly repeats: number;
 }
 
 export interface State {
@@ -264,4 +271,5 @@ export const emptyGathering = (now: Reading): Gathering => ({
   jumpedPeers: new Set(),
   heardSinceJump: undefined,
   spread: 0,
+  repeats: 0,
 });

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { electionStarts } from '../../../algorithms/elections/options.ts';
 import { verdictKinds } from '../../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../../core/text/names.ts';
+import { driftChoices } from '../../../runtime/clock-limits.ts';
 import type { Tuning } from '../../../runtime/tuning.ts';
 import { choices, runnable } from '../../../runtime/wire/wire.ts';
 import { readElectionStart } from '../../formats/election-start.ts';
@@ -146,6 +147,7 @@ const clockSettingDescriptions: Readonly<Record<string, string>> = {
   estimator: 'How the round trips give one offset. Default: min-rtt.',
   gather: 'The wait for reports; at most three quarters of a period is used. Default: 250ms.',
   gamma: 'Clocks that are further apart are not averaged together. Default: 20ms.',
+  repeatAbove: 'With this, offset sends one poll, and repeats it while the round trip is longer. Default: none.',
   probes: 'The polls of each clock in a round. Default: 5.',
   average: 'How the clocks are averaged. Default: gamma.',
   firstRound: 'What the first round takes if no majority of the clocks agrees. Default: usual.',
@@ -168,7 +170,7 @@ export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<
     ...{ samples: count, attempts: count, rho, estimator, discipline },
   } satisfies Fields<Tuning['cristian']>;
   const berkeley = {
-    ...{ period, settle: time, gather: time, gamma: time, voidAfter: time },
+    ...{ period, settle: time, gather: time, repeatAbove: time, gamma: time, voidAfter: time },
     ...{ probes: count, rho, average, firstRound, discipline },
   } satisfies Fields<Tuning['berkeley']>;
   return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
@@ -224,6 +226,9 @@ const fields = {
     .optional()
     .describe('Your own logical clock, in place of `clock`. It runs only in the simulator.'),
   tuning: mapping({
+    drifts: choice(driftChoices)
+      .optional()
+      .describe('With large, the defaults suit drifts of up to 10,000 ppm, as in a live cluster. Default: real.'),
     ...clockSettings,
     servers: choice(['leader', 'all']).optional().describe('The time servers of devices. Default: leader.'),
   })

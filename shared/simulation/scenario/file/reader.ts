@@ -54,7 +54,12 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const expected: Expected = version < 5 ? { ...stated, mayCountCopies: true } : stated;
   const tolerated = toleratedInScenarioFile(version);
   const firstRound = version < 4 ? 'median' : 'usual';
-  const tuning = { ...data.tuning, berkeley: { firstRound, ...data.tuning?.berkeley } };
+  const { drifts, ...given } = data.tuning ?? {};
+  const tuning = {
+    ...(drifts === 'large' && { drifts }),
+    ...given,
+    berkeley: { firstRound, ...data.tuning?.berkeley },
+  };
   const scenario: Scenario = {
     name,
     title: title || 'A custom scenario.',

@@ -122,10 +122,11 @@ const nodeSettings = ({ id, role, offset, drift }: ScenarioNode): object => ({
 const sectionUnlessEmpty = (name: string, section: object): object =>
   Object.keys(section).length === 0 ? {} : { [name]: section };
 
-function tuningSection({ tuning: { cristian = {}, berkeley = {}, servers } = {} }: Scenario): object {
+function tuningSection({ tuning: { drifts, cristian = {}, berkeley = {}, servers } = {} }: Scenario): object {
   // A file has another default than a built-in scenario.
   const { firstRound = berkeleyDefaults.firstRound, ...others } = berkeley;
   return sectionUnlessEmpty('tuning', {
+    ...(drifts && { drifts }),
     ...sectionUnlessEmpty('cristian', formatSection('cristian', cristian)),
     ...sectionUnlessEmpty(
       'berkeley',

@@ -1,10 +1,12 @@
 /** The text log of whole simulated clusters, read as a student reads the terminal. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventLogger } from '../../../../services/common/event-log/event-log.ts';
 import { parseHistory } from '../../../helpers/released-history.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
+import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 
@@ -21,7 +23,13 @@ async function terminalOf(timeline, { clock = 'berkeley', format = 'text' } = {}
   const loggers = names.map((node) => {
     const write = (level) => (_, text) => at > 20 && lines.push({ at, node, level, text });
     const log = { info: write('info'), warn: write('warn'), debug: () => undefined, isLevelEnabled: () => false };
-    return eventLogger(log, (id) => names[id - 1], 'gamma', format);
+    return eventLogger(
+      log,
+      (id) => names[id - 1],
+      'gamma',
+      format,
+      () => realLimits,
+    );
   });
   for (const event of parseHistory(readFileSync(history, 'utf8')).events) {
     at = event.trueUs / 1e6;

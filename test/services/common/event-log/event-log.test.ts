@@ -1,4 +1,5 @@
 /** The log lines that a node derives from its events. */
+
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
 import { eventLogger } from '../../../../services/common/event-log/event-log.ts';
@@ -6,6 +7,7 @@ import { initialSyncState, withLeader } from '../../../../shared/algorithms/cloc
 import { electionNames, isElectionKind } from '../../../../shared/algorithms/elections/index.ts';
 import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const nameOf = (id) => names[id - 1] ?? 'other';
@@ -17,7 +19,7 @@ async function logOf(events, { level = 'info', average = 'gamma', format = 'text
     { level, formatters: { level: (label) => ({ level: label }) } },
     { write: (line) => lines.push(JSON.parse(line)) },
   );
-  const logEvent = eventLogger(log, nameOf, average, format);
+  const logEvent = eventLogger(log, nameOf, average, format, () => realLimits);
   for (const event of events) logEvent({ node: 1, ...event });
   await Promise.resolve();
   return lines;

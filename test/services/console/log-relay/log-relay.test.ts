@@ -1,4 +1,5 @@
 /** Which of a node's processes the console speaks for, and what it prints. */
+
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import pino from 'pino';
 import { afterAll, expect, it } from 'vitest';
 import { trueNow } from '../../../../services/common/clock.ts';
 import { createLogRelay } from '../../../../services/console/log-relay/log-relay.ts';
+import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-relay-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -23,8 +25,11 @@ let processes = 0;
 /** A node whose first process runs, and the steps that can happen to it. */
 function watchNode() {
   const lines: string[] = [];
-  const relay = createLogRelay(config, anchor, (name, atUs) =>
-    pino({}, { write: (line) => lines.push(`${atUs()} ${name}: ${JSON.parse(line).msg}`) }),
+  const relay = createLogRelay(
+    config,
+    anchor,
+    () => realLimits,
+    (name, atUs) => pino({}, { write: (line) => lines.push(`${atUs()} ${name}: ${JSON.parse(line).msg}`) }),
   );
   const node = { name: 'kmc', incarnation: undefined, seq: 0 };
   let processUs = 0;

@@ -14,6 +14,8 @@ export interface CustomCluster {
   readonly nodes: number | readonly (readonly [name: string, role: Role, offsetMs: number, driftPpm: number])[];
   /** Scales the default offsets and drifts. It applies only if `nodes` is a number. */
   readonly apart?: number;
+  /** As `tuning.drifts` of a scenario file. */
+  readonly drifts?: 'large';
   /** The link delay, such as `uniform:2ms:8ms`. `loss` is the fraction of messages that are lost. */
   readonly delay?: string;
   readonly loss?: number;
@@ -49,6 +51,7 @@ const firstIds: Readonly<Record<Role, number>> = { member: 1, device: 101, ledge
 export function scenarioOf({
   nodes: requested,
   apart = 1,
+  drifts,
   delay = 'uniform:2ms:8ms',
   loss = 0,
   thinkMs,
@@ -80,6 +83,7 @@ export function scenarioOf({
     seed: 1,
     nodes,
     clock: 'berkeley',
+    ...(drifts === 'large' && { tuning: { drifts } }),
     election: searched ? { begins: 'manual' } : {},
     mutex: searched
       ? { links: 'fair-loss', yields, workload: { think, shortest: milliseconds(500), longest: milliseconds(500) } }

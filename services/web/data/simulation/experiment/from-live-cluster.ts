@@ -10,7 +10,7 @@ const timelineCommands: readonly string[] = ['nemesis', 'profile', 'scenario'];
 /** Copies the nodes, their current clocks and the algorithms. The active faults start at 3 s. */
 export function experimentFromLiveCluster(
   { cluster }: Pick<HelloFrame, 'cluster'>,
-  { nodes, setup, faults }: Pick<StateView, 'nodes' | 'setup' | 'faults'>,
+  { nodes, setup, faults, clockLimits }: Pick<StateView, 'nodes' | 'setup' | 'faults' | 'clockLimits'>,
 ): Experiment {
   const clockOf = (name: string) => nodes.find((node) => node.name === name)?.clock;
   const { clock, election, mode, mutex } = setup ?? {};
@@ -25,6 +25,7 @@ export function experimentFromLiveCluster(
           Math.round(clockOf(name)?.driftPpm ?? 0),
         ]),
       thinkMs,
+      ...(clockLimits.drifts === 'large' && { drifts: 'large' }),
     },
     instead: {
       ...(clock && { clock }),

@@ -1,9 +1,8 @@
 /** The run on the site's home page: the default cluster of `docker compose up`. */
 
-import { nodeId } from '../../../../../shared/core/protocol.ts';
-import { type Duration, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
+import { type Duration, milliseconds, seconds } from '../../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
-import { defaultNodes } from '../../../../../shared/simulation/scenario/default-cluster.ts';
+import { defaultNodes, toScenarioNodes } from '../../../../../shared/simulation/scenario/default-cluster.ts';
 import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { maxSpan } from './max-span.ts';
@@ -11,15 +10,9 @@ import { maxSpan } from './max-span.ts';
 /** Shared URLs name these scenarios, so a change here changes their runs. */
 const withoutLiveSettings: Scenario = {
   name: 'default-cluster',
-  title: 'The cluster of docker compose up, with the timeouts of a scenario.',
+  title: 'The cluster of docker compose up, with real drifts and the timeouts of a scenario.',
   seed: 1,
-  nodes: defaultNodes.map(({ id, name, role, offsetMs, driftPpm }) => ({
-    id: nodeId(id),
-    name,
-    role,
-    offset: milliseconds(offsetMs),
-    drift: ppm(driftPpm),
-  })),
+  nodes: toScenarioNodes(defaultNodes, 'real'),
   clock: 'berkeley',
   election: {},
   mutex: { workload: { think: seconds(2), shortest: milliseconds(50), longest: milliseconds(200) } },
@@ -32,14 +25,22 @@ const withoutLiveSettings: Scenario = {
   expectations: [],
 };
 
-export const homeScenario: Scenario = {
+const withRealDrifts: Scenario = {
   ...withoutLiveSettings,
   name: 'compose-cluster',
-  title: 'The cluster of docker compose up, without faults.',
+  title: 'The cluster of docker compose up, with real drifts.',
   election: { waitsForMembers: true, minAnswerWithin: milliseconds(400) },
 };
 
-export const homeScenarios: readonly Scenario[] = [homeScenario, withoutLiveSettings];
+export const homeScenario: Scenario = {
+  ...withRealDrifts,
+  name: 'drifting-cluster',
+  title: 'The cluster of docker compose up, without faults.',
+  nodes: toScenarioNodes(defaultNodes, 'large'),
+  tuning: { ...withRealDrifts.tuning, drifts: 'large' },
+};
+
+export const homeScenarios: readonly Scenario[] = [homeScenario, withRealDrifts, withoutLiveSettings];
 const isHome = (scenario: Experiment['scenario']): boolean => homeScenarios.some(({ name }) => name === scenario);
 
 /** The clocks and the election have settled this long after any command. */

@@ -170,7 +170,8 @@ export class SimulatedCommands {
   #answerTo(action: Action): EditAnswer {
     if (isLinkFault<string>(action)) return accepted;
     if (action.verb === 'scramble') {
-      const planned = planScramble({ ...this.#leadership(), setup: this.#setup, nodes: this.#nodes() });
+      const { clockLimits } = this.#monitor.snapshot.state;
+      const planned = planScramble({ ...this.#leadership(), setup: this.#setup, clockLimits, nodes: this.#nodes() });
       return typeof planned === 'string' ? refusal(planned) : accepted;
     }
     if (action.node === undefined)
