@@ -8,6 +8,8 @@ export interface CorrectionPolicy {
   readonly leader: Ppm;
   /** The largest rate correction, in either direction. */
   readonly frequency: Ppm;
+  /** A leader should complete any correction within this many periods. */
+  readonly periodsToCatchUp: number;
   readonly stepAbove: Duration;
   /** Only this many initial corrections may be steps. After them, the clock never jumps. */
   readonly stepsWithin: number;
@@ -17,6 +19,7 @@ export const defaultPolicy: CorrectionPolicy = {
   follower: ppm(50_000),
   leader: ppm(500),
   frequency: ppm(1_000),
+  periodsToCatchUp: 5,
   stepAbove: milliseconds(100),
   stepsWithin: 3,
 };
@@ -28,3 +31,6 @@ export const earlyPanicLimit = seconds(24 * 3_600);
 
 /** An error of up to this size does not show that a clock has jumped, or was set to another time. */
 export const usualErrorUs = 60e6;
+
+/** How many times larger than those of a real quartz the rates may be. */
+export const rateScaleOf = ({ frequency }: CorrectionPolicy): number => frequency / defaultPolicy.frequency;

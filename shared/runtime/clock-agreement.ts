@@ -3,7 +3,7 @@
  * `shared/runtime/sentences/clock-agreement.ts` words the answer. Times are in microseconds.
  */
 
-import { defaultPolicy, panicLimit, usualErrorUs } from '../core/correction-policy.ts';
+import { panicLimit, usualErrorUs } from '../core/correction-policy.ts';
 import { median } from '../core/maths.ts';
 import { type ClockLimits, minInSyncUs } from './clock-limits.ts';
 import type { ClockRecord } from './clock-record.ts';
@@ -35,7 +35,7 @@ interface RunningNode extends NodeFacts {
 export interface ClusterClocks {
   readonly leader: string | null;
   readonly setup: { readonly clock: string; readonly sync?: 'on' | 'off' } | null;
-  readonly clockLimits: Pick<ClockLimits, 'inSyncUs' | 'periodUs'>;
+  readonly clockLimits: Pick<ClockLimits, 'inSyncUs' | 'periodUs' | 'slewPpm'>;
   readonly nodes: readonly NodeFacts[];
 }
 
@@ -115,7 +115,7 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const running = listRunning(cluster);
   const leader = running.find(({ name }) => name === cluster.leader);
   const isBerkeley = cluster.setup?.clock === 'berkeley';
-  const { inSyncUs, periodUs } = cluster.clockLimits;
+  const { inSyncUs, periodUs, slewPpm } = cluster.clockLimits;
   const spreadUs = spreadOf(running.map(errorOf));
   const stuck = (obstacle: Obstacle): Agreement => ({ kind: 'stuck', spreadUs, ...obstacle });
 
@@ -150,10 +150,10 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   };
 
   const rateOf = (node: RunningNode): number => {
-    const { pendingUs = 0, ratePpm = defaultPolicy.follower } = node.clock.slew ?? {};
+    const { pendingUs = 0, ratePpm = slewPpm } = node.clock.slew ?? {};
     // A Berkeley leader that is far off begins its fast slew with its next round.
     const willHasten = isBerkeley && node === leader && Math.abs(pendingUs) > 2 * inSyncUs;
-    return Math.max(willHasten ? defaultPolicy.follower : 1, ratePpm) / 1e6;
+    return Math.max(willHasten ? slewPpm : 1, ratePpm) / 1e6;
   };
   const errorLaterOf = (node: RunningNode): number => {
     const reachUs = rateOf(node) * horizonUs;

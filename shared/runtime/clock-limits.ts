@@ -1,4 +1,5 @@
 /** How far apart correct clocks can be, for the assumed drift and the running period. Times are in microseconds. */
+import type { CorrectionPolicy } from '../core/correction-policy.ts';
 import { type Duration, longest, maxDriftOver, milliseconds, type Ppm, ppm } from '../core/time.ts';
 import { type ClockAlgorithmName, settingsOf } from './node/setup.ts';
 import type { NodeConfig, State } from './node/types.ts';
@@ -17,6 +18,8 @@ export interface ClockLimits {
   readonly driftUs: number;
   /** Clocks that are further apart than this are not in sync, however good their error bounds are. */
   readonly inSyncUs: number;
+  /** The rate at which a follower slews its clock. */
+  readonly slewPpm: number;
 }
 
 interface Timing {
@@ -26,8 +29,8 @@ interface Timing {
 
 export interface LimitSettings {
   readonly drifts?: 'large' | undefined;
-  readonly cristian: Timing;
-  readonly berkeley: Timing;
+  readonly cristian: Timing & { readonly policy: CorrectionPolicy };
+  readonly berkeley: Timing & { readonly policy: CorrectionPolicy };
 }
 
 /** The limit for clocks that hardly drift in a period. It allows for the error of their readings. */
@@ -45,11 +48,18 @@ export function clockLimitsOf(
   setup: { readonly clock: ClockAlgorithmName; readonly period?: Duration | undefined },
 ): ClockLimits {
   const configured = settings[settingsOf(setup.clock)];
-  const { rho } = configured;
+  const { rho, policy } = configured;
   const period = setup.period ?? configured.period;
   const driftUs = driftPerPeriod({ rho, period });
   const inSyncUs = longest(minInSyncUs, (2 * driftUs) as Duration);
-  return { drifts: settings.drifts ?? 'real', rhoPpm: rho, periodUs: period, driftUs, inSyncUs };
+  return {
+    drifts: settings.drifts ?? 'real',
+    rhoPpm: rho,
+    periodUs: period,
+    driftUs,
+    inSyncUs,
+    slewPpm: policy.follower,
+  };
 }
 
 /** The limits as far as one node knows them. It has no `state` before its start. */

@@ -2,8 +2,10 @@
  * The settings of the clock algorithms. Their own defaults suit a real quartz, and are tuned for precision. With large
  * drifts they run as in the textbook, and each limit follows from the assumed drift and the period.
  */
+
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/types.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/types.ts';
+import { maxSlewRate } from '../algorithms/clocks/disciplined.ts';
 import type { ClockSettings } from '../algorithms/clocks/index.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../algorithms/clocks/marzullo/types.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../core/correction-policy.ts';
@@ -26,11 +28,18 @@ export const largeDriftDefaults = { period: seconds(5), rho: ppm(10_000) };
 /** A reading is wrong by at most half its round trip, so this keeps the error far below the drift of a period. */
 export const goodRoundTrip = milliseconds(25);
 
+/** The clocks drift fast, so a round or a reading that has failed is repeated before the period is over. */
+const retryAfter = milliseconds(500);
+
+const slewRateFor = (rate: number, usual: Ppm): Ppm => ppm(Math.min(Math.max(rate, usual), maxSlewRate));
+
 /** A leader must be able to follow a mean that is 2 rho away, and a rate correction must cancel as much. */
 const policyFor = (rho: Ppm): CorrectionPolicy => ({
   ...defaultPolicy,
-  leader: ppm(Math.min(Math.max(2.5 * rho, defaultPolicy.leader), defaultPolicy.follower)),
+  follower: slewRateFor(10 * rho, defaultPolicy.follower),
+  leader: slewRateFor(2.5 * rho, defaultPolicy.leader),
   frequency: ppm(Math.max(5 * rho, defaultPolicy.frequency)),
+  periodsToCatchUp: 1,
 });
 
 export function clockSettingsOf({ drifts, cristian, berkeley, marzullo }: Tuning): ClockSettings {
@@ -48,7 +57,7 @@ export function clockSettingsOf({ drifts, cristian, berkeley, marzullo }: Tuning
   const discipline = 'offset';
   return {
     drifts,
-    cristian: { ...cristianDefaults, ...limitsOf(cristian), discipline, ...cristian },
+    cristian: { ...cristianDefaults, ...limitsOf(cristian), discipline, retryAfter, ...cristian },
     berkeley: {
       ...berkeleyDefaults,
       ...limitsOf(berkeley),
@@ -56,6 +65,7 @@ export function clockSettingsOf({ drifts, cristian, berkeley, marzullo }: Tuning
       // Correct clocks differ by their drift since the last round, and by the errors of the readings.
       gamma: sum(berkeleyDefaults.gamma, driftPerPeriod(limitsOf(berkeley))),
       repeatAbove: goodRoundTrip,
+      retryAfter,
       ...berkeley,
     },
     marzullo: { ...marzulloDefaults, ...limitsOf(cristian), ...marzullo },

@@ -31,7 +31,7 @@ export function foreseeStep(
   byUs: number,
 ): Agreement | { readonly kind: 'may-step' | 'may-spread' } | undefined {
   const algorithm = cluster.setup?.clock ?? 'program';
-  const { inSyncUs } = cluster.clockLimits;
+  const { inSyncUs, slewPpm } = cluster.clockLimits;
   const before = listRunning(cluster);
   if (cluster.setup?.sync === 'off') return undefined;
   if (algorithm === 'program' || before.length < 2 || before.every((node) => node.name !== name)) return undefined;
@@ -54,7 +54,7 @@ export function foreseeStep(
     } as const;
     const how = planCorrection(sync, (groupUs - targetOf(node)) as Duration, defaultPolicy)?.how;
     mayStep ||= how === 'step' && node.name === name && Math.abs(groupUs - targetOf(node)) > inSyncUs;
-    const slew = { pendingUs: groupUs - errorOf(node), ratePpm: defaultPolicy.follower };
+    const slew = { pendingUs: groupUs - errorOf(node), ratePpm: slewPpm };
     const change =
       how === undefined
         ? ({ isRefusing: true } as const)

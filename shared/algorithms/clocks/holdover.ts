@@ -6,6 +6,7 @@
  * prediction and a measurement in a Kalman filter, each weighted by its precision. The error bounds do not depend on
  * this: they come from `shared/algorithms/clocks/estimation/track.ts`, and are computed for whichever estimate is used.
  */
+import { type CorrectionPolicy, rateScaleOf } from '../../core/correction-policy.ts';
 import { median, square } from '../../core/maths.ts';
 import type { Reading } from '../../core/protocol.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../../core/time.ts';
@@ -49,6 +50,10 @@ export const evidenceOf = ({ period, perPeriod }: Schedule, corrections: number,
   spacing: (period / perPeriod) as Duration,
   until,
 });
+
+/** A clock with a large drift keeps the group's time only if it has a rate correction, `frequency`. */
+export const keepsTime = (policy: CorrectionPolicy, frequency: Ppm): boolean =>
+  frequency !== 0 || rateScaleOf(policy) === 1;
 
 /** Returns `undefined` for a clock that was never corrected, or that is known to be faulty. */
 export function holdoverOf(

@@ -26,17 +26,14 @@ interface Settings {
   readonly period: Duration;
 }
 
-/** A leader should complete any correction within this many periods. */
-const periodsToCatchUp = 5;
-
 /** The fastest slew that the bounds of all followers allow for. Nobody follows a leader that is not synchronised. */
 const allowedSlewRate = ({ policy }: Settings, sync: SyncState, now: Pick<Reading, 'slewing'>): Ppm =>
   ppm(
     Math.max(policy.leader, sync.status === 'synchronized' ? Math.max(sync.slewLimit, now.slewing) : policy.follower),
   );
 
-const isTimely = ({ period }: Settings, pending: Duration, rate: Ppm): boolean =>
-  magnitude(pending) <= driftOver((periodsToCatchUp * period) as Duration, rate);
+const isTimely = ({ period, policy }: Settings, pending: Duration, rate: Ppm): boolean =>
+  magnitude(pending) <= driftOver((policy.periodsToCatchUp * period) as Duration, rate);
 
 /**
  * The limit that a leader announces while it has `pending` to slew: that of a follower if the leader is far off. It is
@@ -71,7 +68,7 @@ export function limitLeaderSlew(
     const needed = Math.ceil((magnitude(correction) * 1e6) / (periods * settings.period));
     return Math.min(Math.max(needed, settings.policy.leader), allowedSlewRate(settings, sync, now));
   };
-  const reserve = rateFor(uncertainty, periodsToCatchUp);
+  const reserve = rateFor(uncertainty, settings.policy.periodsToCatchUp);
   // After a step, a slew that is in progress continues at its old rate.
   if (planned.how === 'step') return { adjustment: planned, limit: ppm(Math.max(now.slewing, reserve)) };
   const rate = rateFor(sum(planned.by, now.pending), 1);

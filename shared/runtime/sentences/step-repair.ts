@@ -1,21 +1,19 @@
 /** Tells a user who steps a clock whether its repair will take minutes, or will be refused. Times are in microseconds. */
 
-import { defaultPolicy, panicLimit } from '../../core/correction-policy.ts';
+import { panicLimit } from '../../core/correction-policy.ts';
 import { describeAge, describeDuration } from '../../core/text/duration.ts';
 import type { ClusterClocks } from '../clock-agreement.ts';
 import { foreseeStep } from '../step-forecast.ts';
 import { describeRemedy, outlookOf } from './clock-agreement.ts';
 
 const longRepairUs = 60e6;
-/** The distance that a follower slews in that time. */
-const longSlewUs = (longRepairUs * defaultPolicy.follower) / 1e6;
 
 /** Takes the cluster as it was before the step. Returns `undefined` if the repair is short, or is up to a user's program. */
 export function describeRepair(cluster: ClusterClocks, name: string, byUs: number): string | undefined {
   const next = foreseeStep(cluster, name, byUs);
   if (next?.kind === 'may-step') return `${name} has just started, so it may correct this at once, with a step.`;
   if (next?.kind === 'may-spread')
-    return Math.abs(byUs) < longSlewUs
+    return Math.abs(byUs) < (longRepairUs * cluster.clockLimits.slewPpm) / 1e6
       ? undefined
       : 'Now no majority of the clocks agrees, so this jump may move the other clocks too.';
   if (next?.kind === 'stuck') {

@@ -16,8 +16,8 @@ import { acceptedVerdictsOf } from '../scenario/expected-verdicts.ts';
 import { type CheckResult, configOf, type Run, type Scenario } from '../scenario/scenario.ts';
 import { formatTimelineLine } from '../scenario/text.ts';
 
-/** The record needs no `firstRound`, because the event of each round names the rule that it used. */
-type Settings<Config> = Omit<Config, 'plant' | 'policy' | 'firstRound'>;
+/** The event of each round names the rule that it used, and `drifts` decides the policy and the retries. */
+type Settings<Config> = Omit<Config, 'plant' | 'policy' | 'firstRound' | 'retryAfter'>;
 
 /**
  * The configuration that the nodes were started with. Defaults are written out, because a later release may change
@@ -110,9 +110,9 @@ export function clusterConfigOf(
 }
 
 function settingsOf<Config extends object>(
-  config: Config & Partial<Record<'plant' | 'policy' | 'firstRound', unknown>>,
+  config: Config & Partial<Record<'plant' | 'policy' | 'firstRound' | 'retryAfter', unknown>>,
 ): Settings<Config> {
-  const { plant, policy, firstRound, ...settings } = config;
+  const { plant, policy, firstRound, retryAfter, ...settings } = config;
   return settings;
 }
 

@@ -47,6 +47,8 @@ export interface Config {
    * See `safeguards/repeats.ts`.
    */
   readonly repeatAbove?: Duration;
+  /** If set, a round whose readings could not be averaged is repeated this soon. Otherwise the period passes first. */
+  readonly retryAfter?: Duration;
   readonly average: Average;
   /**
    * What `gamma` does in a cluster's first round, in which no clock has been corrected, if no majority agrees. `usual`

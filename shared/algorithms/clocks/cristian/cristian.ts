@@ -26,7 +26,7 @@ import { readingEvents } from './events.ts';
 import { fittedMethod } from './fitted/method.ts';
 import type { Reply, Request } from './messages.ts';
 import { type ConfigWithMethod, paperMethod } from './method.ts';
-import { failReading, recordReading, withdrawBound } from './safeguards/adjust.ts';
+import { beginSpreading, failReading, recordReading, withdrawBound } from './safeguards/adjust.ts';
 import { withAdoption } from './safeguards/adopt.ts';
 import { handleDeposed, handleLeader } from './safeguards/leader-change.ts';
 import { addSample, ignoreMessage, noteSample, rejectReply } from './safeguards/samples.ts';
@@ -170,6 +170,7 @@ function adjustClock(config: ConfigWithMethod, before: State, reading: CurrentRe
       }),
       { kind: 'adjust-clock', adjustment: withFrequency(adjustment, conclusion.frequency, now) },
       ...statusChange(state.sync, next.sync),
+      ...beginSpreading(config, state, next),
       { kind: 'set-timer', timer: 'cristian.silence', after: (3 * config.period) as Duration },
     ],
   };

@@ -37,6 +37,8 @@ export interface Config extends Assumptions {
   readonly attempts: number;
   /** Samples with a longer round trip are not used (Cristian's 2U). */
   readonly acceptWithin: Duration;
+  /** If set, the next reading begins this soon after one that gave no time, or no rate. Otherwise the period passes first. */
+  readonly retryAfter?: Duration;
   readonly policy: CorrectionPolicy;
   /** The error bound is withdrawn after this long without a sample. */
   readonly voidAfter: Duration;

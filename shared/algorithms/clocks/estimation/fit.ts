@@ -1,5 +1,6 @@
 /** Estimates another node's raw clock from a line fitted to the exchanges with that node. */
-import type { Ppm, RawTime } from '../../../core/time.ts';
+import { type CorrectionPolicy, rateScaleOf } from '../../../core/correction-policy.ts';
+import { type Duration, type Ppm, ppm, type RawTime } from '../../../core/time.ts';
 import type { DisciplineDescriptor, FittedLine } from '../disciplines/descriptor.ts';
 import { aheadAt, type Prediction, withHoldover } from '../holdover.ts';
 import { ageBounds, type OffsetBounds } from './offset-bounds.ts';
@@ -20,9 +21,25 @@ interface FitEstimate {
   readonly ahead: number;
 }
 
-/** Fits a line to the recent exchanges. Returns `undefined` if they give none. */
-export function fitLine(discipline: DisciplineDescriptor, { exchanges, expected }: Track): FittedLine | undefined {
-  return isNonEmpty(exchanges) ? ifFinite(discipline.fit(exchanges, expected)) : undefined;
+/**
+ * Fits a line to the recent exchanges. Returns `undefined` if they give none.
+ *
+ * The disciplines expect the rates of a real quartz. If the policy allows rates that are k times larger, the offsets are
+ * divided by k for the fit, and its result is multiplied by k.
+ */
+export function fitLine(
+  discipline: DisciplineDescriptor,
+  { exchanges, expected }: Track,
+  policy: CorrectionPolicy,
+): FittedLine | undefined {
+  const k = rateScaleOf(policy);
+  const scaled =
+    k === 1
+      ? exchanges
+      : exchanges.map((e) => ({ ...e, high: (e.high / k) as Duration, low: (e.low / k) as Duration }));
+  if (!isNonEmpty(scaled)) return undefined;
+  const line = discipline.fit(scaled, ppm(expected / k));
+  return ifFinite({ ...line, ahead: line.ahead * k, rate: ppm(line.rate * k), margin: line.margin * k });
 }
 const ifFinite = (line: FittedLine): FittedLine | undefined =>
   Number.isFinite(line.ahead + line.rate + line.margin) ? line : undefined;

@@ -10,6 +10,7 @@ import {
   type Evidence,
   evidenceOf,
   holdoverOf,
+  keepsTime,
   medianEstimate,
   ownEstimate,
   remoteEstimate,
@@ -21,7 +22,7 @@ import type { CoordinatorHoldover, TrackedPeer } from './types.ts';
 
 /** Returns `undefined` unless this node is the new coordinator. */
 export function beginHoldover(config: Config, sync: SyncState, now: Reading): CoordinatorHoldover | undefined {
-  const since = sync.corrected?.in;
+  const since = keepsTime(config.policy, now.frequency) ? sync.corrected?.in : undefined;
   const own = holdoverOf(sync, { period: config.period, perPeriod: config.probes }, now);
   return sync.leading ? { began: now.raw, own: own && since && { ...own, since } } : undefined;
 }

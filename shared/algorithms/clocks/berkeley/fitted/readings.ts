@@ -8,7 +8,7 @@ import { evaluateFit, fitLine } from '../../estimation/fit.ts';
 import { exchangeOf, maxTargetError, targetAt, targetClockOf } from '../../estimation/remote-target.ts';
 import { ageSteadyBounds, rateRangeOf } from '../../estimation/steady-rates.ts';
 import { addExchange, emptyTrack } from '../../estimation/track.ts';
-import { isHoldoverOver } from '../../holdover.ts';
+import { isHoldoverOver, keepsTime } from '../../holdover.ts';
 import { targetOf } from '../../sync-state.ts';
 import type { Report } from '../messages.ts';
 import type { Measurement } from '../method.ts';
@@ -41,7 +41,8 @@ export function trackReport(
   const isFirst = before === undefined || before.round !== report.round;
   const after = addExchange(track, exchangeOf(report, departed, now.raw, none), config.rho);
   const target = targetClockOf(report);
-  const held = before === undefined && report.inStep !== null ? { clock: target, since: report.inStep } : before?.held;
+  const since = keepsTime(config.policy, report.frequency) ? report.inStep : null;
+  const held = before === undefined && since !== null ? { clock: target, since } : before?.held;
   return {
     track: after,
     target,
@@ -57,7 +58,7 @@ export function trackReport(
 /** For each peer that reported in this round, estimates the offset of its target clock from the coordinator's. */
 export function readPeers(config: Config, discipline: DisciplineDescriptor, state: State, now: Reading): Measurement {
   const measured = [...state.followed].flatMap(([of, peer]) => {
-    const line = peer.round === state.round ? fitLine(discipline, peer.track) : undefined;
+    const line = peer.round === state.round ? fitLine(discipline, peer.track, config.policy) : undefined;
     return line === undefined ? [] : [{ of, peer, line }];
   });
   const held = groupClock(config, state, measured, now);

@@ -3,7 +3,14 @@
  * rely.
  */
 
-import { type Adjustment, type NodeId, peers, type Reading, type Step } from '../../../../core/protocol.ts';
+import {
+  type Adjustment,
+  type Effect,
+  type NodeId,
+  peers,
+  type Reading,
+  type Step,
+} from '../../../../core/protocol.ts';
 import { withEntry } from '../../../../core/sets.ts';
 import { type Duration, minus, none, type Ppm, ppm, sum } from '../../../../core/time.ts';
 import { planCorrection } from '../../correction.ts';
@@ -23,6 +30,7 @@ import {
   typicalError,
 } from '../types.ts';
 import { hasCorrectedPeer, reportedStatusOf } from './eligibility.ts';
+import { maxRefusals, membersAreMissing } from './missing-members.ts';
 import { compareReports, updateTrusts } from './outliers.ts';
 import { hasJumpedSince, instantOf, isFrozenSince, timeSince } from './stopwatch.ts';
 
@@ -172,8 +180,16 @@ export function refuseRound(config: Config, state: State, reason: string, now: R
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'emit', event: { kind: 'berkeley.round-refused', round: state.round, reason } },
+      ...retryRound(config, state, reason),
       ...hastenSlew(config, state.sync.slewLimit, now),
       ...statusChange(state.sync, sync),
     ],
   };
+}
+
+/** A member that has not answered needs time, and lasting refusals must not flood the links. */
+function retryRound({ retryAfter }: Config, { refusals }: State, reason: string): readonly Effect<Berkeley>[] {
+  const awaitsPeers = reason === noPeerAnswered || reason === membersAreMissing;
+  if (retryAfter === undefined || awaitsPeers || refusals >= maxRefusals) return [];
+  return [{ kind: 'set-timer', timer: 'berkeley.round', after: retryAfter }];
 }

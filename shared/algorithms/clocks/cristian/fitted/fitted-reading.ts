@@ -125,7 +125,7 @@ export function concludeFromFit(
   now: Reading,
 ): Conclusion {
   const { track, holdover } = state;
-  const measured = track && fitLine(discipline, track);
+  const measured = track && fitLine(discipline, track, config.policy);
   if (track === undefined || measured === undefined)
     return { kind: 'contradiction', why: 'the last exchange contradicts itself' };
   // A leader with only a few corrections is still learning the group's time. A leader with none defines the group's

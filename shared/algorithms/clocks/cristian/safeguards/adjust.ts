@@ -1,6 +1,8 @@
 /** The client's state after a reading: a new error bound, or the reason for a failure. */
-import type { NodeId, Step } from '../../../../core/protocol.ts';
+
+import type { Effect, NodeId, Step } from '../../../../core/protocol.ts';
 import { acceptSample, markDisrupted, recordCorrection, statusChange } from '../../sync-state.ts';
+import type { ConfigWithMethod } from '../method.ts';
 import type { Cristian, Event, State } from '../types.ts';
 import type { AcceptedReading, Contradiction } from './reading.ts';
 
@@ -35,3 +37,15 @@ export const failReading = (
     { kind: 'emit', event: { kind: 'cristian.failed', reason, of } },
   ],
 });
+
+/** A first fitted reading knows no rate yet, and a spread one takes a period. So with large drifts no period may pass between them. */
+export function beginSpreading(
+  { method, retryAfter }: ConfigWithMethod,
+  before: State,
+  after: State,
+): readonly Effect<Cristian>[] {
+  const isFirst = method.requestSpacing(before) === undefined && method.requestSpacing(after) !== undefined;
+  return isFirst && retryAfter !== undefined
+    ? [{ kind: 'set-timer', timer: 'cristian.reading', after: retryAfter }]
+    : [];
+}

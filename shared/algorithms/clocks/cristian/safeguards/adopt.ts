@@ -155,7 +155,7 @@ function finishReading(config: ConfigWithMethod, state: State, adoption: Adoptio
   const [first] = sources;
   if (first === undefined) return endAdoption(state, now);
   const estimates = sources.flatMap(([, { clock, track }]) => {
-    const line = fitLine(discipline, track);
+    const line = fitLine(discipline, track, policy);
     if (line === undefined) return [];
     // A few slow replies can tilt the line far beyond the bounds that the earlier replies guarantee.
     const { ahead } = evaluateFit(discipline, line, track, now.raw, rho);

@@ -68,7 +68,9 @@ export function handleUnsynchronisedReply(
 ): Step<Cristian> {
   const next = applyTerm(config, state, from, term, now);
   const after = failReading({ ...next, exchanges: undefined }, 'server-not-synchronized', from);
-  return { state: after.state, effects: [...after.effects, ...statusChange(state.sync, next.sync)] };
+  const { retryAfter: wait } = config;
+  const retry = wait === undefined ? [] : [{ kind: 'set-timer', timer: 'cristian.reading', after: wait } as const];
+  return { state: after.state, effects: [...after.effects, ...retry, ...statusChange(state.sync, next.sync)] };
 }
 
 /** Resets the measurements if `term` is newer than the current one. */
