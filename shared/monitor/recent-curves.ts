@@ -1,6 +1,5 @@
 /**
- * Retains the last minute of chart data for browsers that connect later. Without it, users would miss the most
- * instructive part: the clocks converge in the first few seconds after the start.
+ * Retains the last minute of chart data for browsers that connect later, so that their chart is full at once.
  */
 
 import type { CurvePoints, NodeView, PastFrame, StateView } from './frames/live-frames.ts';
@@ -12,7 +11,13 @@ export interface CurveSample {
   readonly points: readonly CurvePoints[];
 }
 
-const noPoints: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null, driftPpm: null };
+const noPoints: CurvePoints = {
+  errorUs: null,
+  deviationUs: null,
+  boundUs: null,
+  driftPpm: null,
+  earlyCorrections: null,
+};
 
 /** A node that is down has no values. A node without an estimate has no deviation. */
 function pointsOf(node: NodeView): CurvePoints {
@@ -23,6 +28,7 @@ function pointsOf(node: NodeView): CurvePoints {
     deviationUs: estimate === null || truth === null ? null : truth - estimate,
     boundUs,
     driftPpm: driftPpm && Math.round(10 * driftPpm) / 10,
+    earlyCorrections: node.clock.earlyCorrections ?? null,
   };
 }
 
@@ -34,7 +40,7 @@ export const sampleOf = ({ atUs, state }: { readonly atUs: number; readonly stat
 
 const retentionUs = 60_000_000;
 /**
- * The maximum number of points (four numbers each) to send. For a large cluster, only every second or third sample is
+ * The maximum number of points (five numbers each) to send. For a large cluster, only every second or third sample is
  * sent.
  */
 const maxPoints = 9_600;
@@ -67,6 +73,7 @@ export class RecentCurves {
         deviationUs: column(i, 'deviationUs'),
         boundUs: column(i, 'boundUs'),
         driftPpm: column(i, 'driftPpm'),
+        earlyCorrections: column(i, 'earlyCorrections'),
       })),
     };
   }

@@ -102,7 +102,7 @@ describe('a clock that jumps 3 ms ahead', () => {
 
 it('charts a clock above zero if it is further ahead than its node believes', () => {
   const store = new Store();
-  const past = { errorUs: [0], deviationUs: [2_000], boundUs: [5_000], driftPpm: [0] };
+  const past = { errorUs: [0], deviationUs: [2_000], boundUs: [5_000], driftPpm: [0], earlyCorrections: [null] };
   store.apply(hello, 0);
   store.apply({ v: 1, seq: 1, type: 'past', atUs: [900_000], nodes: [past, past], setups: [] }, 0);
   store.apply(

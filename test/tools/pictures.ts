@@ -77,6 +77,10 @@ const waitForWin = (winner: string, ageS: number): Promise<void> =>
     .getByText(new RegExp(`^${ageS}.s ago`))
     .waitFor();
 
+/** Waits until the Overview's chart has that many seconds of teeth. */
+const waitForStartAge = (ageS: number): Promise<void> =>
+  page.getByText(new RegExp(`^The cluster started ${ageS}.s ago`)).waitFor();
+
 async function waitForEntries(lab: Lab, min: number): Promise<void> {
   while (((await lab.state()).mutex?.entries ?? 0) < min) await page.waitForTimeout(500);
 }
@@ -84,28 +88,34 @@ async function waitForEntries(lab: Lab, min: number): Promise<void> {
 const heading = (name: string | RegExp) => page.getByRole('heading', { name }).waitFor();
 
 async function overview(lab: Lab): Promise<void> {
-  await heading(/^The clocks agree/);
+  await heading(/^The members agree/);
+  await waitForStartAge(30);
   await waitForEntries(lab, 20);
   await button('Kill the leader').click();
-  await waitForWin('sols', 3);
+  await waitForWin('sols', 9);
   await screenshot('overview', [...phones, ...screens]);
   await button('Restart master').click();
   await heading('master is the leader');
   await show('Cluster');
 }
 
-async function clocksAtRest(): Promise<void> {
+/** A whole minute of teeth, which part in a partition and meet again. */
+async function clocks(lab: Lab): Promise<void> {
   await show('Clocks');
-  await page.getByText('have learned their rates').waitFor({ timeout: 300_000 });
+  await heading(/^Round 5:/);
+  await lab.command('partition', 'kmc,tapmi/mit,sols,master,mobile,laptop,ledger', '15s');
+  await page.locator('.minute-chart .change', { hasText: 'heal' }).waitFor();
+  await page.locator('.minute-chart .change', { hasText: 'The cluster started' }).waitFor({ state: 'detached' });
+  await heading(/^The members agree/);
   await screenshot('clocks-at-rest', [...phones, ...screens]);
 }
 
 async function firstButtons(lab: Lab): Promise<void> {
-  await heading(/^The clocks agree/);
+  await heading(/^The members agree/);
   await waitForEntries(lab, 25);
   await button('Scramble the clocks').click();
   await heading(/^The clocks are converging/);
-  await heading(/^The clocks agree/);
+  await heading(/^The members agree/);
   await button('Kill the leader').click();
   await waitForWin('sols', 3);
   await button('Restart master').click();
@@ -125,9 +135,6 @@ async function calm(lab: Lab): Promise<void> {
   await screenshot('own-seconds');
   await press('End');
   await page.getByText(/^All is well/).waitFor();
-  await show('Clocks');
-  await page.locator(':is(main, .pictures) > p.waiting').waitFor({ state: 'detached' });
-  await screenshot('clocks');
   await show('Cluster');
   // Wait until the start-up has scrolled out of the space-time diagram.
   await waitForEntries(lab, 40);
@@ -229,18 +236,18 @@ async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Pr
   }
 }
 
-/** The clocks come together, the leader is killed, and another is elected. */
+/** The rounds draw their teeth, the leader is killed, and another is elected and goes on with the rounds. */
 async function story(): Promise<void> {
-  await page.getByText(/^The cluster started 6.s ago/).waitFor();
+  await waitForStartAge(26);
   await button('Kill the leader').click();
-  await waitForWin('sols', 4);
+  await waitForWin('sols', 9);
 }
 
 async function inSite(): Promise<void> {
   const site = await serveSite();
   try {
     await page.goto(site.url);
-    await heading(/^The clocks are .* apart/);
+    await waitForStartAge(16);
     if (folder === undefined) return await recordAnimation(page, 'docs/pictures/story.gif', story);
     await screenshot('home', [...phones, ...screens]);
     await page.goto('about:blank');
@@ -261,7 +268,7 @@ try {
   if (only === 'first-buttons') await inCluster(firstButtons);
   else {
     await inCluster(overview, ...(folder === undefined ? [] : [calm, cone, election, split]));
-    await inCluster(clocksAtRest);
+    await inCluster(clocks);
     await inSite();
     Object.assign(process.env, crowded);
     if (folder !== undefined) await inCluster(crowd);

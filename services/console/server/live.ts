@@ -88,6 +88,8 @@ interface Viewer {
   blocks: JournalUpdate[];
   /** The number of turns per second in which the viewer gets an update. */
   hz: number;
+  /** The turn in which it last got the curves. They are large, so it gets them at most once a second. */
+  pastTurn: number;
   /** Whether the viewer may send commands. */
   isOperator: boolean;
   malformed: number;
@@ -173,6 +175,7 @@ export function serveLive({
       journal: undefined,
       blocks: [],
       hz: viewersHz,
+      pastTurn: 0,
       isOperator: false,
       malformed: 0,
       allowance: framesPerSecond,
@@ -201,8 +204,23 @@ export function serveLive({
     if (!viewer.admitted) admit(viewer, frame);
     else if (frame?.type === 'resume') resume(viewer, frame);
     else if (frame?.type === 'want') viewer.messagesUs = frame.messagesSinceUs;
-    else if (frame?.type === 'rate') viewer.hz = Math.min(frame.hz, maxHz(viewer));
+    else if (frame?.type === 'rate') setRate(viewer, Math.min(frame.hz, maxHz(viewer)));
     else if (frame === undefined) rejectFrame(viewer);
+  }
+
+  /** A page that was hidden has too few samples for its chart, so it gets the last minute again. */
+  function setRate(viewer: Viewer, hz: number): void {
+    const isFaster = hz > viewer.hz;
+    viewer.hz = hz;
+    if (!isFaster || turn - viewer.pastTurn < turnsPerSecond) return;
+    send(viewer);
+    addPast(viewer);
+    send(viewer);
+  }
+
+  function addPast(viewer: Viewer): void {
+    viewer.pastTurn = turn;
+    viewer.unsent.push(encodeShared('past', () => ({ type: 'past', ...monitor.recentCurves.frame() })));
   }
 
   /**
@@ -235,7 +253,7 @@ export function serveLive({
     viewer.unsent.push(helloFrame(viewer.isOperator));
     send(viewer);
     // The past has a message of its own, so that it is compressed once for all.
-    viewer.unsent.push(encodeShared('past', () => ({ type: 'past', ...monitor.recentCurves.frame() })));
+    addPast(viewer);
     if (frame.backlog === true) addBacklog(viewer);
     if (frame.journal === true) viewer.journal = new JournalReader();
     sendJournal(viewer);

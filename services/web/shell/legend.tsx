@@ -46,9 +46,9 @@ export const Legend = () => (
       page knows the true time; the nodes do not.
     </p>
     <p>
-      The Overview draws one line for each clock: the further a line is from 0, the larger that clock’s error. The
-      leader is the large node with the crown, and a line joins it to each node that follows it. The other views, and{' '}
-      <em>More</em>, have the details and all faults.
+      The Overview draws one line for each clock: its offset from true time in the last minute. The lines drift apart,
+      and each round pulls them together. The leader is the large node with the crown, and a line joins it to each node
+      that follows it. The other views, and <em>More</em>, have the details and all faults.
     </p>
     <dl>
       {(['error', 'offset', 'true offset', 'error bound', 'spread', 'drift'] as const).map((name) => (

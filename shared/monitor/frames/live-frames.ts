@@ -312,6 +312,8 @@ export interface CurvePoints {
   readonly boundUs: number | null;
   /** The drift of the raw clock, to one decimal. */
   readonly driftPpm: number | null;
+  /** As in `ClockRecord`. It is 0 until the node's first correction. */
+  readonly earlyCorrections: number | null;
 }
 
 export type PastCurves = Readonly<Record<keyof CurvePoints, readonly (number | null)[]>>;

@@ -34,7 +34,7 @@ export async function followChapterOne(url: string, name: string): Promise<void>
     process.env.SCREENSHOTS && page.screenshot({ path: join(process.env.SCREENSHOTS, `${name}-${step}.png`) });
 
   await page.goto(url);
-  await heading(/^The clocks agree/);
+  await heading(/^The members agree/);
   await heading('master is the leader');
   await button('Scramble the clocks').click();
   await heading(/^The clocks are .* apart$/);

@@ -86,6 +86,16 @@ describe('a viewer', () => {
     expect(viewer.frames[1]).toMatchObject({ atUs, nodes: { length: 4, 0: { errorUs: { length: atUs.length } } } });
   });
 
+  it('receives the last minute again when it is no longer hidden', async () => {
+    const viewer = await admitViewer();
+    const countPasts = () => viewer.frames.filter(({ type }) => type === 'past').length;
+    viewer.send({ type: 'rate', hz: 1 });
+    for (let turn = 1; turn <= 10; turn += 1) advanceTo(turn * 100_000);
+    viewer.send({ type: 'rate', hz: 4 });
+    await expect.poll(countPasts).toBe(2);
+    expect(viewer.frames.findLast(({ type }) => type === 'past').atUs.at(-1)).toBe(1_000_000);
+  });
+
   it('cannot resume from a position in the epoch of another console', async () => {
     for (let i = 0; i < 10; i += 1) fakeNodes.kmc?.event('clock.status', { n: i });
     const viewer = await admitViewer();

@@ -95,7 +95,7 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
   });
 
   it.each([
-    ['clocks', [':is(.picture-round, .picture-drift)', '.picture-clocks']],
+    ['clocks', ['.picture-round', '.picture-clocks']],
     ['elections', ['.picture-election', '.picture-leaders', '.picture-counts']],
     ['lock', ['.picture-entry', '.picture-queue']],
   ] as const)('the view %s shows its diagram and its numbers above the fold', async (view, panels) => {

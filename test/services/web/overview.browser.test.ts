@@ -9,7 +9,7 @@ const headingsOfSteps = (page: Page) => page.locator('.step-diagram .heading').a
 
 it('kills the leader from the keyboard, and draws the timeouts and then the election', async () => {
   const { page } = await visit();
-  await heading(page, /^The clocks agree within/);
+  await heading(page, /^The members agree within/);
   await heading(page, 'master is the leader');
   await page.getByText('Kill the leader to see an election here').waitFor();
   await expectOneScreen(page);

@@ -5,7 +5,7 @@ import { showView } from '../../helpers/browser/navigation.ts';
 import { expectOneScreen, heading, press, visit } from '../../helpers/browser/overview.ts';
 import { findTextFaults } from '../../helpers/browser/text-faults.ts';
 
-it('shows the start and the election to a viewer who comes eleven minutes late, and says why the buttons are off', async () => {
+it('shows the last minute and the election to a viewer who comes eleven minutes late, and says why the buttons are off', async () => {
   const { lab, page } = await visit(
     { mutex: undefined, timeline: [{ at: 5e6, verb: 'kill', node: 'master' }] },
     665,
@@ -16,24 +16,16 @@ it('shows the start and the election to a viewer who comes eleven minutes late, 
     .locator('.picture-election')
     .getByText(/^11.min ago$/)
     .waitFor();
-  await page.getByText(/They started 980.ms apart/).waitFor();
-  expect(
-    (await page.locator('.picture-clocks .name').allTextContents()).map((text) => text.replace(/\s/g, ' ')),
-  ).toEqual([
-    'kmc was +480 ms',
-    'laptop was +290 ms',
-    'tapmi was +210 ms',
-    'master was +30 ms',
-    'sols was −240 ms',
-    'mobile was −350 ms',
-    'mit was −500 ms',
-  ]);
+  await heading(page, /^The members agree within/);
+  expect((await page.locator('.picture-clocks .name').allTextContents()).sort()).toEqual(
+    'kmc laptop mit mobile sols tapmi'.split(' '),
+  );
   expect(
     await page
       .getByRole('table', { name: /Current offsets from sols/ })
       .getByRole('row', { name: 'kmc' })
       .textContent(),
-  ).toMatch(/^kmc[+−]?0[.\d]*\sms$/);
+  ).toMatch(/^kmc[+−]?[.\d]+\sms$/);
   expect(await page.locator('main').textContent()).not.toMatch(/npx|docker|click it/);
   await page.getByText(/The buttons are disabled because this page has no token/).waitFor();
   expect(await page.locator('.command').evaluateAll((all) => all.map((one) => one.ariaDisabled))).toEqual([

@@ -54,7 +54,7 @@ async function waitForChange(page: Page, selector: string): Promise<void> {
   await expect.poll(text, longTimeout).not.toBe(await text());
 }
 
-const clocksAgree = (page: Page) => page.getByRole('heading', { name: /^The clocks agree within/ }).waitFor();
+const clocksAgree = (page: Page) => page.getByRole('heading', { name: /^The members agree within/ }).waitFor();
 const openDetails = (page: Page) => page.getByRole('button', { name: /^Details/ }).click();
 
 beforeAll(async () => {
@@ -69,10 +69,6 @@ describe('the web UI', () => {
   let page: Page;
   beforeAll(async () => {
     page = await open();
-    // On a slow machine, the clocks come to rest during these tests.
-    await page.addLocatorHandler(page.locator('.picture-drift'), (picture) =>
-      picture.getByRole('button', { name: 'Show the last major correction' }).click(),
-    );
   });
   afterAll(() => page.close());
 
@@ -87,17 +83,19 @@ describe('the web UI', () => {
     await page.getByText('No problems with the clocks.').waitFor();
   });
 
-  it('shows the initial convergence in a page that is opened later', async () => {
+  it('draws what happened before it was opened', async () => {
     const at = async () => (await lab.state()).nodes[0]?.clock.clockUs ?? 0;
     const synchronized = await at();
-    await expect.poll(async () => (await at()) - synchronized, longTimeout).toBeGreaterThan(5_000_000);
+    await expect.poll(async () => (await at()) - synchronized, longTimeout).toBeGreaterThan(12_000_000);
     const late = await openForTest({}, undefined, 'home');
-    const label = await late
-      .getByRole('img', { name: /^Each clock’s offset from true time/ })
-      .getAttribute('aria-label');
-    expect(label).toMatch(/−[345]\d\d\sms/);
-    expect(label).toMatch(/\+[345]\d\d\sms/);
     await clocksAgree(late);
+    // The time axis covers at most a minute, so twelve seconds are a fifth of it.
+    const widthOf = (selector: string) =>
+      late
+        .locator(selector)
+        .first()
+        .evaluate((path: SVGPathElement) => path.getBBox().width);
+    expect((await widthOf('.minute-chart .curve')) / (await widthOf('.minute-chart .grid'))).toBeGreaterThan(0.19);
   });
 
   it('moves the token from the URL to session storage', async () => {
@@ -107,9 +105,7 @@ describe('the web UI', () => {
 
   it('draws a curve for every clock, a round, an exchange, and the error bound of the selected clock', async () => {
     expect(await page.locator('.picture-clocks .curve').count()).toBe(clocks.length);
-    // The chart is redrawn all the time, and an element that has just been replaced has no box.
-    const chart = page.locator('.picture-clocks .drawing svg');
-    await expect.poll(async () => (await chart.boundingBox())?.height).toBeGreaterThan(150);
+    expect((await page.locator('.minute-chart').boundingBox())?.height).toBeGreaterThan(150);
     await page.getByRole('heading', { name: /^Round \d+: master adjusted/ }).waitFor();
     await page.locator('.arithmetic', { hasText: /kmc: .* − .* = / }).waitFor();
     await page.getByRole('button', { name: 'Show Cristian' }).click();

@@ -21,7 +21,7 @@ const photograph = (page, name) =>
 async function waitUntilRepaired(lab, page) {
   await showView(page, 'Overview');
   // A clock that was frozen needs twenty seconds for each second that it has lost.
-  const agree = page.getByRole('heading', { name: /^The clocks agree/ });
+  const agree = page.getByRole('heading', { name: /^The members agree/ });
   await expect
     .poll(
       () => {

@@ -124,8 +124,8 @@ describe('the simulation in the browser', () => {
 describe('the site', () => {
   it('opens with the Overview, in which the clocks come together and a visitor kills the leader', async () => {
     const page = await open();
-    await page.getByText(/They started 98\d.ms apart/).waitFor();
-    await page.getByRole('heading', { name: /^The clocks agree/ }).waitFor();
+    await page.getByText(/about 100 times a real quartz/).waitFor();
+    await page.getByRole('heading', { name: /^The members agree/ }).waitFor();
     expect(await seriousViolationsOn(page)).toEqual([]);
     await page.getByRole('button', { name: 'Kill the leader' }).click();
     await page.getByRole('heading', { name: 'sols is the leader' }).waitFor();

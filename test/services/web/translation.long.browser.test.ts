@@ -42,7 +42,7 @@ async function pressButtons(lab, page) {
   // A page knows less about a round from before it was opened, so both pages must see a new one.
   wait(3);
   for (const [button, during, after] of [
-    [/^Scramble/i, /apart/i, /^The clocks agree/i],
+    [/^Scramble/i, /apart/i, /^The members agree/i],
     [/^Kill the leader$/i, /^(There is no|sols is the) leader$/i, /sols won/i],
     [/^Restart master$/i, /^master is the leader$/i, /master won/i],
   ]) {

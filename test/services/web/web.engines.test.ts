@@ -44,7 +44,7 @@ describe.each([
     await page.click('button', 'Kill the leader');
     await page.textOf('h2', 'sols is the leader');
     await expect.poll(() => page.textOf('h2', 'Last election')).toContain('sols won');
-    await page.textOf('h2', 'The clocks agree');
+    await page.textOf('h2', 'The members agree');
   });
 
   it('steps through an election, and returns the focus to its button', async () => {

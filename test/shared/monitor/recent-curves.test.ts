@@ -46,7 +46,13 @@ describe('the recent curves of a monitor', () => {
       [0, 0],
       [-350_000, -350_000],
     ]);
-    expect(nodes[0]).toEqual({ errorUs: [700, 0], deviationUs: [0, 40], boundUs: [1_000, 900], driftPpm: [0, 0] });
+    expect(nodes[0]).toEqual({
+      errorUs: [700, 0],
+      deviationUs: [0, 40],
+      boundUs: [1_000, 900],
+      driftPpm: [0, 0],
+      earlyCorrections: [null, null],
+    });
   });
 
   it('have gaps where a node was down or had no error bound', () => {
@@ -62,8 +68,15 @@ describe('the recent curves of a monitor', () => {
       deviationUs: [0, null],
       boundUs: [1_000, null],
       driftPpm: [0, null],
+      earlyCorrections: [null, null],
     });
-    expect(nodes[1]).toEqual({ errorUs: [0, 0], deviationUs: [null, null], boundUs: [null, null], driftPpm: [0, 0] });
+    expect(nodes[1]).toEqual({
+      errorUs: [0, 0],
+      deviationUs: [null, null],
+      boundUs: [null, null],
+      driftPpm: [0, 0],
+      earlyCorrections: [null, null],
+    });
   });
 
   it('have no instant twice, even if the snapshot does not advance', () => {

@@ -207,6 +207,38 @@ export function switchCommand(
   return { verb: 'switch', args, summary: `Switched ${describeSettings(args, 'to')}`, guarded: 'always', undo };
 }
 
+/** A switch of one setting, and the switch that undoes it. */
+const settingCommand = (arg: string, summary: string, undoArg: string, undoSummary: string): OperatorCommand => ({
+  verb: 'switch',
+  args: [arg],
+  summary,
+  guarded: 'always',
+  undo: { label: 'Undo', command: { verb: 'switch', args: [undoArg], summary: undoSummary } },
+});
+
+export const periodCommand = (periodUs: number, beforeUs: number): OperatorCommand =>
+  settingCommand(
+    `period=${periodUs / 1e6}s`,
+    `The clocks are now corrected every ${periodUs / 1e6} s`,
+    `period=${beforeUs / 1e6}s`,
+    `The clocks are corrected every ${beforeUs / 1e6} s again`,
+  );
+
+const onOrOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
+const describeSync = (isOn: boolean): string => `The synchronisation was ${isOn ? 'resumed' : 'stopped'}`;
+
+export const syncCommand = (isOn: boolean): OperatorCommand =>
+  settingCommand(`sync=${onOrOff(isOn)}`, describeSync(isOn), `sync=${onOrOff(!isOn)}`, describeSync(!isOn));
+
+/** Several disciplines correct the rate, so Undo names the one that ran before. */
+export const rateCorrectionCommand = (isOn: boolean, disciplineBefore: string): OperatorCommand =>
+  settingCommand(
+    `rate-correction=${onOrOff(isOn)}`,
+    isOn ? 'Rate correction is on: the nodes also correct their drift' : 'Rate correction is off',
+    `discipline=${disciplineBefore}`,
+    `Rate correction is ${onOrOff(!isOn)} again`,
+  );
+
 /** The fault of a node that is paused or stalled stays listed, and ends when that node runs again. */
 export const calmCommand: OperatorCommand = { verb: 'calm', args: [], summary: 'Undoing all faults' };
 const undoAllFaults: OperatorCommand['undo'] = { label: 'Undo all', command: calmCommand };

@@ -21,11 +21,12 @@ export class Curves {
   addBacklog({ atUs: times, nodes }: PastFrame): void {
     const added = times.map((atUs, i) => ({
       atUs,
-      points: nodes.map(({ errorUs, deviationUs, boundUs, driftPpm }) => ({
+      points: nodes.map(({ errorUs, deviationUs, boundUs, driftPpm, earlyCorrections }) => ({
         errorUs: errorUs[i] ?? null,
         deviationUs: deviationUs[i] ?? null,
         boundUs: boundUs[i] ?? null,
         driftPpm: driftPpm[i] ?? null,
+        earlyCorrections: earlyCorrections[i] ?? null,
       })),
     }));
     const [firstUs = Number.POSITIVE_INFINITY] = times;

@@ -14,7 +14,7 @@ import type { CurvePoints, NodeView } from '../../../../shared/monitor/frames/li
 import { formatterFor } from '../../../../shared/monitor/steps/arithmetic.ts';
 import * as format from '../../../../shared/monitor/steps/format.ts';
 import { type FitResiduals, fitResidualsOf, type Rates, ratesOf } from '../../data/analysis/clock-statistics.ts';
-import { minuteUs } from '../../data/analysis/clocks-at-rest.ts';
+import { minuteUs } from '../../data/analysis/last-minute.ts';
 import { everyInterval } from '../../data/state/animation.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { stateWords } from '../../text/states.ts';

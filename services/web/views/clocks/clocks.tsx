@@ -1,30 +1,34 @@
-/** The Clocks view: the clocks over time, beside a correction with its arithmetic, or at rest beside their drift. */
+/** The Clocks view: the clocks over time, beside a correction with its arithmetic, or beside their drift. */
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { algorithmOf, recentUs } from '../../../../shared/monitor/journal/corrections.ts';
+import { algorithmOf } from '../../../../shared/monitor/journal/corrections.ts';
+import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { clocks, store } from '../../data/state/model.ts';
-import { ClockPicture } from '../overview/clocks.tsx';
+import { ClockPicture, useAtChartRate } from '../overview/clocks.tsx';
+import { KeyItem } from '../overview/key.tsx';
 import { useCoarseInstant } from '../overview/picture.tsx';
-import { useRest } from '../overview/use-last-minute.ts';
-import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
+import { useSteady } from '../part-view/use-steady.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
+import { ClockControls } from './controls.tsx';
 import { CorrectionPicture } from './correction-picture.tsx';
-import { findMainCorrection } from './corrections.ts';
+import { findDecision, findMainCorrection, isSameDecision, listDecisions } from './corrections.ts';
+import { DecisionMarkers } from './decision-markers.tsx';
 import { DriftPicture } from './drift-picture.tsx';
 import { correctionNameOf } from './drift-sentences.ts';
 import './clocks.css';
 
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;
+  if (state.setup?.sync === 'off') return 'No clock is corrected until you resume the synchronisation';
   const apart = outlookOf(judgeClocks(state))?.toString();
   if (apart !== undefined) return apart;
   const { length } = leadersOf(state);
@@ -67,9 +71,9 @@ export function Clocks() {
 }
 
 /** The algorithm whose corrections are shown at first, and the other one if members and devices differ. */
-function algorithmsOf(state: StateView, atUs: number): readonly [first: string, other: string] {
+function algorithmsOf(state: StateView, decisions: readonly Decision[]): readonly [first: string, other: string] {
   // Devices use Cristian's or Marzullo's algorithm, whichever the members run. Only their events say which.
-  const usesMarzullo = store.events.between(atUs - recentUs, atUs).some(({ kind }) => kind === 'marzullo.sampled');
+  const usesMarzullo = decisions.some(({ event }) => algorithmOf(event) === 'marzullo');
   const ofMembers = state.setup?.clock ?? '';
   if (usesMarzullo) return ['marzullo', ofMembers];
   const ofDevices = clocks.value.some(({ role }) => role === 'device') ? 'cristian' : ofMembers;
@@ -78,74 +82,126 @@ function algorithmsOf(state: StateView, atUs: number): readonly [first: string, 
     : [ofMembers, ofDevices];
 }
 
-/** What the second picture explains: the drift, the last correction, or the last large one. */
-type Subject = 'drift' | 'last' | 'large';
+/** A correction stays on the screen until one follows that is this much newer. Each round of the usual 5 s is shown. */
+const readableUs = 4_000_000;
+
+/** The latest correction of an algorithm, which changes no faster than one can read it. */
+function useLatest(state: StateView, algorithm: string, decisions: readonly Decision[]): Decision | undefined {
+  const atUs = useCoarseInstant();
+  const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
+  const apartUs = store.journal.lastAt('convergence', atUs)?.fromUs ?? 0;
+  return useSteady(
+    atUs,
+    (isLast) => ({
+      choice: `${algorithm} ${preferred} ${apartUs} ${state.leader}`,
+      // The exact playhead can be on a correction that is newer than the displayed numbers.
+      latest: findDecision(store, state, algorithm, atUs, { preferred, isLast }, isLast ? undefined : decisions),
+    }),
+    ({ choice, latest: next }, { choice: shownChoice, latest: shown }) =>
+      choice !== shownChoice ||
+      shown === undefined ||
+      next === undefined ||
+      shown.event.trueUs < apartUs ||
+      [shown.kind, next.kind].includes('refusal') ||
+      next.event.trueUs - shown.event.trueUs >= readableUs ||
+      (next.sizeUs > state.clockLimits.inSyncUs && next.sizeUs > 2 * shown.sizeUs),
+  ).latest;
+}
+
+/** A button that keeps the focus when it goes off. */
+const MoveButton = ({ move, children }: { readonly move: (() => void) | undefined; readonly children: string }) => (
+  <button type="button" aria-disabled={move === undefined} onClick={move}>
+    {children}
+  </button>
+);
 
 function Pictures({ state }: { readonly state: StateView }) {
   const atUs = useCoarseInstant();
-  const rest = useRest(atUs);
-  // The user's choice lasts until the next fault.
-  const chosen = useSignal<Subject | undefined>(undefined);
+  const decisions = useAtChartRate((toUs) => listDecisions(store, toUs));
+  /** What the second picture explains in place of the latest correction. */
+  const choice = useSignal<Decision | 'drift' | undefined>(undefined);
+  const chosen = typeof choice.value === 'object' && choice.value.event.trueUs <= atUs ? choice.value : undefined;
+  // A chosen correction stays until the next fault, or until the playhead goes back to before it.
   useLayoutEffect(() => {
-    if (rest === undefined) chosen.value = undefined;
-  }, [rest === undefined, store.journal.lastAt('convergence', atUs)?.fromUs, state.faults.at(-1)?.id]);
-  // Slow motion is for following the single corrections. A link or a step puts the playhead on one.
-  const isSlow = store.playback.speed.value < 1;
-  const [first, second] = algorithmsOf(state, atUs);
+    if (choice.peek() !== 'drift') choice.value = undefined;
+  }, [store.journal.lastAt('convergence', atUs)?.fromUs, state.faults.at(-1)?.id]);
+  if (typeof choice.peek() === 'object' && chosen === undefined) choice.value = undefined;
+
+  const [first, second] = algorithmsOf(state, decisions);
+  // A link or a step puts the playhead on a correction.
   const eventsAtPlayhead = store.playback.motion.value === 'still' ? store.events.between(atUs, atUs) : [];
   const atPlayhead = eventsAtPlayhead.map(algorithmOf).find((one) => one === first || one === second);
-  const subject = chosen.value ?? (rest === undefined || isSlow || atPlayhead ? 'last' : 'drift');
-
   const chosenAlgorithm = useSignal<string | undefined>(undefined);
-  const [algorithm, other] =
-    subject !== 'drift' && (chosenAlgorithm.value ?? atPlayhead) === second ? [second, first] : [first, second];
-  const main = findMainCorrection(store, algorithm, atUs);
-  const shown = subject === 'large' ? main : undefined;
+  const [algorithm, other] = (chosenAlgorithm.value ?? atPlayhead) === second ? [second, first] : [first, second];
+  const latest = useLatest(state, algorithm, decisions);
+  const shown = choice.value === 'drift' ? undefined : (chosen ?? latest);
+  const main = findMainCorrection(store, algorithm, atUs)?.correction;
 
-  const show = (next: Subject, ofAlgorithm: string): void => {
-    chosen.value = next;
-    chosenAlgorithm.value = ofAlgorithm;
-  };
-  const name = correctionNameOf(algorithm);
-  const link = (to: Subject, text: string) =>
-    to !== subject && (
-      <button type="button" class="link" onClick={() => show(to, algorithm)}>
-        {text}
-      </button>
-    );
-  const links = (
-    <p class="other-pictures">
-      {rest && link('drift', 'Show the drift')}
-      {link('last', `Show the last ${name}`)}
-      {main && link('large', 'Show the last major correction')}
-    </p>
+  // The members' corrections from before a switch can be chosen too.
+  const isOfMember = ({ event }: Decision): boolean =>
+    clocks.value.some(({ id, role }) => id === event.node && role === 'member');
+  const listed = decisions.filter(
+    (one) => algorithmOf(one.event) === algorithm || (algorithm === state.setup?.clock && isOfMember(one)),
   );
+  const index = listed.findIndex((one) => isSameDecision(one, shown));
+  const earlier = listed[index - 1];
+  const later = listed[index + 1];
+  const choose = (next: typeof choice.value) => () => {
+    choice.value = next;
+  };
+  const showOther = (): void => {
+    choice.value = undefined;
+    chosenAlgorithm.value = other;
+  };
+  const link = (next: typeof choice.value, text: string) => (
+    <button type="button" class="link" onClick={choose(next)}>
+      {text}
+    </button>
+  );
+  const mainLink = main && link(main, 'Show the last major correction');
   return (
     <>
       <ClockPicture
-        rest={shown ? undefined : rest}
-        shown={shown?.convergence}
-        choice={!store.hello.value?.hasIdleClocks && <AlgorithmChoice part="clock" />}
-      />
-      {rest && subject === 'drift' ? (
-        <DriftPicture state={state} rest={rest} algorithm={algorithm} large={main?.correction}>
-          {links}
+        overlay={(layout) => (
+          <DecisionMarkers layout={layout} decisions={listed} shown={shown} onChoose={(one) => choose(one)()} />
+        )}
+        overlayKey={
+          listed.length > 0 && <KeyItem sample="decision" text={`${correctionNameOf(algorithm)} (click one)`} />
+        }
+      >
+        <ClockControls />
+      </ClockPicture>
+      {choice.value === 'drift' ? (
+        <DriftPicture state={state} algorithm={algorithm} recent={listed.filter(({ kind }) => kind !== 'refusal')}>
+          <p class="other-pictures">
+            {link(undefined, `Show the last ${correctionNameOf(algorithm)}`)}
+            {mainLink}
+          </p>
         </DriftPicture>
       ) : (
         <CorrectionPicture
           state={state}
           algorithm={algorithm}
-          large={shown?.correction}
-          links={links}
-          isAtRest={rest !== undefined}
+          correction={shown}
+          isChosen={chosen !== undefined}
           button={
             other !== algorithm && (
-              <button type="button" onClick={() => show('last', other)}>
+              <button type="button" onClick={showOther}>
                 Show {titleOf(other)}
               </button>
             )
           }
-        />
+        >
+          <p class="other-pictures">
+            <span class="moves">
+              <MoveButton move={earlier && choose(earlier)}>Earlier</MoveButton>
+              <MoveButton move={later && choose(later)}>Later</MoveButton>
+              <MoveButton move={chosen && choose(undefined)}>Latest</MoveButton>
+            </span>
+            {link('drift', 'Show the drift')}
+            {mainLink}
+          </p>
+        </CorrectionPicture>
       )}
     </>
   );

@@ -8,15 +8,14 @@ import { minRangeUs } from '../../../../shared/monitor/steps/clocks/round.ts';
 import { formatSigned } from '../../../../shared/monitor/steps/format.ts';
 import type { OffsetPicture } from '../../../../shared/monitor/steps/pictures.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { minInSyncUs } from '../../../../shared/runtime/clock-limits.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
-import { haveCommonRate } from '../../data/analysis/clocks-at-rest.ts';
+import { haveCommonRate } from '../../data/analysis/clock-rates.ts';
 import { clocks, store } from '../../data/state/model.ts';
 import { Picture, useCoarseInstant } from '../overview/picture.tsx';
-import { useSteady } from '../part-view/use-steady.ts';
-import { findDecision, followsUnfinishedSlew, isLarge, isZeroRound } from './corrections.ts';
+import { followsUnfinishedSlew, isZeroRound } from './corrections.ts';
 import { explainAt, StepThroughCorrection } from './step-through.tsx';
 
 /** The clocks as they are, for a correction that has no readings to draw. */
@@ -29,22 +28,24 @@ function drawPresent(state: StateView): OffsetPicture {
   return { kind: 'offsets', reference, rows, minRangeUs };
 }
 
-/** Draws a clock at its goal when its slew has ended. */
-function withPresentSlews(picture: OffsetPicture, { nodes }: StateView): OffsetPicture {
+/** Draws a clock at its goal when its slew has ended. The present slews can only be those of the latest correction. */
+function withPresentSlews(picture: OffsetPicture, { nodes }: StateView, isLatest: boolean): OffsetPicture {
   const isSlewing = (label: string): boolean =>
-    isFar(nodes.find(({ name }) => name === label)?.clock.slew?.pendingUs ?? 0);
+    isLatest && Math.abs(nodes.find(({ name }) => name === label)?.clock.slew?.pendingUs ?? 0) > minInSyncUs;
   return { ...picture, rows: picture.rows.map((row) => ({ ...row, isUnderWay: isSlewing(row.label) })) };
 }
 
-/** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
-function describeContext(correction: Decision, state: StateView, apartUs: number, isAtRest: boolean): string {
+/** Relates a correction to the clocks as they are now. */
+function describeContext(correction: Decision, state: StateView, atUs: number): string {
   if (correction.kind === 'refusal') return '';
-  if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
-  const then = store.snapshots.at(correction.event.trueUs - 1)?.state ?? (isAtRest ? state : undefined);
+  const { trueUs } = correction.event;
+  if (trueUs < (store.journal.lastAt('convergence', atUs)?.fromUs ?? 0))
+    return 'This was before the clocks moved apart.';
+  const then = store.snapshots.at(trueUs - 1)?.state;
   if (then === undefined) return '';
   if (followsUnfinishedSlew(correction, then))
     return 'The adjustment allows for a correction that was still in progress.';
-  if (isLarge(correction) || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
+  if (correction.sizeUs > minInSyncUs || [then, state].some((one) => judgeClocks(one).kind !== 'agree')) return '';
   return haveCommonRate(then)
     ? 'Rate corrections keep the clocks in sync, so there is almost nothing to adjust.'
     : 'The clocks are in sync, so there is almost nothing to correct.';
@@ -58,37 +59,21 @@ const maxAdjustmentLines = 7;
 interface Props {
   readonly state: StateView;
   readonly algorithm: string;
-  /** The main correction of a convergence, if the user has asked for it. */
-  readonly large: Decision | undefined;
+  readonly correction: Decision | undefined;
+  /** Whether the user has chosen the correction. */
+  readonly isChosen: boolean;
   readonly button: ComponentChildren;
-  /** The links to the other pictures. A large correction that has just been made needs none. */
-  readonly links: ComponentChildren;
-  readonly isAtRest: boolean;
+  /** The links to the other corrections and pictures. */
+  readonly children: ComponentChildren;
 }
 
-export function CorrectionPicture({ state, algorithm, large, button, links, isAtRest }: Props) {
+export function CorrectionPicture({ state, algorithm, correction, isChosen, button, children }: Props) {
   const atUs = useCoarseInstant();
   const [box, { width }] = useSize<HTMLDivElement>();
-  const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
-  const apartUs = store.journal.lastAt('convergence', atUs)?.fromUs ?? 0;
-  const last = useSteady(
-    atUs,
-    (isLast) => ({
-      choice: `${algorithm} ${preferred} ${apartUs} ${state.leader}`,
-      correction: findDecision(store, state, algorithm, atUs, { preferred, isLast }),
-    }),
-    (next, shown) =>
-      next.choice !== shown.choice ||
-      shown.correction === undefined ||
-      shown.correction.event.trueUs < apartUs ||
-      shown.correction.kind === 'refusal' ||
-      next.correction?.kind === 'refusal' ||
-      (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
-  );
-  const correction = large ?? last.correction;
   const explanation = correction && explainAt(correction, atUs);
   const readings = explanation?.picture;
-  const picture = readings?.kind === 'offsets' ? withPresentSlews(readings, state) : (readings ?? drawPresent(state));
+  const picture =
+    readings?.kind === 'offsets' ? withPresentSlews(readings, state, !isChosen) : (readings ?? drawPresent(state));
   const key = readings === undefined ? 'These are the current true offsets.' : explanation?.key;
   // The picture of a selection has all its numbers.
   const working = correction?.kind === 'selection' ? [] : (explanation?.working ?? []);
@@ -96,13 +81,13 @@ export function CorrectionPicture({ state, algorithm, large, button, links, isAt
   const lines = rows > maxAdjustmentLines ? working.slice(0, 1) : working;
   const title = explanation
     ? `${explanation.subject}: ${explanation.outcome}`
-    : `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}recently`;
+    : `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}in the last minute`;
   return (
     <Picture
       name="round"
       title={title}
       ageUs={correction && atUs - correction.event.trueUs}
-      sentence={correction && describeContext(correction, state, apartUs, isAtRest)}
+      sentence={correction && describeContext(correction, state, atUs)}
       button={
         <div class="buttons">
           {button}
@@ -123,7 +108,7 @@ export function CorrectionPicture({ state, algorithm, large, button, links, isAt
         ))}
       </ul>
       <p class="key">{(picture.kind === 'diagram' || rows > 0) && key}</p>
-      {(isAtRest || large !== undefined || !isLarge(correction)) && links}
+      {children}
     </Picture>
   );
 }

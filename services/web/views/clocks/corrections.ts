@@ -9,24 +9,19 @@ import {
   recentUs,
 } from '../../../../shared/monitor/journal/corrections.ts';
 import type { Absence, Convergence, Correction, Decision } from '../../../../shared/monitor/journal/episodes.ts';
-import { frozenPpm, maxInSyncUs } from '../../../../shared/runtime/clock-agreement.ts';
-import { isFar } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
+import { minuteUs } from '../../data/analysis/last-minute.ts';
 import type { Store } from '../../data/state/store.ts';
 
-/** A large correction is shown for this long, and for longer while the clocks are still apart. */
-const lookBackUs = 30_000_000;
-/** Every client has made a correction within this time. */
-const turnUs = 5_000_000;
+/** The messages of a correction arrive within this time. */
+const deliveryUs = 5_000_000;
 
-export const isLarge = (decision: Decision | undefined): boolean => isFar(decision?.sizeUs ?? 0);
+export const isSameDecision = (a: Decision, b: Decision | undefined): boolean =>
+  a.event.trueUs === b?.event.trueUs && a.event.node === b.event.node;
 
-/** The decisions of the last seconds, oldest first. */
-export const listDecisions = (
-  { events }: Pick<Store, 'events'>,
-  algorithm: string,
-  atUs: number,
-): readonly Decision[] =>
-  decisionsIn(events.between(atUs - recentUs, atUs)).filter(({ event }) => algorithmOf(event) === algorithm);
+/** The decisions of the last minute, oldest first. The readings of the first can be older. */
+export const listDecisions = ({ events }: Pick<Store, 'events'>, atUs: number): readonly Decision[] =>
+  decisionsIn(events.between(atUs - minuteUs - recentUs, atUs)).filter(({ event }) => event.trueUs >= atUs - minuteUs);
 
 /** The main correction of the last convergence that has one of this algorithm, however old it is. */
 export function findMainCorrection(
@@ -43,28 +38,29 @@ export function findMainCorrection(
 }
 
 /**
- * Returns the last decision, unless a recent one was large. A node counts an adjustment that it has not finished as
- * done, so the corrections after a large one are tiny, and would not explain why the clocks still move. `isLast` asks
- * for the last one in any case. Of several small corrections, that of `preferred` is taken.
+ * Returns the last of the `decisions`, unless the clocks are still coming together. A node counts an adjustment that it
+ * has not finished as done, so the corrections after a large one would not explain why the clocks still move. `isLast`
+ * asks for the last one in any case. Of the clients' readings in the last two periods, that of `preferred` is taken.
  */
 export function findDecision(
   store: Pick<Store, 'events' | 'journal'>,
-  { nodes }: Pick<StateView, 'nodes'>,
+  { nodes, clockLimits }: Pick<StateView, 'nodes' | 'clockLimits'>,
   algorithm: string,
   atUs: number,
-  { preferred, isLast = false }: { readonly preferred?: number | undefined; readonly isLast?: boolean } = {},
+  options: { readonly preferred?: number | undefined; readonly isLast?: boolean } = {},
+  decisions = listDecisions(store, atUs),
 ): Decision | Correction | undefined {
-  const all = listDecisions(store, algorithm, atUs).filter(({ event }) =>
-    nodes.some(({ id, up }) => id === event.node && up),
+  const all = decisions.filter(
+    ({ event }) => algorithmOf(event) === algorithm && nodes.some(({ id, up }) => id === event.node && up),
   );
   const last = all.at(-1);
   if (last === undefined || last.event.kind === 'berkeley.round-refused') return last;
-  const main = isLast ? undefined : findMainCorrection(store, algorithm, atUs);
-  if (main !== undefined && main.convergence === store.journal.lastAt('convergence', atUs)) {
-    const isApart = (main.convergence.togetherUs ?? atUs) >= atUs;
-    if (isApart || atUs - main.correction.event.trueUs < lookBackUs) return main.correction;
-  }
-  return all.findLast(({ event }) => event.node === preferred && event.trueUs > last.event.trueUs - turnUs) ?? last;
+  const main = options.isLast ? undefined : findMainCorrection(store, algorithm, atUs);
+  const isApart = (main?.convergence.togetherUs ?? atUs) >= atUs;
+  if (main !== undefined && isApart && main.convergence === store.journal.lastAt('convergence', atUs))
+    return main.correction;
+  const own = all.findLast(({ event }) => event.node === options.preferred);
+  return own !== undefined && last.event.trueUs - own.event.trueUs < 2 * clockLimits.periodUs ? own : last;
 }
 
 /** What is known of a decision at `atUs`. The journal's record has all of it, and the page cuts any other itself, from the events of the `spanUs` before it. */
@@ -76,7 +72,7 @@ export function correctionAt(
 ): Correction {
   if ('messages' in decision) return { ...decision, untilUs: Math.min(atUs, decision.untilUs) };
   const { trueUs } = decision.event;
-  const untilUs = Math.min(atUs, trueUs + turnUs);
+  const untilUs = Math.min(atUs, trueUs + deliveryUs);
   const nodesAt = (us: number): StateView['nodes'] => snapshots.at(us)?.state.nodes ?? [];
   const correction = correctionOf(decision, {
     events: events.between(trueUs - spanUs, untilUs),
@@ -96,10 +92,13 @@ export function correctionAt(
 }
 
 /** Whether a clock was still slewing just before a correction. A device is no part of a round. */
-export function followsUnfinishedSlew(decision: Decision, { nodes }: Pick<StateView, 'nodes'>): boolean {
+export function followsUnfinishedSlew(
+  decision: Decision,
+  { nodes, clockLimits }: Pick<StateView, 'nodes' | 'clockLimits'>,
+): boolean {
   return nodes
     .filter(({ id }) => decision.kind !== 'round' || decision.clocks.some((clock) => clock.id === id))
-    .some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > maxInSyncUs / 2);
+    .some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > clockLimits.inSyncUs / 2);
 }
 
 /** Whether every offset and adjustment of a round rounds to zero in its arithmetic. */

@@ -1,18 +1,15 @@
-/** The numbers of clocks at rest: each one's present offset, its drift, and its rate correction. */
+/** The numbers of the clocks: each one's present offset, its drift, and its rate correction. */
 
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type PresentOffsets, presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
 import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { formatPpm, formatSigned } from '../../../../shared/monitor/steps/format.ts';
 import { Crown } from '../../components/widgets/icons.tsx';
-import type { LastMinute } from '../../data/analysis/clocks-at-rest.ts';
-import { clocks, store } from '../../data/state/model.ts';
+import { clocks } from '../../data/state/model.ts';
 import { Picture } from '../overview/picture.tsx';
-import { listDecisions } from './corrections.ts';
-import { describeDrift, describeFastestDrift, describeRateCorrection, explainRest } from './drift-sentences.ts';
+import { describeDrift, describeFastestDrift, describeRateCorrection, explainCorrections } from './drift-sentences.ts';
 import { StepThroughCorrection } from './step-through.tsx';
 
 /** With more clocks, a row has only one line. With still more, the page scrolls. */
@@ -20,19 +17,14 @@ const maxRows = { ofTwoLines: 7, onScreen: 12 };
 
 interface Props {
   readonly state: StateView;
-  readonly rest: LastMinute;
   readonly algorithm: string;
-  /** The last large correction. */
-  readonly large: Decision | undefined;
+  /** The algorithm's corrections of the last minute. */
+  readonly recent: readonly Decision[];
   /** The links to the other pictures. */
   readonly children: ComponentChildren;
 }
 
-export function DriftPicture({ state, rest, algorithm, large, children }: Props) {
-  const recent = useMemo(
-    () => listDecisions(store, algorithm, rest.toUs).filter(({ kind }) => kind !== 'refusal'),
-    [algorithm, rest],
-  );
+export function DriftPicture({ state, algorithm, recent, children }: Props) {
   const offsets = presentOffsetsOf(state);
   const { length } = clocks.value;
   return (
@@ -40,7 +32,7 @@ export function DriftPicture({ state, rest, algorithm, large, children }: Props)
       name="drift"
       title={describeFastestDrift(state)}
       sentence="No other clock drifts faster. A clock that is ahead has a positive offset."
-      button={<StepThroughCorrection decision={large ?? recent.at(-1)} />}
+      button={<StepThroughCorrection decision={recent.at(-1)} />}
     >
       <div class={`drawing ${length > maxRows.ofTwoLines ? 'many' : ''} ${length > maxRows.onScreen ? 'is-tall' : ''}`}>
         <table>
@@ -74,7 +66,7 @@ export function DriftPicture({ state, rest, algorithm, large, children }: Props)
         </table>
       </div>
       <div class="reason">
-        {explainRest(state, algorithm, recent).map((text, i) => (
+        {explainCorrections(state, algorithm, recent).map((text, i) => (
           <p key={i}>{text}</p>
         ))}
       </div>

@@ -1,10 +1,9 @@
-/** The words for clocks at rest: how fast they would drift away, and what keeps them together. */
+/** The words beside the table of drifts: how fast the clocks would drift away, and what keeps them together. */
 
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { recentUs } from '../../../../shared/monitor/journal/corrections.ts';
 import { formatPerMinute, formatPpm, formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
-import { haveCommonRate } from '../../data/analysis/clocks-at-rest.ts';
+import { haveCommonRate } from '../../data/analysis/clock-rates.ts';
 
 /** What one correction of an algorithm is called. */
 export const correctionNameOf = (algorithm: string): string =>
@@ -54,13 +53,13 @@ function describeCommonRate(state: Pick<StateView, 'nodes'>, algorithm: string):
 }
 
 /** Says how much the `recent` corrections moved the clocks, and then why, if the rates show that. */
-export function explainRest(
+export function explainCorrections(
   state: Pick<StateView, 'nodes'>,
   algorithm: string,
   recent: readonly { readonly sizeUs: number }[],
 ): readonly string[] {
   const name = correctionNameOf(algorithm);
-  const span = `In the last ${formatTimeSpan(recentUs)}`;
+  const span = 'In the last minute';
   const isCommon = haveCommonRate(state);
   if (recent.length === 0) {
     if (isCommon === undefined) return [`The ${name}s at this time are unknown.`];

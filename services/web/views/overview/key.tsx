@@ -8,8 +8,7 @@ const samples = {
     </>
   ),
   device: <path d="M0 6H26" stroke-width={1.5} stroke-dasharray="6 4" />,
-  thick: <path d="M0 6H26" stroke-width={3} />,
-  thin: <path d="M0 6H26" opacity={0.6} />,
+  decision: <path d="M20 2l5 8h-10z" fill="currentColor" stroke="none" />,
   wait: <path d="M0 6H26" stroke-width={9} opacity={0.25} />,
   inside: <path d="M0 6H26" stroke-width={9} />,
   overlap: <path d="M0 6H26" stroke-width={9} stroke="var(--orange)" />,

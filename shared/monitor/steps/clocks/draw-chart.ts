@@ -55,7 +55,7 @@ function axisOf({ lines, dots = [], reachUs }: ChartPicture): { low: number; hig
 }
 
 /** Moves sorted heights apart until each has a row of its own, and keeps them between `min` and `max`. */
-function spreadOut(ys: readonly number[], min: number, max: number): readonly number[] {
+export function spreadOut(ys: readonly number[], min: number, max: number): readonly number[] {
   const moved: number[] = [];
   for (const y of ys) moved.push(Math.max(y, (moved.at(-1) ?? min - rowHeight) + rowHeight));
   return moved.map((y, i) => Math.min(y, max - (moved.length - 1 - i) * rowHeight));

@@ -1,5 +1,5 @@
 /**
- * What the Overview shows of simulated runs: the clocks coming together, the timeouts, and the last election of every
+ * What the Overview shows of simulated runs: the timeouts, and the last election of every
  * algorithm.
  */
 
@@ -8,88 +8,18 @@ import { prepareExperiment } from '../../../../services/web/data/simulation/expe
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { Store } from '../../../../services/web/data/state/store.ts';
-import { convergenceChartOf, recentSamples } from '../../../../services/web/views/overview/convergence-chart.ts';
 import { sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
 import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
 import { describeStep } from '../../../../shared/monitor/steps/arrows.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { electionDiagramOf, isStartUp, selectMessages } from '../../../../shared/monitor/steps/election/diagram.ts';
 import { describeOutcome } from '../../../../shared/monitor/steps/election/outcome.ts';
-import { spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
-
-describe('the clocks', () => {
-  function curvesAt({ store }, atUs) {
-    const errorsUs = store.snapshots
-      .at(atUs)
-      .state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs));
-    const samplesBetween = (from, to) => recentSamples(store, from, to);
-    const cast = castOf(store.hello.value.cluster);
-    return convergenceChartOf(
-      store.journal.lastAt('convergence', atUs),
-      { atUs, errorsUs },
-      samplesBetween,
-      undefined,
-      cast,
-    );
-  }
-  const lastErrorsOf = ({ lines }) => lines.map(({ points }) => points.at(-1).us);
-
-  it('include the first error of a restarted clock, however soon it is corrected', () => {
-    const samples = [null, 31_000, 0, 0].map((errorUs, i) => ({ atUs: i * 100_000, points: [{ errorUs }] }));
-    const store = { hello: { peek: () => undefined }, curves: { between: () => samples } };
-    expect(recentSamples(store, 0, 1e6).flatMap(({ errorsUs }) => errorsUs)).toEqual([null, 31_000]);
-  });
-
-  it('begin apart on the home page, and meet at the mean of the five members', () => {
-    const run = storeAfter(8);
-    const early = curvesAt(run, 2e6);
-    expect(early.times.map(({ text }) => text)).toEqual(['now', 'start']);
-    expect(spreadOf(lastErrorsOf(early))).toBeGreaterThan(970_000);
-    const late = curvesAt(run, 8e6);
-    expect(late.times.at(-1).text).toMatch(/^[1-4](\.\d)?\ss to get within 10\sms$/);
-    for (const us of lastErrorsOf(late)) expect(Math.abs(us + 4_000)).toBeLessThan(5_000);
-  });
-
-  it('are drawn from the last scramble, forwards, and within a pixel of the snapshots', () => {
-    const run = storeAfter(90, ['10s scramble', '70s kill master']);
-    const convergence = run.store.journal.lastAt('convergence', 90e6);
-    expect(convergence).toMatchObject({ origin: 'jump', nodes: [1, 2, 3, 4, 5, 101, 102] });
-    for (const atUs of [10.5e6, 20e6, 40e6, 90e6]) {
-      const positions = curvesAt(run, atUs).lines[0].points.map(({ position }) => position);
-      expect(positions).toEqual(positions.toSorted((a, b) => a - b));
-      expect([positions[0] < 0.001, positions.at(-1) <= 1]).toEqual([true, true]);
-    }
-    expect(curvesAt(run, 90e6).gap.isBreak).toBe(true);
-    for (const { atUs, state } of run.store.snapshots.between(convergence.fromUs + 1e6, convergence.togetherUs)) {
-      // The chart joins its samples with straight lines.
-      const before = convergence.samples.findLast((sample) => sample.atUs <= atUs);
-      const after = convergence.samples.find((sample) => sample.atUs > atUs) ?? { ...before, atUs: Infinity };
-      const share = (atUs - before.atUs) / (after.atUs - before.atUs);
-      const drawnUs = before.errorsUs.map((us, i) => us + share * (after.errorsUs[i] - us));
-      for (const i of [0, 1, 2, 3, 4, 5, 6])
-        expect(Math.abs(drawnUs[i] - state.nodes[i].clock.errorUs)).toBeLessThan(4_000);
-    }
-  });
-
-  it('give no offset at a jump for a clock that was down then', () => {
-    const run = storeAfter(40, ['8s kill master', '10s step sols 500ms', '30s restart master']);
-    const labels = curvesAt(run, 40e6).lines.map(({ name, label = name }) => label);
-    expect(labels.slice(3, 5)).toEqual([expect.stringMatching(/^sols was \+\d{3}\sms$/), 'master']);
-  });
-
-  it('stay those of the start when the leader crashes and returns', () => {
-    expect(
-      storeAfter(20, ['10s kill master', '14s restart master']).store.journal.lastAt('convergence', 20e6).origin,
-    ).toBe('start');
-  });
-});
 
 it('blames no fault while the nodes start', () => {
   expect(verdictLineOf(storeAfter(0.1).state).tone).not.toBe('warn');

@@ -217,8 +217,20 @@ describe("the console's backlog", () => {
     type: 'past',
     atUs: [800_000, 900_000, 1_000_000],
     nodes: [
-      { errorUs: [480_000, 2_500, 1_000], deviationUs: [null, 70, 50], boundUs: [null, 950, 900], driftPpm: [] },
-      { errorUs: [-500_000, null, 1_000], deviationUs: [null, null, 50], boundUs: [null, null, 900], driftPpm: [] },
+      {
+        errorUs: [480_000, 2_500, 1_000],
+        deviationUs: [null, 70, 50],
+        boundUs: [null, 950, 900],
+        driftPpm: [],
+        earlyCorrections: [],
+      },
+      {
+        errorUs: [-500_000, null, 1_000],
+        deviationUs: [null, null, 50],
+        boundUs: [null, null, 900],
+        driftPpm: [],
+        earlyCorrections: [],
+      },
     ],
   } as const;
 

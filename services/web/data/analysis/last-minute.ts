@@ -1,0 +1,118 @@
+/** The measured clocks of the last minute, and what a chart and its title need to know of them. Times are in microseconds. */
+
+import type { CurveSample } from '../../../../shared/monitor/recent-curves.ts';
+import { spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
+import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
+import { maxIntervalUs } from '../history/snapshots.ts';
+import type { Store } from '../state/store.ts';
+
+export const minuteUs = 60_000_000;
+/** A run that has just begun is drawn on this span, which then grows to a minute. */
+const minSpanUs = 20_000_000;
+/** Clocks that agree are drawn close together, so the axis covers at least this range. */
+const minRangeUs = 20_000;
+/** The clocks' first offsets stay on the axis for this long after the first correction. */
+const startShownUs = 10_000_000;
+/** The spread is measured over two periods, but over at least this time. */
+const minMeasuredUs = 10_000_000;
+
+export interface CurvePoint {
+  readonly atUs: number;
+  /** The offset from true time. */
+  readonly us: number;
+  /** Whether the clock has had no correction since its node started. */
+  readonly isUncorrected: boolean;
+}
+
+export interface Curve {
+  readonly id: number;
+  /** The line breaks while its node is down, and while the page was not connected. No piece is empty. */
+  readonly pieces: readonly (readonly CurvePoint[])[];
+}
+
+export interface LastMinute {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The members and devices that have run. */
+  readonly curves: readonly Curve[];
+  /** The largest difference between two members, whenever at least two ran. */
+  readonly spreads: readonly { readonly atUs: number; readonly us: number }[];
+}
+
+function piecesOf(samples: readonly CurveSample[], column: number): Curve['pieces'] {
+  const pieces: CurvePoint[][] = [];
+  let joinsUntilUs = Number.NEGATIVE_INFINITY;
+  for (const { atUs, points } of samples) {
+    const point = points[column];
+    if (point?.errorUs == null) {
+      joinsUntilUs = Number.NEGATIVE_INFINITY;
+      continue;
+    }
+    if (atUs > joinsUntilUs) pieces.push([]);
+    pieces.at(-1)?.push({ atUs, us: point.errorUs, isUncorrected: point.earlyCorrections === 0 });
+    joinsUntilUs = atUs + maxIntervalUs;
+  }
+  return pieces;
+}
+
+export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello'>, toUs: number): LastMinute {
+  const cluster = store.hello.peek()?.cluster ?? [];
+  const samples = store.curves.between(toUs - minuteUs, toUs);
+  const curves = cluster
+    .flatMap(({ id, role }, column) => (role === 'ledger' ? [] : { id, pieces: piecesOf(samples, column) }))
+    .filter(({ pieces }) => pieces.length > 0);
+  const members = cluster.flatMap(({ role }, column) => (role === 'member' ? column : []));
+  const spreads = samples.flatMap(({ atUs, points }) => {
+    const errorsUs = members.map((column) => points[column]?.errorUs ?? null).filter((us) => us !== null);
+    return errorsUs.length < 2 ? [] : { atUs, us: spreadOf(errorsUs) };
+  });
+  // A second's margin, so that the span does not tremble with the times of the samples.
+  const knownUs = toUs - (samples[0]?.atUs ?? toUs) + 1e6;
+  return { fromUs: toUs - Math.min(minuteUs, Math.max(minSpanUs, knownUs)), toUs, curves, spreads };
+}
+
+/**
+ * The height of the teeth: the members' largest spread in the last two periods, since they were last out of sync. Only
+ * the peaks and the present count, so the number stays the same between two rounds.
+ */
+export function measureSpread({ toUs, spreads }: LastMinute, { periodUs, inSyncUs }: ClockLimits): number | undefined {
+  const apartUs = spreads.findLast(({ us }) => us > inSyncUs)?.atUs ?? Number.NEGATIVE_INFINITY;
+  const sinceUs = Math.max(apartUs, toUs - Math.max(minMeasuredUs, 2 * periodUs));
+  const peaks = spreads.filter(({ atUs, us }, i) => {
+    const next = spreads[i + 1];
+    if (next === undefined) return atUs > sinceUs;
+    return atUs > sinceUs && us >= next.us && us >= (spreads[i - 1]?.us ?? us);
+  });
+  return peaks.length === 0 ? undefined : Math.max(...peaks.map(({ us }) => us));
+}
+
+export interface Range {
+  readonly lowUs: number;
+  readonly highUs: number;
+}
+
+function rangeOf(points: readonly CurvePoint[], minUs: number): Range {
+  const lowUs = points.reduce((low, { us }) => Math.min(low, us), points[0]?.us ?? 0);
+  const highUs = points.reduce((high, { us }) => Math.max(high, us), lowUs);
+  const marginUs = Math.max(0, minUs - (highUs - lowUs)) / 2;
+  return { lowUs: lowUs - marginUs, highUs: highUs + marginUs };
+}
+
+/**
+ * The offsets that the chart's axis covers. It has room for 2ρT, so that teeth which flatten are not enlarged again.
+ * A node starts with a clock that can be seconds away, which would flatten the teeth for a whole minute. So the axis
+ * leaves out a far clock until its first correction.
+ */
+export function offsetRangeOf({ toUs, curves }: LastMinute, { driftUs }: ClockLimits): Range {
+  const minUs = Math.max(minRangeUs, driftUs);
+  const points = curves.flatMap(({ pieces }) => pieces.flat());
+  const corrected = points.filter(({ isUncorrected }) => !isUncorrected);
+  const hasTeeth = driftUs >= minRangeUs && corrected.some(({ atUs }) => atUs < toUs - startShownUs);
+  if (!hasTeeth) return rangeOf(points, minUs);
+  const { lowUs, highUs } = rangeOf(corrected, minUs);
+  const reachUs = (highUs - lowUs) / 2;
+  return rangeOf(
+    points.filter(({ us }) => us >= lowUs - reachUs && us <= highUs + reachUs),
+    minUs,
+  );
+}

@@ -1,0 +1,169 @@
+/** The chart of the last minute, and its title, for clocks that drift visibly. */
+
+import { describe, expect, it } from 'vitest';
+import { lastMinuteOf, measureSpread, offsetRangeOf } from '../../../../services/web/data/analysis/last-minute.ts';
+import { findDecision, listDecisions } from '../../../../services/web/views/clocks/corrections.ts';
+import { layOutChart } from '../../../../services/web/views/overview/chart-layout.ts';
+import { describeBound, describeSpread } from '../../../../services/web/views/overview/spread-sentences.ts';
+import { castOf } from '../../../../shared/monitor/steps/cast.ts';
+import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
+import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
+import { storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
+
+const plain = (text) => text.replaceAll('\u00a0', ' ');
+
+/** `aheadS` is added to every clock. */
+function run(spanS, timeline = [], { aheadS = 0, drifts = 'large' } = {}) {
+  const nodes = [
+    ['kmc', 480, 70],
+    ['mit', -500, -60],
+    ['sols', -240, -90],
+    ['master', 30, 80],
+    ['mobile', -350, 45, 'device'],
+  ].map(([name, ms, ppm, role = 'member']) => ({
+    name,
+    role,
+    offset: `${ms + 1_000 * aheadS}ms`,
+    drift: `${drifts === 'large' ? 100 * ppm : ppm}ppm`,
+  }));
+  const tuning = drifts === 'large' ? { drifts } : {};
+  const file = { lockstep: 6, name: 'teeth', nodes, election: 'bully', delay: 'uniform:2ms:8ms', tuning, timeline };
+  const { store } = storeAfterFile(JSON.stringify({ ...file, span: `${spanS}s` }));
+  return (atS, size = { width: 600, height: 230 }) => {
+    const { atUs, state } = store.snapshots.at(atS * 1e6);
+    const minute = lastMinuteOf(store, atUs);
+    const range = offsetRangeOf(minute, state.clockLimits);
+    return {
+      store,
+      state,
+      minute,
+      range,
+      rangeMs: (range.highUs - range.lowUs) / 1_000,
+      spreadMs: measureSpread(minute, state.clockLimits) / 1_000,
+      layout: layOutChart(minute, state.clockLimits, store.journal.changes, castOf(state.nodes), size),
+      title: plain(describeSpread(state, judgeClocks(state), minute, true)),
+      sentence: plain(describeBound(state, true)),
+    };
+  };
+}
+
+describe('the lines', () => {
+  it('pass every sample with few corners, to scale', () => {
+    const { minute, layout } = run(80)(80);
+    const [low, high] = layout.offsetTicks.map(({ text, y }) => ({
+      us: 1_000 * Number.parseFloat(text.replace('−', '-')),
+      y,
+    }));
+    const yOf = (us) => low.y + ((high.y - low.y) * (us - low.us)) / (high.us - low.us);
+    expect(layout.xOf(20e6)).toBeCloseTo(layout.plot.left);
+    for (const [i, { pieces }] of layout.lines.entries()) {
+      const [corners] = pieces;
+      expect(corners.length).toBeLessThan(60);
+      for (const { atUs, us } of minute.curves[i].pieces[0].slice(0, -1)) {
+        const x = layout.xOf(atUs);
+        const before = corners.findLast((corner) => corner.x <= x);
+        const after = corners.find((corner) => corner.x > x);
+        const y = before.y + ((after.y - before.y) * (x - before.x)) / (after.x - before.x);
+        expect(Math.abs(y - yOf(us))).toBeLessThan(0.25);
+      }
+    }
+  });
+
+  it('begin with the first offsets, and then give the axis to the teeth', () => {
+    const at = run(30);
+    expect(at(6).rangeMs).toBeGreaterThan(980);
+    expect(at(30).rangeMs).toBeLessThan(250);
+    expect(
+      plain(
+        at(30)
+          .layout.beyond.map(({ text }) => text)
+          .join(),
+      ),
+    ).toMatch(/^↑ kmc \+\d{3} ms,↓ 3 clocks, up to −5\d\d ms$/);
+  });
+
+  it('keep their teeth and distinct ticks when the group is far from true time', () => {
+    const { rangeMs, layout } = run(80, [], { aheadS: 40 })(80);
+    expect(rangeMs).toBeLessThan(250);
+    const ticks = layout.offsetTicks.map(({ text }) => plain(text));
+    expect(new Set(ticks).size).toBe(ticks.length);
+    for (const text of ticks) expect(text).toMatch(/^\+(39|40)(\.\d+)? s$/);
+  });
+
+  it('keep their teeth when a node comes back seconds away, and break while it is down', () => {
+    const at = run(200, ['170s kill sols', '180s restart sols']);
+    for (let atS = 179; atS <= 200; atS += 0.5) expect(at(atS).rangeMs).toBeLessThan(400);
+    const { lines, beyond } = at(200).layout;
+    expect(lines[2].pieces).toHaveLength(2);
+    expect(plain(beyond[0].text)).toMatch(/^↓ sols −1\.\d+ s$/);
+  });
+
+  it('show the whole of a jump', () => {
+    const { rangeMs, layout } = run(100, ['70s step kmc 2s'])(100);
+    expect(rangeMs).toBeGreaterThan(1_900);
+    expect(layout.beyond).toEqual([]);
+  });
+});
+
+it('labels each command, and no label covers another', () => {
+  const commands = {
+    '62s kill master': 'master crashed',
+    '67s restart master': 'master restarted',
+    '75s partition kmc/mit,sols,master,mobile': 'partition',
+    '80s heal': 'heal',
+    '86s switch --clock cristian': 'Cristian',
+    '92s step mit 300ms': 'step mit',
+    '97s drift kmc 150ppm': 'drift kmc',
+    '102s switch --period 10s': 'period 10 s',
+    '110s switch --sync off': 'sync stopped',
+  };
+  const { marks } = run(120, Object.keys(commands))(120).layout;
+  expect(marks.map(({ label }) => plain(label.text))).toEqual(Object.values(commands));
+  for (const [i, { label }] of marks.entries())
+    for (const later of marks.slice(i + 1).filter((mark) => mark.label.y === label.y))
+      expect(later.label.x, later.label.text).toBeGreaterThan(label.x + textWidth(label.text, 13));
+});
+
+describe('the title', () => {
+  it('gives the height of the teeth, which changes at most twice in a period', () => {
+    const at = run(60);
+    const titles = Array.from({ length: 150 }, (_, i) => at(30 + i / 5).title);
+    for (const title of titles) expect(title).toMatch(/^The members agree within [6-9]\d ms; 2ρT = 100 ms$/);
+    expect(titles.filter((title, i) => title !== titles[i - 1]).length).toBeLessThanOrEqual(12);
+    expect(at(60).sentence).toMatch(/ρ = 0\.01, period T = 5 s.*100 times/);
+  });
+
+  it('follows the period and the rate correction, and does not count a jump that is over', () => {
+    const at = run(200, ['20s step kmc 600ms', '60s switch --period 10s', '100s switch --rate-correction on']);
+    expect(at(55).spreadMs).toBeLessThan(100);
+    expect(at(99).title).toMatch(/within 1\d\d ms; 2ρT = 200 ms/);
+    expect(at(200).spreadMs).toBeLessThan(20);
+    expect(at(200).rangeMs).toBeGreaterThanOrEqual(200);
+  });
+
+  it('gives no bound while the synchronisation is stopped', () => {
+    const at = run(50, ['20s switch --sync off']);
+    for (const { title, sentence } of [at(24), at(50)]) {
+      expect(`${title} ${sentence}`).not.toMatch(/ρ/);
+      expect(`${title} ${sentence}`).toMatch(/stopped/);
+    }
+  });
+
+  it('does not call real drifts large', () => {
+    const { title, sentence, rangeMs } = run(80, [], { drifts: 'real' })(80);
+    expect(title).toMatch(/^The members agree within [\d.]+ ms; 2ρT = [\d.]+ ms$/);
+    expect([sentence.includes('quartz'), Math.round(rangeMs)]).toEqual([false, 20]);
+  });
+});
+
+it('offers every round of the last minute, and by default the latest, also with a long period', () => {
+  const at = run(130, ['70s switch --period 30s']);
+  const { store, state } = at(130);
+  const finishedBy = (atUs) =>
+    store.events.between(atUs - 60e6, atUs).filter(({ kind }) => kind === 'berkeley.round-finished');
+  const rounds = listDecisions(store, 69e6).filter(({ kind }) => kind === 'round');
+  expect(rounds).toHaveLength(12);
+  expect(rounds.map(({ event }) => event)).toEqual(finishedBy(69e6));
+  for (const atUs of [69e6, 110e6, 129e6])
+    expect(findDecision(store, state, 'berkeley', atUs).event).toEqual(finishedBy(atUs).at(-1));
+});
