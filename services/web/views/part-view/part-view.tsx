@@ -10,7 +10,7 @@ import type { EpisodeKind } from '../../../../shared/monitor/journal/episodes.ts
 import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { openView, store } from '../../data/state/model.ts';
 import { JournalList } from '../history/journal-list.tsx';
-import { HostHints } from './host-hints.tsx';
+import { HostHints } from '../overview/host-hints.tsx';
 import type { Part } from './part-status.ts';
 import { describeFaults, partStatusOf } from './part-status.ts';
 import './part-view.css';
