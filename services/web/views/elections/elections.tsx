@@ -1,12 +1,14 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
 
+import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
 import { describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
-import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { LimitsView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { formatCount, formatLimits, formatTermNumber } from '../../../../shared/monitor/steps/format.ts';
 import { PartitionButton } from '../../components/operate/partition.tsx';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
+import { TableHead } from '../../components/widgets/table-head.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { KillLeaderButton } from '../overview/leader.tsx';
@@ -57,6 +59,12 @@ function describeLeadership(state: StateView): string {
   return `${describeLeaders(leaders)}${leaders.length === 1 ? ` (term ${formatTermNumber(state.term)})` : ''}`;
 }
 
+/** The textbook's formula is the upper limit. The lower limit matters only if the count is below it. */
+function formatExpected(limits: LimitsView, delivered: number): string {
+  const { least, most } = limits;
+  return most !== null && least < most && delivered >= least ? `at most ${formatCount(most)}` : formatLimits(limits);
+}
+
 /** The last election's messages, beside the formula's. */
 function Counts({ state }: { readonly state: StateView }) {
   const atUs = useCoarseInstant();
@@ -71,15 +79,28 @@ function Counts({ state }: { readonly state: StateView }) {
   const starters = last.initiators.length > 4 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
   const sentence =
     isViolated && cause ? `The formula does not apply because ${cause.description}.` : `Started by ${starters}.`;
-  // The textbook's formula is the upper limit. The lower limit matters only if the count is below it.
-  const { least, most } = last.expected;
-  const theory =
-    most !== null && least < most && last.delivered >= least
-      ? `at most ${formatCount(most)}`
-      : formatLimits(last.expected);
   const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message' : 'messages'} delivered`;
   return (
-    <Picture name="counts" title={hasTheory ? `${delivered} (${theory} expected)` : delivered} sentence={sentence}>
+    <Picture
+      name="counts"
+      title={hasTheory ? `${delivered} (${formatExpected(last.expected, last.delivered)} expected)` : delivered}
+      sentence={sentence}
+    >
+      <div class="drawing">
+        <table>
+          <TableHead columns={['message', 'sent', 'delivered', ...(hasTheory ? ['formula'] : [])]} />
+          <tbody>
+            {Object.entries(last.messages).map(([kind, counts]) => (
+              <tr key={kind}>
+                <th scope="row">{messageNameOf(kind)}</th>
+                <td>{formatCount(counts.attempted)}</td>
+                <td>{formatCount(counts.delivered)}</td>
+                {hasTheory && <td>{formatExpected(counts.expected.delivered, counts.delivered)}</td>}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
       {last.late > 0 && (
         <p class="key">Not counted: {pluralise(last.late, 'late message')} from an earlier election.</p>
       )}
