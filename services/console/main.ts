@@ -128,6 +128,7 @@ async function run(config: Config): Promise<void> {
       scenarios: runnableScenarios(cluster),
       structure: structureOf(monitor.lock, membersOf(cluster)),
       ring: monitor.ring,
+      hasManualElections: config.election.begins === 'manual',
     },
     can: commands.executors,
   });

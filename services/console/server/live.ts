@@ -43,6 +43,7 @@ export interface LiveOptions {
     | 'scenarios'
     | 'structure'
     | 'ring'
+    | 'hasManualElections'
     | 'wallJumps'
   >;
   /** Returns the host's wall clock minus true time. */

@@ -292,6 +292,8 @@ export interface HelloFrame extends Frame<'hello'>, WallClock {
   readonly timeoutUs: number | null;
   /** Set in a simulated run that holds no election. */
   readonly hasFixedLeader?: boolean;
+  /** Set if an election starts only on command. */
+  readonly hasManualElections?: boolean;
   /** Set in a recording whose nodes do not synchronise their clocks. */
   readonly hasIdleClocks?: boolean;
 }

@@ -41,7 +41,15 @@ export interface SimulatedConsole {
   readonly router: CommandRouter;
   readonly hello: Pick<
     HelloFrame,
-    'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'
+    | 'cluster'
+    | 'world'
+    | 'grafana'
+    | 'epoch'
+    | 'choices'
+    | 'catalogue'
+    | 'scenarios'
+    | 'structure'
+    | 'hasManualElections'
   >;
   /** In microseconds of true time. */
   nowUs(): number;
@@ -172,6 +180,7 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
       catalogue,
       scenarios: runnableScenarios(cluster),
       structure: structureOf(mutex, sim.members),
+      hasManualElections: scenario.election?.begins === 'manual',
     },
     nowUs,
     advance(s, each = () => undefined) {

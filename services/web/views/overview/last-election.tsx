@@ -16,6 +16,7 @@ import { useSize } from '../../components/widgets/use-size.ts';
 import { clocks, isLecture, nameOf, store } from '../../data/state/model.ts';
 import { StepThroughButton } from '../step-through/button.tsx';
 import { KeyItem } from './key.tsx';
+import { awaitsElection, ManualElection } from './manual-election.tsx';
 import { Picture, useCoarseInstant } from './picture.tsx';
 
 export function LastElection() {
@@ -30,6 +31,8 @@ export function LastElection() {
         <p class="waiting">It will appear here shortly.</p>
       </Picture>
     );
+  if (state !== undefined && store.hello.value?.hasManualElections && awaitsElection(state, election))
+    return <ManualElection state={state} />;
   if (election !== undefined && isStartUp(election) && !showsStartUp.value) {
     const [winner] = winsOf(electionUpTo(election, atUs)).toReversed();
     return (

@@ -143,6 +143,7 @@ export class MonitorFeed {
       ring: this.monitor.ring,
       timeoutUs: this.monitor.timeoutUs,
       hasFixedLeader: this.#scenario.election === undefined,
+      hasManualElections: this.#scenario.election?.begins === 'manual',
       hasIdleClocks,
     } as const;
     return this.#frame({ type: 'hello', release, ...fields });
