@@ -231,7 +231,6 @@ services:
     command: ["help"]
     volumes: ["console-token:/var/lib/lockstep:ro"]
     environment:
-      CLUSTER: *cluster
       LOCKSTEP_CONSOLE: http://console:8080
       TOKEN_FILE: /var/lib/lockstep/token
       # The image limits the heap to what a node needs, and `simulate` and `search` need more.

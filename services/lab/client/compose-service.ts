@@ -3,30 +3,27 @@
  * command goes through the console, which kills and pauses nodes as it does for the web UI.
  */
 import type { NamedNode } from '../../../shared/core/text/names.ts';
-import { consoleId, parseCluster } from '../../common/cluster.ts';
+import { consoleId } from '../../common/cluster.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
 import { readTokenFile } from '../../console/server/token-file.ts';
-import { Failure, usageFailure } from '../failure.ts';
-import { type ConsoleEndpoint, sendCommand } from './console-client.ts';
+import { Failure } from '../failure.ts';
+import { type ConsoleEndpoint, fetchState, sendCommand } from './console-client.ts';
 
 interface ServiceCluster {
   readonly runtime: 'docker';
   readonly name: string;
   readonly isOnlyCluster: true;
   readonly console: ConsoleEndpoint;
-  listNodes(): readonly NamedNode[];
+  listNodes(): Promise<readonly NamedNode[]>;
   readonly control: RunProcessCommand;
 }
 
 /** Returns `undefined` unless LOCKSTEP_CONSOLE is set. Only the Compose service `lockstep` sets that variable. */
 export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undefined {
-  const { LOCKSTEP_CONSOLE: consoleUrl, CLUSTER = '' } = env;
+  const { LOCKSTEP_CONSOLE: consoleUrl } = env;
   if (!consoleUrl) return undefined;
-  const parsed = parseCluster(CLUSTER);
-  if (!parsed.ok) throw usageFailure(`CLUSTER ${parsed.errors.join('; ')}`);
   const token = readTokenFile(env);
   if (token === undefined) throw new Failure('no cluster is running: start one with docker compose up');
-  const nodes = [...parsed.cluster, { id: consoleId, name: 'console' }];
   // The console accepts only the host names that a browser may use for it, so the Host header says `localhost`.
   const endpoint = { consoleUrl, token, host: 'localhost' };
   return {
@@ -34,7 +31,8 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
     name: 'this Compose project',
     isOnlyCluster: true,
     console: endpoint,
-    listNodes: () => nodes,
+    // The cluster may have been started with other Compose files than this container, so only the console knows its nodes.
+    listNodes: async () => [...(await fetchState(endpoint)).nodes, { id: consoleId, name: 'console' }],
     control: (command, node, duration) =>
       sendCommand(endpoint, {
         id: crypto.randomUUID(),

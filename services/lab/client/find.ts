@@ -26,7 +26,7 @@ export interface RunningCluster {
   readonly isOnlyCluster?: boolean;
   readonly console: ConsoleEndpoint;
   /** The nodes and the console. */
-  listNodes(): readonly NamedNode[];
+  listNodes(): readonly NamedNode[] | Promise<readonly NamedNode[]>;
   /** Kills, pauses or restarts a node or the console from outside its process. */
   readonly control: RunProcessCommand;
   /**

@@ -20,7 +20,7 @@ function record(line: string, variables = {}) {
   const script = join(temporaryFolder(), 'recorder.cjs');
   writeFileSync(script, recorder);
   // With these variables and no token, Lockstep finds no cluster, whatever runs on this machine.
-  const noCluster = { LOCKSTEP_CONSOLE: 'http://127.0.0.1:1', CLUSTER: '1=a@a:4100', TOKEN_FILE: '' };
+  const noCluster = { LOCKSTEP_CONSOLE: 'http://127.0.0.1:1', TOKEN_FILE: '' };
   const env = { NODE_COMPILE_CACHE: join(privateFolder(), 'compiled'), ...noCluster, ...variables };
   const { stdout, stderr } = spawnSync(
     process.execPath,

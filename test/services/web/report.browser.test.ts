@@ -13,7 +13,7 @@ async function exportFrom(url: string, format: string): Promise<string> {
   const [consoleUrl, token] = url.split('/#token=');
   const tokenFile = join(temporaryFolder(), 'token');
   writeFileSync(tokenFile, token);
-  vi.stubEnv('LOCKSTEP_CONSOLE', consoleUrl).stubEnv('TOKEN_FILE', tokenFile).stubEnv('CLUSTER', '1=kmc@kmc:4100');
+  vi.stubEnv('LOCKSTEP_CONSOLE', consoleUrl).stubEnv('TOKEN_FILE', tokenFile);
   const { out, err } = await lockstep('export', format).finally(vi.unstubAllEnvs);
   expect(err).toBe('');
   return out;

@@ -51,7 +51,7 @@ export function registerProcessCommands(program: Command): void {
       const typed = parseCommandLine<ProcessCommandName>(command);
       const duration = 'lasts' in typed ? typed.lasts : undefined;
       return runOnCluster(flags, async (cluster, logProgress) => {
-        if (commandName === 'kill' && meansHolder(cluster.listNodes(), typed.node))
+        if (commandName === 'kill' && meansHolder(await cluster.listNodes(), typed.node))
           return killHolder(cluster, duration);
         const node = await resolveTarget(cluster, commandName, typed.node);
         if (commandName === 'wipe' && node === 'console')
@@ -83,7 +83,7 @@ async function resolveTarget(
   commandName: ProcessCommandName,
   text: string,
 ): Promise<string> {
-  const nodes = cluster.listNodes();
+  const nodes = await cluster.listNodes();
   const found = findNode(nodes, text);
   if (found !== undefined) return found.name;
   if (!isLeaderWord(text))

@@ -13,11 +13,12 @@ import { writeTokenFile } from '../../../../services/console/server/token-file.t
 import { clusterOfService } from '../../../../services/lab/client/compose-service.ts';
 import { seconds } from '../../../../shared/core/time.ts';
 import { hasFileModes } from '../../../helpers/platform.ts';
+import { nodeView, stateView } from '../../../helpers/unit/frames.ts';
 
 function environment(LOCKSTEP_CONSOLE) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-token-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  return { LOCKSTEP_CONSOLE, CLUSTER: '1=kmc@kmc:4100,2=mit@mit:4100', TOKEN_FILE: join(folder, 'token') };
+  return { LOCKSTEP_CONSOLE, TOKEN_FILE: join(folder, 'token') };
 }
 
 it('is not used outside that service', () => expect(clusterOfService({})).toBeUndefined());
@@ -27,8 +28,10 @@ it('says that no cluster runs if the console has never written its token', () =>
 });
 
 it('sends a timed fault to the console with the token, which only its owner can read', async () => {
+  const state = stateView({ nodes: [nodeView('kmc', {}, { id: 1 }), nodeView('p10', {}, { id: 10 })] });
   const requests: unknown[] = [];
   const server = createServer((request, response) => {
+    if (request.url === '/api/state') return void response.end(JSON.stringify(state));
     void json(request).then((body) => {
       requests.push({ authorization: request.headers.authorization, body });
       response.end('{"ok":true}');
@@ -40,7 +43,8 @@ it('sends a timed fault to the console with the token, which only its owner can 
   expect(writeTokenFile(env, 'sixteen-characters')).toBeUndefined();
   if (hasFileModes) expect(statSync(env.TOKEN_FILE).mode & 0o777).toBe(0o600);
   const cluster = clusterOfService(env);
-  expect(cluster?.listNodes().map(({ id, name }) => `${id}=${name}`)).toEqual(['1=kmc', '2=mit', '100=console']);
+  const nodes = await cluster?.listNodes();
+  expect(nodes.map(({ id, name }) => `${id}=${name}`)).toEqual(['1=kmc', '10=p10', '100=console']);
   await expect(cluster?.control('pause', 'kmc', seconds(3))).resolves.toEqual({ ok: true });
   expect(requests).toMatchObject([
     { authorization: 'Bearer sixteen-characters', body: { verb: 'pause', args: ['kmc', '3000000us'] } },
