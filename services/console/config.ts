@@ -40,6 +40,8 @@ export interface Config {
   readonly runtime: 'processes' | 'docker';
   readonly orchestrator: Orchestrator | undefined;
   readonly isCompose: boolean;
+  /** Under Compose, its folder outlives the console. */
+  readonly tokenFile: string | undefined;
   /** The assumptions under which clocks are checked. */
   readonly clocks: ClockAssumptions;
   /** The averaging method of the Berkeley algorithm. */
@@ -161,7 +163,14 @@ export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
   if (!parsed.ok || typeof key === 'string' || typeof links === 'string' || errors.length > 0)
     return { ok: false, errors };
   const OPERATOR_TOKEN = values.OPERATOR_TOKEN ?? token.safeParse(readTokenFile(env)).data;
-  return { ok: true, config: { ...buildConfig({ ...values, OPERATOR_TOKEN }, parsed.cluster, key, links), keyFile } };
+  return {
+    ok: true,
+    config: {
+      ...buildConfig({ ...values, OPERATOR_TOKEN }, parsed.cluster, key, links),
+      keyFile,
+      tokenFile: env.TOKEN_FILE,
+    },
+  };
 }
 
 function buildConfig(
@@ -169,7 +178,7 @@ function buildConfig(
   cluster: Cluster,
   key: Buffer,
   links: readonly LastingLinkFault<string>[],
-): Omit<Config, 'keyFile'> {
+): Omit<Config, 'keyFile' | 'tokenFile'> {
   // Not `localhost`: the URL carries the token, and `localhost` may resolve to another program on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
   const member = protocolConfig(values, 'member', cluster);

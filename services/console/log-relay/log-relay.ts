@@ -17,6 +17,7 @@ import { closeCodes } from '../../common/net/close-codes.ts';
 import type { WallAnchor } from '../../common/wall-anchor.ts';
 import type { Config } from '../config.ts';
 import type { SendCommand } from '../control/process-control.ts';
+import { HiddenProcesses } from './hidden-processes.ts';
 import { ProcessTracker } from './process-tracker.ts';
 
 export interface LogRelay {
@@ -31,7 +32,10 @@ export interface LogRelay {
   watchCommands(send: SendCommand): SendCommand;
 }
 
-type RelayConfig = Pick<Config, 'isCompose' | 'logFormat' | 'logLevel' | 'cluster' | 'average' | 'keyFile'>;
+type RelayConfig = Pick<
+  Config,
+  'isCompose' | 'logFormat' | 'logLevel' | 'cluster' | 'average' | 'keyFile' | 'tokenFile'
+>;
 /** `atUs` gives the true time of the line that is being written. */
 type OpenLog = (name: string, atUs: () => number) => Logger;
 type PrintEvents = (events: readonly HistoryEvent[]) => void;
@@ -54,12 +58,14 @@ export function createLogRelay(
   // The service `key` of docker-compose.yml touches this file.
   const startMarker = join(dirname(config.keyFile), 'compose-started');
   const lastComposeStart = (): number | undefined => statSync(startMarker, { throwIfNoEntry: false })?.mtimeMs;
+  const hidden = new HiddenProcesses(config.tokenFile && join(dirname(config.tokenFile), 'hidden-processes'));
+  const startedUs = trueNow();
   const nodes = new Map<NodeRecord, RelayedNode>();
   const beingKilled = new Set<string>();
 
   function stateOf(node: NodeRecord): RelayedNode {
     const state = nodes.get(node) ?? {
-      process: new ProcessTracker(lastComposeStart),
+      process: new ProcessTracker(lastComposeStart, hidden.get(node.name)),
       isWaiting: false,
       print: undefined,
     };
@@ -74,11 +80,16 @@ export function createLogRelay(
       const state = stateOf(node);
       if (frame.type === 'events') state.print?.(frame.events.filter(({ seq }) => seq > node.seq));
       if (frame.type !== 'hello' && frame.type !== 'down') return;
-      if (frame.processUs !== undefined) state.process.recordProcess(frame.processUs);
+      if (frame.processUs !== undefined) {
+        state.process.recordProcess(frame.processUs);
+        if (state.process.isHidden) hidden.set(node.name, frame.processUs);
+      }
       state.isWaiting = frame.type === 'down';
       beingKilled.delete(node.name);
       if (frame.type === 'hello' && frame.incarnation !== node.incarnation)
-        state.print = state.process.isHidden ? createPrinter(node.name, config, limitsNow, openLog) : undefined;
+        state.print = state.process.isHidden
+          ? createPrinter(node.name, config, limitsNow, openLog, startedUs)
+          : undefined;
     },
     handleClose(node, code) {
       if (code === closeCodes.leaving) stateOf(node).process.recordStop(trueNow());
@@ -99,16 +110,21 @@ function openTextLog(name: string, level: string, anchor: WallAnchor, atUs: () =
   return createLog(name, level, 'text', () => (anchor.now() + atUs()) / 1_000);
 }
 
-/** Returns the function that prints the events of one incarnation. */
+/**
+ * Returns the function that prints the events of one incarnation. An earlier console has printed those before `sinceUs`.
+ * They are still read, because later lines depend on them.
+ */
 function createPrinter(
   name: string,
-  { cluster, average }: RelayConfig,
+  { cluster, average, logLevel }: RelayConfig,
   limitsNow: () => ClockLimits,
   openLog: OpenLog,
+  sinceUs: number,
 ): PrintEvents {
   let stepUs = 0;
   let endStep = (): void => undefined;
   const log = openLog(`${name} (via console)`, () => stepUs);
+  log.level = 'silent';
   const logEvent = eventLogger(log, nodeNamer(cluster), average, 'text', limitsNow, undefined, (flush) => {
     endStep = flush;
   });
@@ -116,6 +132,7 @@ function createPrinter(
     for (const event of events) {
       if (event.trueUs !== stepUs) endStep();
       stepUs = event.trueUs;
+      if (log.level === 'silent' && stepUs >= sinceUs) log.level = logLevel;
       logEvent(event);
     }
     endStep();

@@ -1,9 +1,9 @@
 /**
  * Decides whether the terminal of `docker compose up` shows the output of a node's present process.
  *
- * Since version 2.39.0, Compose shows a container's first process. It shows later ones only if the engine has once
- * restarted that container, and from then on it shows all of them (the set `restarting` in its `monitor.go`). The engine
- * restarts a container in two cases:
+ * Since version 2.39.0, Compose shows a container's first process. It shows a later one only if the engine has restarted
+ * the container (the set `restarting` in its `monitor.go`). Before version 5.6, it then also shows all that follow, so
+ * their lines are repeated. The engine restarts a container in two cases:
  *
  * - The process ended itself, and the restart policy applies.
  * - `docker compose restart` or `docker restart` stopped it.
@@ -22,15 +22,20 @@ interface Stop {
 
 export class ProcessTracker {
   readonly #lastComposeStart: () => number | undefined;
+  readonly #hiddenProcessUs: number | undefined;
   #processUs: number | undefined;
   #stop: Stop | undefined;
-  #wasRestartedByEngine = false;
+  #endsItself = false;
   #isHidden = false;
   #isBeingReplaced = false;
 
-  /** The value of `lastComposeStart` changes with each `docker compose up` or `start`, but not with `restart`. */
-  constructor(lastComposeStart: () => number | undefined) {
+  /**
+   * The value of `lastComposeStart` changes with each `docker compose up` or `start`, but not with `restart`.
+   * `hiddenProcessUs` is when the process began that an earlier console found to be hidden.
+   */
+  constructor(lastComposeStart: () => number | undefined, hiddenProcessUs: number | undefined) {
     this.#lastComposeStart = lastComposeStart;
+    this.#hiddenProcessUs = hiddenProcessUs;
   }
 
   get isHidden(): boolean {
@@ -40,15 +45,17 @@ export class ProcessTracker {
   /** `processUs` is when the process that has answered began. */
   recordProcess(processUs: number): void {
     if (processUs === this.#processUs) return;
-    this.#wasRestartedByEngine ||= this.#followsStopAtOnce(processUs);
-    if (!this.#isBeingReplaced) this.#isHidden = this.#processUs !== undefined && !this.#wasRestartedByEngine;
+    const isRestartedByEngine = this.#endsItself || this.#followsStopAtOnce(processUs);
+    if (this.#processUs === undefined) this.#isHidden = processUs === this.#hiddenProcessUs;
+    else if (!this.#isBeingReplaced) this.#isHidden = !isRestartedByEngine;
+    this.#endsItself = false;
     this.#isBeingReplaced = false;
     this.#processUs = processUs;
     this.#stop = undefined;
   }
 
   recordOwnEnd(): void {
-    this.#wasRestartedByEngine = true;
+    this.#endsItself = true;
   }
 
   /** A node that kills itself replaces its program. To the engine, the next process is the same one. */

@@ -12,25 +12,30 @@ import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-relay-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const keyFile = join(folder, 'cluster.key');
+const tokenFile = join(folder, 'token');
 const startMarker = join(folder, 'compose-started');
 writeFileSync(startMarker, '');
 
 const cluster = ['kmc', 'mit', 'tapmi'].map((name, i) => ({ id: i + 1, name }));
-const config = { isCompose: true, logFormat: 'text', logLevel: 'info', cluster, average: 'gamma', keyFile };
+const config = { isCompose: true, logFormat: 'text', logLevel: 'info', cluster, average: 'gamma', keyFile, tokenFile };
 const anchor = { now: () => 0 };
-const sent = (to, kind, trueUs) => ({ kind: 'message.sent', to, message: { kind }, trueUs });
+/** An instant after the start of every console of this file. */
+const laterUs = trueNow() + 3_600e6;
+const sent = (to, kind, afterUs) => ({ kind: 'message.sent', to, message: { kind }, trueUs: laterUs + afterUs });
 let composeStarts = 0;
 let processes = 0;
 
 /** A node whose first process runs, and the steps that can happen to it. */
 function watchNode() {
   const lines: string[] = [];
-  const relay = createLogRelay(
-    config,
-    anchor,
-    () => realLimits,
-    (name, atUs) => pino({}, { write: (line) => lines.push(`${atUs()} ${name}: ${JSON.parse(line).msg}`) }),
-  );
+  const startConsole = () =>
+    createLogRelay(
+      config,
+      anchor,
+      () => realLimits,
+      (name, atUs) => pino({}, { write: (line) => lines.push(`${atUs() - laterUs} ${name}: ${JSON.parse(line).msg}`) }),
+    );
+  let relay = startConsole();
   const node = { name: 'kmc', incarnation: undefined, seq: 0 };
   let processUs = 0;
   const newProcess = (afterS) => {
@@ -53,6 +58,9 @@ function watchNode() {
     'has a new process at once': () => newProcess(0),
     'has a new process later': () => newProcess(60),
     waits: () => relay.handleFrame(node, { type: 'down', forUs: 1, processUs }),
+    'the console restarts': () => {
+      relay = startConsole();
+    },
     runs: () => hello(),
     reconnects: () => hello(node.incarnation),
   };
@@ -84,7 +92,15 @@ it.each([
   ['the button Restart, with a long backoff', 'obeys restart, is killed, has a new process later, runs', false],
   ['kill, start and the buttons', `${killAndStart}, ${killButton}, obeys restart, runs`, true],
   ['the buttons, kill and start', `${killButton}, obeys restart, runs, ${killAndStart}`, true],
-  ['restart, kill and start', `is stopped, has a new process at once, runs, ${killAndStart}`, false],
+  ['restart, kill and start', `is stopped, has a new process at once, runs, ${killAndStart}`, true],
+  [
+    'the button Restart, kill and start',
+    `obeys restart, is killed, has a new process later, runs, ${killAndStart}`,
+    true,
+  ],
+  ['a restart of the console', 'the console restarts, runs', false],
+  ['kill and start, and a restart of the console', `${killAndStart}, the console restarts, runs`, true],
+  ['kill and start, and a new cluster', `${killAndStart}, the console restarts, has a new process later, runs`, false],
   ['kill and start, twice', `${killAndStart}, ${killAndStart}`, true],
   ['the button Kill and restart', `${killButton}, is stopped, has a new process at once, runs`, false],
   ['the button Kill, kill and start', `${killButton}, ${killAndStart}`, true],
@@ -112,6 +128,13 @@ it('gives each step its own line and time, also if the events arrive together or
     '10 kmc (via console): sends ELECTION to mit, tapmi',
     '500 kmc (via console): sends ELECTION to tapmi',
   ]);
+});
+
+it('does not repeat the lines that an earlier console has printed', async () => {
+  const { lines, play, record } = watchNode();
+  await play(`${killAndStart}, the console restarts, runs`);
+  record(sent(2, 'bully.election', -3_600e6), sent(2, 'bully.ok', 7));
+  expect(lines).toEqual(['7 kmc (via console): sends OK to mit']);
 });
 
 it.each([{ logFormat: 'json' }, { isCompose: false }])('prints nothing with %j', (settings) => {
