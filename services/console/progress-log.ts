@@ -13,6 +13,7 @@ import { describeCircumstances } from '../../shared/monitor/frames/caveats.ts';
 import { partNames } from '../../shared/monitor/frames/changes.ts';
 import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
+import { absentNodesOf } from '../../shared/monitor/frames/waits.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import type { Choice } from '../../shared/runtime/node/setup.ts';
 import { formatChoice } from '../../shared/runtime/node/switch-arguments.ts';
@@ -144,13 +145,14 @@ export function progressLogger(
   };
 }
 
-function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
+function logStatus(log: Logger, { leader, spreadUs, nodes, mutex }: StateView): void {
   const absent = nodes.filter(({ up }) => !up);
   const down = absent.map(({ name }) => name);
   const absences = [...new Set(absent.map(({ state }) => state))].map((state) => {
     const names = absent.filter((node) => node.state === state).map(({ name }) => name);
     return `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} ${state}`;
   });
+  const neededByLock = absentNodesOf(mutex?.obstacle);
   const splitBrain = describeSplitBrain({ nodes });
   const parts = [
     splitBrain !== undefined
@@ -160,6 +162,7 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
         : `the leader is ${leader}`,
     ...(spreadUs === null ? [] : [`the members' clocks are ${describeDuration(spreadUs)} apart (spread)`]),
     ...absences,
+    ...(neededByLock.length === 0 ? [] : [`the lock is waiting for ${neededByLock.join(', ')}`]),
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
 }

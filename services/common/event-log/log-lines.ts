@@ -106,8 +106,9 @@ function levelOf(event: HistoryEvent, { format, isAbsent }: LineContext): LogLin
       return 'warn';
     case 'heartbeat.suspected':
       return isAbsent(event.peer) ? routineLevel(format, 'warn') : 'warn';
+    // Every member would say this. The console's status line says it once.
     case 'mutex.blocked':
-      return event.on.length > 0 ? 'warn' : 'info';
+      return routineLevel(format, event.on.length > 0 ? 'warn' : 'info');
     case 'ledger.accepted':
       return event.stale ? 'warn' : undefined;
     default:

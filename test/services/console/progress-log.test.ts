@@ -56,6 +56,12 @@ it('logs the status also if a member never starts', () => {
   expect(start(url)(10_000, state)).toEqual(['the leader is kmc; mit is down']);
 });
 
+it('says in the status that the lock needs a node that is down', () => {
+  const mutex = { algorithm: 'ricart-agrawala', obstacle: { until: 'restart', nodes: ['kmc'], state: 'down' } };
+  const state = { ...healthy, nodes: [down('kmc'), up('mit')], mutex };
+  expect(start(url)(10_000, state)).toEqual([`${status}; kmc is down; the lock is waiting for kmc`]);
+});
+
 it('logs once that a node is down, and that it is up again', () => {
   const at = start(url);
   const without = { ...healthy, nodes: [down('kmc'), up('mit')] };

@@ -71,8 +71,6 @@ it.each([
     { kind: 'mutex.entered', waited: 12_000, token: null },
     'debug entered the critical section with no token, after waiting 12 ms',
   ],
-  [{ kind: 'mutex.blocked', on: [5, 2] }, 'warn cannot enter the critical section: no answer from master, mit'],
-  [{ kind: 'mutex.blocked', on: [] }, 'info can ask for the lock again'],
   [
     { kind: 'mutex.recovered', from: 5, message: { kind: 'lamport.ack' } },
     'debug received lamport.ack from master after it was resent',
@@ -284,4 +282,16 @@ it('says that a holder has restarted, unless a suspicion is the cause', async ()
   expect(await reasonAt(9e6, 'text')).toBe('info takes the lock back from mit: it has restarted');
   expect(await reasonAt(1e6, 'text')).toBe('info takes the lock back from mit: it seems to be down');
   expect(await reasonAt(9e6, 'json')).toBe('info takes the lock back from mit: it has restarted');
+});
+
+it('logs a wait for the lock only in JSON, because every member has one after a crash', async () => {
+  const events = [
+    { kind: 'mutex.blocked', on: [5, 2] },
+    { kind: 'mutex.blocked', on: [] },
+  ];
+  expect(await sentences(events)).toEqual([]);
+  expect(await sentences(events, { format: 'json' })).toEqual([
+    'warn cannot enter the critical section: no answer from master, mit',
+    'info can ask for the lock again',
+  ]);
 });
