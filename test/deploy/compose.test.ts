@@ -307,3 +307,19 @@ test('.env.example sets nothing until it is edited, and Compose takes each of it
   expect(example).not.toMatch(/^[^#\n]/m);
   for (const name of example.match(/(?<=^#)\w+(?==)/gm)) expect(text).toContain(`\${${name}:-`);
 });
+
+test.each([
+  ['bully', 10],
+  ['ring', 8],
+])('lab-sheet/%s.yml starts %i members, and gives every program the same settings', (algorithm, members) => {
+  const file = readFileSync(new URL(`../../lab-sheet/${algorithm}.yml`, import.meta.url), 'utf8');
+  const { services } = parse(file, { merge: true, customTags: [{ tag: '!reset', collection: 'seq' }] });
+  const started = ['key', 'console', ...clusterOf(members).map(({ name }) => name)];
+  const { CLUSTER, ELECTION_OK_MIN_MS } = parseEnv(formatEnvFile(members));
+  const settings = { CLUSTER, ELECTION_OK_MIN_MS, ELECTION: algorithm, ELECTION_BEGINS: 'manual' };
+  for (const [name, { profiles, environment }] of Object.entries(compose.services)) {
+    if (started.includes(name)) expect(services[name].environment, name).toMatchObject(settings);
+    else if (environment?.NODE_ID !== undefined) expect(services[name].deploy, name).toEqual({ replicas: 0 });
+    if (environment?.NODE_ID !== undefined && profiles !== undefined) expect(services[name].profiles, name).toEqual([]);
+  }
+});

@@ -1,6 +1,6 @@
-/** Ten members start, stop and start again with the commands of docs/deploy/docker.md. */
+/** Ten members and the lab sheet's clusters start, stop and start again with the commands of docs/deploy/docker.md. */
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,6 +18,7 @@ const manual = read('docs/deploy/docker.md');
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-ten-'));
 writeFileSync(join(folder, 'docker-compose.yml'), withAbsolutePaths(read('docker-compose.yml'), root));
 copyFileSync(join(root, 'ten.env'), join(folder, 'ten.env'));
+cpSync(join(root, 'lab-sheet'), join(folder, 'lab-sheet'), { recursive: true });
 
 const version = `ten-${process.pid}`;
 const project = `lockstep-${version}`;
@@ -33,7 +34,7 @@ async function run([command = '', ...args]: readonly string[], variables: object
 /** Runs a command of the manual. `up` would not return without `--detach`. */
 function type(line: string, variables?: object): Promise<string> {
   expect(manual).toContain(line);
-  return run([...line.split(' '), ...(line.endsWith(' up') ? ['--detach'] : [])], variables);
+  return run([...line.split(' '), ...(line.split(' ').includes('up') ? ['--detach'] : [])], variables);
 }
 
 async function listRemains(): Promise<string> {
@@ -41,13 +42,14 @@ async function listRemains(): Promise<string> {
   return (await run(['docker', 'ps', '--all', ...filter])) + (await run(['docker', 'network', 'ls', ...filter]));
 }
 
-const waitForTenMembers = (): Promise<unknown> =>
+const fetchState = (): Promise<StateView> => json<StateView>(`http://127.0.0.1:${port}/api/state`);
+
+const waitForMembers = (count: number, highest = `p${count}`): Promise<unknown> =>
   eventually(
-    'ten members follow p10',
+    `${count} members follow ${highest}`,
     240_000,
-    async () =>
-      (await json<StateView>(`http://127.0.0.1:${port}/api/state`)).nodes.filter(({ role }) => role === 'member'),
-    (members) => members.length === 10 && members.every(({ up, leader }) => up && leader === 'p10'),
+    async () => (await fetchState()).nodes.filter(({ role }) => role === 'member'),
+    (members) => members.length === count && members.every(({ up, leader }) => up && leader === highest),
     500,
   );
 
@@ -63,7 +65,7 @@ it('starts twice with the lines of ten.env in a .env that moves the ports', { ti
   writeFileSync(join(folder, '.env'), [...settings, ...read('ten.env').split('\n')].join('\r\n'));
   for (const _ of ['first', 'second']) {
     await type('docker compose up');
-    await waitForTenMembers();
+    await waitForMembers(10);
     // `status` exits with 1 while a busy machine makes a verdict inconclusive.
     const status = await type('docker compose run --rm lockstep status').catch(({ stdout }) => stdout);
     expect(status).toContain('leader p10');
@@ -74,8 +76,40 @@ it('starts twice with the lines of ten.env in a .env that moves the ports', { ti
 
 it('starts with the released command, and leaves nothing after its own down', { timeout: 900_000 }, async () => {
   await type('docker compose --profile ten --env-file ten.env up', ports);
-  await waitForTenMembers();
+  await waitForMembers(10);
   rmSync(join(folder, '.env'), { force: true });
+  await type('docker compose --profile ten down');
+  expect(await listRemains()).toBe('');
+});
+
+async function holdSheetElection(algorithm: string, members: number): Promise<void> {
+  await type(`docker compose -f docker-compose.yml -f lab-sheet/${algorithm}.yml up --force-recreate`);
+  await waitForMembers(members);
+  // This container is started without the sheet's file.
+  await run(`docker compose run --rm lockstep kill p${members}`.split(' '));
+  await eventually('there is no leader', 60_000, fetchState, ({ leader }) => leader === null, 250);
+  await run('docker compose run --rm lockstep elect --from 5'.split(' '));
+  const isWon = ({ elections }: StateView): boolean => elections.last?.leader === `p${members - 1}`;
+  await eventually(`p${members - 1} has won`, 60_000, fetchState, isWon, 250);
+  expect((await fetchState()).elections.last).toMatchObject({ algorithm, initiators: ['master'] });
+}
+
+it('runs the sheet’s elections and the default cluster in any order', { timeout: 1_200_000 }, async () => {
+  const settings = Object.entries(ports).map(([name, value]) => `${name}=${value}\n`);
+  writeFileSync(join(folder, '.env'), settings.join(''));
+  await holdSheetElection('bully', 10);
+  await holdSheetElection('ring', 8);
+  expect(await run('docker compose --profile ten ps --all --services'.split(' '))).not.toContain('p9');
+
+  // This leaves p6 to p8 without their network.
+  await run('docker compose --profile ten stop'.split(' '));
+  await run('docker compose down'.split(' '));
+  await holdSheetElection('ring', 8);
+
+  await type('docker compose up');
+  await waitForMembers(5, 'master');
+  await eventually('a write', 60_000, fetchState, ({ ledger }) => (ledger?.accepted ?? 0) > 0, 250);
+  expect(await run('docker compose logs ledger'.split(' '))).not.toContain('stale');
   await type('docker compose --profile ten down');
   expect(await listRemains()).toBe('');
 });
